@@ -8,6 +8,7 @@ import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import {
   adoptInput,
+  countTopicInput,
   followLineInput,
   lineInput,
   oneLineInput,
@@ -16,12 +17,13 @@ import {
   tickInput,
 } from "@/lib/workflows/year/schema"
 import { followLine, makeLine } from "@/lib/workflows/year/store/become"
-import { deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
+import { countTopic, deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
 import { adoptProposal, savePlan, saveRhythm } from "@/lib/workflows/year/store/plan"
 
 export const saveYearLineAction = timedAction("year.save_line", lineInput, saveLine, refresh)
 export const deleteYearLineAction = timedAction("year.delete_line", oneLineInput, deleteLine, refresh)
 export const tickYearLineAction = timedAction("year.tick_line", tickInput, tickLine, refresh)
+export const countYearTopicAction = timedAction("year.count_topic", countTopicInput, countTopic, refresh)
 export const makeYearLineAction = timedAction(
   "year.make_line",
   oneLineInput,

@@ -47,6 +47,7 @@ export type Line = Readonly<LineFields> & {
   readonly origin: string | null
   readonly madeEventId: string
   readonly madeRoundId: string
+  readonly notEventIds: readonly string[]
   readonly doneOn: string
   readonly result: string
   readonly revision: number
@@ -71,10 +72,14 @@ export type Made = {
   readonly announced?: boolean
 }
 
+/** A meeting with `items` on its agenda that resemble a topic. They count for nothing until the clerk says so. */
+export type Alike = { readonly id: string; readonly title: string; readonly items: readonly string[] }
+
 /** `shownDay`: the day of its meeting where that has moved. `parts`: of a point, how many of its lines there are and are done. */
 export type StandingLine = Line & {
   readonly state: LineState
   readonly made: Made | null
+  readonly alike: readonly Alike[]
   readonly shownDay: string
   readonly parts: { readonly all: number; readonly done: number }
 }
@@ -102,6 +107,8 @@ export const tickInput = oneLineInput.extend({
   doneOn: z.union([z.literal(""), calendarDay]),
   result: text(YEAR_LIMITS.note),
 })
+/** Whether a topic `counts` as being on the agenda of this meeting. */
+export const countTopicInput = oneLineInput.extend({ eventId: idInput, counts: z.boolean() })
 /** What is left empty comes from the line, and the supervisor is whoever asks. */
 export const followLineInput = oneLineInput.extend({
   unit: text(YEAR_LIMITS.name),

@@ -19,7 +19,7 @@ export const yearTables = {
       ...office,
       unique: [["year", "origin"]],
       internal:
-        "year kind span source origin day days from to noticeDays bodyId madeEventId madeRoundId doneOn createdAt revision",
+        "year kind span source origin day days from to noticeDays bodyId madeEventId madeRoundId notEventIds doneOn createdAt revision",
     },
   ),
   BodyRhythm: localTable(

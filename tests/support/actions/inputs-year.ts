@@ -22,6 +22,7 @@ export const yearInputs: Record<string, Trial> = {
   }),
   deleteYearLineAction: ofLine(),
   tickYearLineAction: ofLine({ doneOn: "" }),
+  countYearTopicAction: ofLine({ eventId, counts: false }),
   makeYearLineAction: ofLine(),
   followYearLineAction: ofLine(),
   saveYearPlanAction: ofPlan({ year: 2027, revision: 0, intro: "总体要求" }, ["changed_meanwhile"]),

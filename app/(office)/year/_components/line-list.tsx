@@ -3,13 +3,14 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { TextAreaField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { DayField } from "@/components/ui/when-field"
+import { listed } from "@/lib/kernel/listed"
 import type { YearPageData } from "@/lib/workflows/year/queries/page-data"
 import type { WarnedLine } from "@/lib/workflows/year/queries/warned"
 import { periodOfLine } from "@/lib/workflows/year/rules/periods"
 import { isUnmade } from "@/lib/workflows/year/rules/standing"
 import { basisWords, titleOf, warningWords, whenWords, type YearWords } from "@/lib/workflows/year/rules/words"
 import { type LineState, YEAR_LIMITS } from "@/lib/workflows/year/schema"
-import { deleteYearLineAction, tickYearLineAction } from "../actions"
+import { countYearTopicAction, deleteYearLineAction, tickYearLineAction } from "../actions"
 import { FollowButton, MakeButton } from "./become-buttons"
 import { LineDialog } from "./line-dialog"
 
@@ -68,6 +69,15 @@ function LineButtons({ line, pageData, words: { t } }: Shown & { line: WarnedLin
           input={{ lineId, doneOn: "" }}
         />
       )}
+      {kind === "topic" && made?.what === "event" ? (
+        <ActionButton
+          size="sm"
+          label={t("uncount")}
+          about={title}
+          action={countYearTopicAction}
+          input={{ lineId, eventId: made.id, counts: false }}
+        />
+      ) : null}
       <LineDialog line={line} bodies={pageData.bodies} points={pointsOf(pageData)} />
       <FormDialog
         size="sm"
@@ -126,6 +136,18 @@ function LineRow({ line, pageData, words }: Shown & { line: WarnedLine }) {
         ) : null}
         <span className="block text-ink-2 text-sm">{details.filter(Boolean).join(" · ")}</span>
         <Warnings line={line} words={words} />
+        {(pageData.mayPlan ? line.alike : []).map(({ id: eventId, title: meeting, items }) => (
+          <div key={eventId} className="no-print mt-1 flex flex-wrap items-center gap-2 text-ink-2 text-sm">
+            {t("alike", { meeting, items: listed(items, words.locale) })}
+            <ActionButton
+              size="sm"
+              label={t("countIt")}
+              about={`${line.title} · ${meeting}`}
+              action={countYearTopicAction}
+              input={{ lineId: line.id, eventId, counts: true }}
+            />
+          </div>
+        ))}
       </div>
       {pageData.mayPlan ? <LineButtons line={line} pageData={pageData} words={words} /> : null}
     </li>

@@ -82,7 +82,16 @@ export async function proposalsOf(actor: UserActor, year: number, { now, locale 
 export async function proposalPageData(actor: UserActor, year: number, when: Moment) {
   if (!mayPlanYear(actor)) return null
   const { proposals, bodies, lines, today, provisional } = await proposalsOf(actor, year, when)
-  const blank = { year, parentId: null, madeEventId: "", madeRoundId: "", doneOn: "", result: "", revision: 0 }
+  const blank = {
+    year,
+    parentId: null,
+    madeEventId: "",
+    madeRoundId: "",
+    notEventIds: [],
+    doneOn: "",
+    result: "",
+    revision: 0,
+  }
   const all: Line[] = [...lines, ...proposals.map((proposal) => ({ ...blank, ...proposal, id: proposal.origin }))]
   const standing = standingLines(all, { ...(await happeningsOf(db(), actor, year, all, when.now)), today })
   return { lines: (await withWarnings(actor, standing, when.now)).slice(lines.length), bodies, provisional }

@@ -1,7 +1,8 @@
 import { sessionIn } from "@/lib/core/events/rules/next-session"
-import { lawOrigin, lawTopicOf } from "../data/law"
-import type { Line, LineState, Made, StandingLine } from "../schema"
+import { lawOrigin } from "../data/law"
+import type { Alike, Line, LineState, Made, StandingLine } from "../schema"
 import { periodAround, periodOfLine, yearOfDay } from "./periods"
+import { TO_BE_CHOSEN, topicIn } from "./topics"
 
 /** A meeting or a session. `name` is its title, whoever reads. */
 export type EventFact = Made & {
@@ -19,9 +20,6 @@ export type Happenings = {
   /** Oldest first. */
   readonly items: readonly (Made & { readonly lineId: string })[]
 }
-
-/** Ends the proposed title of a topic whose subject is open. */
-const TO_BE_CHOSEN = /（议题待选定）$| \(subjects? to be chosen\)$/
 
 const isLive = ({ state }: Made): boolean => state !== "calledOff"
 const distance = (a: string, b: string): number => Math.abs(Date.parse(a) - Date.parse(b))
@@ -68,17 +66,21 @@ function pairs(lines: readonly Line[], { events, rounds }: Happenings): Map<stri
   return paired
 }
 
-/** The meeting of the year that has a topic on its agenda; one that has been held goes first. */
-function meetingOfTopic({ title, origin, bodyId, year }: Line, events: readonly EventFact[]): Made | undefined {
-  const words = lawTopicOf(origin)?.words
-  const found = events.filter(
-    (event) =>
-      isLive(event) &&
-      yearOfDay(event.day) === year &&
-      (bodyId === "" || event.bodyId === bodyId) &&
-      event.agenda.some((item) => item.includes(title) || words?.test(item)),
-  )
-  return found.find(({ state }) => state === "done") ?? found[0]
+/**
+ * The meeting of the year that has a topic on its agenda, plainly or by the clerk's word; one that has been held goes first. `alike`: the
+ * meetings that the reader sees and that may have it.
+ */
+function meetingOfTopic(line: Line, events: readonly EventFact[]): { found?: Made; alike: Alike[] } {
+  const { bodyId, year, madeEventId, notEventIds } = line
+  const near = events
+    .filter((event) => isLive(event) && yearOfDay(event.day) === year && (bodyId === "" || event.bodyId === bodyId))
+    .map((event) => ({ ...event, ...topicIn(line, event.agenda) }))
+    .filter(({ alike }) => alike.length > 0)
+  const counted = near.filter(({ id, isPlain }) => id === madeEventId || (isPlain && !notEventIds.includes(id)))
+  return {
+    found: counted.find(({ state }) => state === "done") ?? counted[0],
+    alike: near.filter(({ href }) => href !== "").map(({ id, title, alike: items }) => ({ id, title, items })),
+  }
 }
 
 const shown = ({ id, what, title, href, day, state, announced }: Made): Made => ({
@@ -101,18 +103,22 @@ function stateOf(line: Line, made: Made | null, until: string, today: string): L
 /** The lines of a year, each ticked off by what really happened. A point that has lines, and no follow-up item, is done when all of them are. */
 export function standingLines(lines: readonly Line[], happenings: Happenings): StandingLine[] {
   const { today, events, items } = happenings
-  const paired = pairs(lines, happenings)
+  const paired = pairs(
+    lines.filter(({ kind }) => kind !== "topic"),
+    happenings,
+  )
   const alone = lines.map((line): StandingLine => {
     const followed = items.filter(({ lineId }) => lineId === line.id)
     const topic = line.kind === "topic" ? meetingOfTopic(line, events) : undefined
-    const found = followed.find(isLive) ?? paired.get(line.id) ?? topic ?? followed[0]
+    const found = followed.find(isLive) ?? paired.get(line.id) ?? topic?.found ?? followed[0]
     const made = found ? shown(found) : null
     const hasMoved = made !== null && made.what !== "item" && isLive(made) && yearOfDay(made.day) === line.year
     const shownDay = hasMoved ? made.day : line.day
     const lastDay = events.find(({ id }) => id === made?.id)?.lastDay
     const state = stateOf(line, made, lastDay ?? periodOfLine({ ...line, shownDay }).until, today)
     const title = state === "done" ? line.title.replace(TO_BE_CHOSEN, "") : line.title
-    return { ...line, title, made, shownDay, state, parts: { all: 0, done: 0 } }
+    const alike = topic && state !== "done" && !(made && isLive(made)) ? topic.alike : []
+    return { ...line, title, made, alike, shownDay, state, parts: { all: 0, done: 0 } }
   })
   return alone.map((line) => {
     const below = alone.filter(({ parentId }) => parentId === line.id)

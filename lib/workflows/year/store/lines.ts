@@ -7,7 +7,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { periodAround, yearOfDay } from "../rules/periods"
-import { type lineInput, type oneLineInput, type tickInput, YEAR_LIMITS } from "../schema"
+import { type countTopicInput, type lineInput, type oneLineInput, type tickInput, YEAR_LIMITS } from "../schema"
 import { lineSubject, onLine, onPlans } from "./open"
 
 type LineInput = z.output<typeof lineInput>
@@ -87,6 +87,24 @@ export const tickLine = (actor: Actor, { lineId, doneOn, result }: z.output<type
       action: doneOn ? "year.line_tick" : "year.line_untick",
       subject: lineSubject(line),
       after: doneOn ? { endsOn: doneOn, result } : null,
+    })
+    return accept(null)
+  })
+
+/** Says that a similar item of a meeting is this topic, or that the meeting which counts for it does not have it. Refuses changed_meanwhile. */
+export const countTopic = (actor: Actor, { lineId, eventId, counts }: z.output<typeof countTopicInput>, now: Date) =>
+  onLine<null>(actor, lineId, now, async (tx, line) => {
+    if (line.kind !== "topic") return refuse({ code: "changed_meanwhile" })
+    if (counts === (line.made?.id === eventId)) return accept(null)
+    const meeting = (counts ? line.alike : [line.made]).find((own) => own?.id === eventId)
+    if (!meeting) return refuse({ code: "changed_meanwhile" })
+    const others = line.notEventIds.filter((id) => id !== eventId)
+    const data = { madeEventId: counts ? eventId : "", notEventIds: counts ? others : [...others, eventId] }
+    await tx.yearLine.update({ where: { id: lineId }, data })
+    await writeAudit(tx, actor, {
+      action: counts ? "year.line_count" : "year.line_uncount",
+      subject: lineSubject(line),
+      after: { note: meeting.title },
     })
     return accept(null)
   })

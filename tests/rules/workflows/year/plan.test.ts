@@ -3,6 +3,7 @@ import { expect, test } from "vitest"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { wordsFor } from "@/lib/platform/messages"
+import { type LawTopic, lawOrigin } from "@/lib/workflows/year/data/law"
 import { type Branch, periodAround, treeOf } from "@/lib/workflows/year/rules/periods"
 import { type PlannedBody, type ProposalContext, proposeYear } from "@/lib/workflows/year/rules/propose"
 import { isUsualBreak, rhythmOf } from "@/lib/workflows/year/rules/rhythm"
@@ -20,6 +21,7 @@ const line = (given: Partial<Line> = {}): Line => ({
   origin: null,
   madeEventId: "",
   madeRoundId: "",
+  notEventIds: [],
   doneOn: "",
   result: "",
   revision: 0,
@@ -73,6 +75,71 @@ test.each<[string, Partial<Line>, Partial<Happenings>, string]>([
   ["its item was withdrawn and another closed", { kind: "work" }, { items: [item("calledOff"), item("done")] }, "done"],
 ])("a line stands as it should when %s", (_, given, happened, state) => {
   expect(standing([line(given)], happened)[0]?.state).toBe(state)
+})
+
+const topic = (key: LawTopic["key"], more: Partial<Line> = {}): Line =>
+  line({ kind: "topic", origin: lawOrigin(key), title: wordsFor("zh-CN", "year")(`law.${key}.title`), ...more })
+const afterHearing = (own: Line, agenda: string[], more: Partial<EventFact> = {}) =>
+  standing([own], { events: [event({ state: "done", agenda, ...more })] })[0] ?? expect.unreachable()
+const PLAN = "听取和审议区政府关于2026年1至9月国民经济和社会发展计划执行情况的报告"
+
+test.each<[LawTopic["key"], ...string[]]>([
+  ["filing", "审议《青屿区人大常委会规范性文件备案审查办法（草案）》"],
+  ["assets", "听取区人大财经工委关于国有资产管理情况的调研报告"],
+  ["assets", "审议《青屿区国有资产管理情况监督办法（草案）》"],
+  ["assets", "审议关于建立国有资产管理情况报告制度的意见"],
+  ["debt", "听取关于政府债务管理情况报告审议意见研究处理情况的报告"],
+  ["halfYear", PLAN],
+  ["halfYear", PLAN, "听取和审议2025年度预算执行情况的审计工作报告"],
+  ["halfYear", "听取2025年计划执行情况与2026年计划草案的报告", "听取2025年预算执行情况与2026年预算草案的报告"],
+  ["accounts", "审议《预算决算审查监督办法》"],
+  ["accounts", "听取财经委关于2025年决算草案的审查报告"],
+  ["audit", "听取审计工作报告反映问题整改情况的报告"],
+  ["corrections", "审议审计查出问题整改监督办法"],
+  ["suggestions", "审议《代表建议办理办法（修订草案）》"],
+  ["inspection", "审议《义务教育法》执法检查方案"],
+  ["environment", "听取水环境状况的调研报告"],
+  ["fiveYears", "审议规划纲要中期评估工作方案"],
+  ["supervisionPlan", "通报上年度监督工作计划完成情况"],
+  ["specialReports", "听取代表工委关于代表联络站工作情况的报告"],
+  ["specialReports", "听取和审议区政府关于代表建议办理工作情况的报告"],
+])("%s is neither ticked nor moved by %s, which is only offered", (key, ...agenda) => {
+  expect(afterHearing(topic(key), agenda)).toMatchObject({
+    state: "planned",
+    shownDay: "2026-04-15",
+    alike: [{ id: "event" }],
+  })
+})
+
+test.each<[LawTopic["key"], ...string[]]>([
+  ["filing", "听取和审议法工委关于2026年备案审查工作情况的报告"],
+  ["assets", "审议《区政府关于2025年度国有资产管理情况的综合报告》（书面）"],
+  ["debt", "听取和审议区政府关于2025年度政府债务管理情况的报告"],
+  ["halfYear", PLAN, "听取和审议2025年决算草案和2026年上半年预算执行情况的报告"],
+  ["halfYear", "听取和审议上半年计划和预算执行情况的报告"],
+  ["accounts", "听取和审议2025年决算草案和2026年上半年预算执行情况的报告"],
+  ["audit", "听取和审议2025年度预算执行和其他财政收支的审计工作报告"],
+  ["corrections", "听取和审议审计查出问题整改情况的报告"],
+  ["suggestions", "听取和审议区政府关于代表建议、批评和意见办理情况的报告"],
+  ["inspection", "听取和审议执法检查组关于检查《物业管理条例》实施情况的报告"],
+  ["environment", "听取和审议2025年度环境状况和环境保护目标完成情况的报告"],
+  ["fiveYears", "听取和审议“十五五”规划纲要实施情况中期评估报告"],
+  ["supervisionPlan", "讨论通过2026年度监督工作计划（草案）"],
+  ["specialReports", "听取和审议区政府关于养老服务工作情况的报告"],
+])("%s is ticked by %s", (key, ...agenda) => {
+  expect(afterHearing(topic(key), agenda)).toMatchObject({ state: "done", shownDay: "2026-04-20", alike: [] })
+})
+
+test("a topic in the office's own words is ticked by those words alone, and an agenda is offered only to its readers", () => {
+  const own = line({ kind: "topic", title: "听取和审议养老服务情况的报告" })
+  const longer = ["听取和审议养老服务情况的报告审议意见的落实情况"]
+  const chosen = topic("inspection", { title: "义务教育法执法检查" })
+  expect([
+    afterHearing(own, ["审议关于养老服务情况的报告"]).state,
+    afterHearing(own, longer).state,
+    afterHearing(chosen, ["听取和审议消防法执法检查报告"]).state,
+  ]).toEqual(["done", "planned", "planned"])
+  expect([afterHearing(own, longer).alike.length, afterHearing(own, longer, { href: "" }).alike.length]).toEqual([1, 0])
 })
 
 test("one meeting settles the nearer of two lines, and a point is done when its lines are", () => {

@@ -7,7 +7,7 @@ import { yearPageData } from "@/lib/workflows/year/queries/page-data"
 import { proposalPageData } from "@/lib/workflows/year/queries/proposal"
 import { followLineInput, lineInput, yearPaperInput } from "@/lib/workflows/year/schema"
 import { followLine, makeLine } from "@/lib/workflows/year/store/become"
-import { deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
+import { countTopic, deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
 import { printYear } from "@/lib/workflows/year/store/papers"
 import { adoptProposal } from "@/lib/workflows/year/store/plan"
 import { freshDatabase } from "@/tests/support/database"
@@ -73,8 +73,34 @@ test("next year's plan is proposed, and its lines become a session, meetings and
   ])
   const later = at("2028-09-01", "10:00")
   expect([(await lineOf(august, later)).state, (await lineOf("law accounts", later)).state]).toEqual(["done", "done"])
+  const count = async (origin: string, eventId: string, counts: boolean, by = actor) =>
+    codeOf(await countTopic(by, { lineId: (await lineOf(origin)).id, eventId, counts }, later))
+  const [february, held] = meetings.map(({ eventId }) => eventId)
+  expect(await count("law accounts", held, false, session.checker)).toBe("not_allowed")
+  await count("law accounts", held, false)
+  expect(await lineOf("law accounts", later)).toMatchObject({ state: "overdue", alike: [{ id: held }] })
+  await count("law accounts", held, true)
+  expect((await lineOf("law accounts", later)).state).toBe("done")
+  expect(await count("law assets", february, true)).toBe("changed_meanwhile")
+  const similar = await db().agendaItem.create({
+    data: { meetingId: meetings[0].id, title: "国有资产汇报", position: 0 },
+  })
+  expect(await lineOf("law assets", later)).toMatchObject({ state: "planned", shownDay: "2028-10-01" })
+  expect([await count("law assets", february, true), await count("law assets", february, true)]).toEqual([
+    "accepted",
+    "accepted",
+  ])
+  expect([(await lineOf("law assets", later)).state, (await lineOf(`rhythm ${body.id} 2`, later)).state]).toEqual([
+    "done",
+    "done",
+  ])
+  await db().agendaItem.delete({ where: { id: similar.id } })
+  expect((await lineOf("law assets", later)).state).toBe("planned")
   accepted(await callOffMeeting(actor, { meetingId: meetings[1].id, revision: meetings[1].revision }, now))
   expect([(await lineOf(august)).state, (await lineOf("law accounts")).state]).toEqual(["calledOff", "planned"])
+
+  accepted(await deleteLine(actor, { lineId: (await lineOf("law filing")).id }, now))
+  expect(accepted(await adoptProposal(actor, { year, origins: ["law filing"] }, when)).count).toBe(1)
 
   const work = lineInput.parse({
     lineId: "own-line",

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "YearLine" ADD COLUMN     "notEventIds" TEXT[] DEFAULT ARRAY[]::TEXT[];
