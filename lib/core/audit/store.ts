@@ -2,6 +2,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { clientAddress } from "@/lib/platform/client-address"
+import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { editUnderWay, noteWritten } from "@/lib/platform/editing"
 import type { HandOut } from "./schema"
@@ -17,6 +18,7 @@ export type AuditRecord = {
 }
 
 const rowOf = (actor: Actor, record: AuditRecord, address: string | null) => ({
+  at: clock.now(),
   actorId: actorId(actor),
   actorName: actor.name,
   eventId: record.eventId ?? null,

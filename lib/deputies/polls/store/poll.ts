@@ -52,7 +52,7 @@ export const savePoll = (actor: Actor, input: z.output<typeof savePollInput>, no
     const data = { title, colour, setup: { ...pollRules.parse(input), items: items.value }, state: "draft" }
     const saved = before
       ? await tx.poll.update({ where: { id: before.id }, data })
-      : await tx.poll.create({ data: { eventId, meetingId, kind, ...data } })
+      : await tx.poll.create({ data: { eventId, meetingId, kind, ...data, createdAt: now } })
     await audit(before ? "poll.update" : "poll.create", {
       title,
       count,
@@ -90,12 +90,14 @@ export const annulPoll = pollStep<z.output<typeof annulElectionInput>>(
 /** Prepares the next round for what is not settled, with the same rules, on paper of another colour. Refuses poll_moved_on. */
 export const followPoll = pollStep(
   { action: "poll.follow", from: ["announced", "annulled"] },
-  async ({ tx, election: poll, all }, input) => {
+  async ({ tx, election: poll, all }, input, _, now) => {
     const setup = termsToFollow(poll)
     if (!setup || poll.followedIn) return refuse({ code: "poll_moved_on" })
     const { eventId, meetingId, kind, title } = poll
     const colour = freeColour([...all, poll, ...(await ballotsBeside(input, null, tx))])
-    await tx.poll.create({ data: { eventId, meetingId, kind, title, colour, setup, followsId: poll.id } })
+    await tx.poll.create({
+      data: { eventId, meetingId, kind, title, colour, setup, followsId: poll.id, createdAt: now },
+    })
     return accept({ count: setup.items.length })
   },
 )

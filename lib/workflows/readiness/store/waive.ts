@@ -6,6 +6,7 @@ import { coverOf, inForce } from "@/lib/core/findings/rules/cover"
 import type { Finding } from "@/lib/core/findings/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
 import type { unwaiveInput, WaiverWords, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
@@ -48,7 +49,7 @@ export async function writeWaiver(
   const until = waiverEnd(day, event)
   const who = { userId: actorId(actor), userName: actor.name, reason, until, members: [...members] }
   const where = { eventId_findingKey: { eventId, findingKey } }
-  await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who }, update: who })
+  await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who, createdAt: clock.now() }, update: who })
   await writeAudit(tx, actor, {
     eventId,
     action: "finding.waive",

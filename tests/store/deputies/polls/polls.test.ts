@@ -25,6 +25,7 @@ const draft = (day: OpeningDay, more: object) =>
 async function issued(day: OpeningDay, more: object) {
   await day.enter(DEPUTIES)
   const ask = { ...day.ask, ...accepted(await draft(day, more)) }
+  expect(await db().poll.count({ where: { eventId: day.eventId, createdAt: { not: NINE } } })).toBe(0)
   accepted(await approvePoll(day.organiser, ask, NINE))
   expect(codeOf(await issuePollBallots(day.organiser, { ...ask, issued: 5, headCountId: "" }, NINE))).toBe(
     "issued_not_present",

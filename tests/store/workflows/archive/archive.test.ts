@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto"
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test } from "vitest"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { shareClock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { openZip } from "@/lib/platform/xlsx/zip"
 import { lettersFor, paperOfLetter } from "@/lib/session/letters/queries"
@@ -13,6 +15,7 @@ import { beginGathering, saveArchiveRules, withdrawArchive } from "@/lib/workflo
 import { gatherArchive } from "@/lib/workflows/archive/store/gather"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { lessonPageData } from "@/lib/workflows/lessons/queries/page-data"
+import { archivePart } from "@/lib/workflows/lessons/store/archive"
 import { carryLessons } from "@/lib/workflows/lessons/store/carry"
 import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 import { keepByRule } from "@/lib/workflows/privacy/store/retention"
@@ -172,10 +175,14 @@ test("an event's lessons are listed, and those that are kept become tasks of the
   const lessons = await listed()
   expect(lessons.map(({ source }) => source).sort()).toEqual(["added", "incident", "late", "waived"])
   expect(lessons.find(({ source }) => source === "late").cause).toBe("“发出通知”逾期 1 天 15 小时完成")
+  shareClock(now.getTime() - Date.now())
+  onTestFinished(() => shareClock(0))
   for (const { source, key } of lessons)
     accepted(
       await decideLesson(organiser, { eventId, source, key, kept: source === "added" || source === "incident" }, when),
     )
+  const { event } = (await eventFor(organiser, eventId)) ?? expect.unreachable()
+  expect((await archivePart({ actor: organiser, event, ...when })).papers).toMatchObject([{ day: "2027-03-01" }])
 
   const members = { create: { userId: organiser.id } }
   const days = { startsOn: "2027-04-14", endsOn: "2027-04-15" }
