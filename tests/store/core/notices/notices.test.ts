@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest"
 import { main } from "@/lib/cli/main"
 import { delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { type ReceiptRow, receiptsFor } from "@/lib/core/notices/queries/receipts"
@@ -12,6 +13,7 @@ import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import type { AnswerFields } from "@/lib/core/presence/schema"
 import { db } from "@/lib/platform/db"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -122,6 +124,26 @@ describe("receipts", () => {
       answeredVersion: 1,
     })
     expect(await receiptOf("张三"), "untouched").toMatchObject({ standing: "attends", noticeVersion: 1 })
+  })
+
+  it("are not called outdated when they are a leave that was approved", async () => {
+    await published(session)
+    const answer = async (name: string, given: AnswerFields) =>
+      accepted(await enterAnswer(session.second, (await receiptOf(name)).recipientId, given, NOW))
+    const { presenceId } = await answer("王伟", fields("LEAVE", { reason: "住院" }))
+    await answer("李龚", fields("ATTEND"))
+    await db().meeting.update({ where: { id: session.debate }, data: { note: "带笔" } })
+    await published(session, later(60))
+    accepted(await decidePresence(session.organiser, presenceId, { decision: "APPROVED", note: "" }, NOW))
+    await db().noticeRecipient.updateMany({
+      where: { notice: { eventId: session.eventId } },
+      data: { readAt: later(61) },
+    })
+    const { event } = (await eventFor(session.organiser, session.eventId)) ?? expect.unreachable()
+    const outdated = JSON.stringify(
+      (await findingStream(event, db())).findings.filter(({ code }) => code === "receipt_outdated"),
+    )
+    expect([outdated.includes("王伟"), outdated.includes("李龚")]).toEqual([false, true])
   })
 
   it("can be entered by the office for somebody on the telephone, under its own name", async () => {
