@@ -230,7 +230,7 @@ export function circularLetter(
         landscape: true,
         columns: [...units.columns],
         rows: units.rows.map((row) => row.map(String)),
-        foot: "",
+        foot: t("figures.formula"),
       },
       ...(lagging.length > NAMED ? [{ title: t("circular.behind"), landscape: true, columns, rows, foot: "" }] : []),
     ],

@@ -104,8 +104,10 @@
   heading-of((part.title,))
   set text(size: 11pt)
   set par(leading: 4pt, justify: false)
+  // A form is filled in by hand, so its rows are taller.
+  let is-form = part.foot != "" and part.rows.flatten().any(cell => cell.trim() == "")
   table(
-    columns: part.columns.map(column => column.width * 1fr), stroke: 0.5pt, align: horizon, inset: (x: 4pt, y: if part.foot == "" { 5pt } else { 11pt }),
+    columns: part.columns.map(column => column.width * 1fr), stroke: 0.5pt, align: horizon, inset: (x: 4pt, y: if is-form { 11pt } else { 5pt }),
     ..if part.columns.any(column => column.header != "") { (table.header(..part.columns.map(column => align(center, text(font: heiti, column.header)))),) },
     ..part.rows.flatten().map(cell => table.cell(breakable: false, align: horizon + if cell.contains(figure-only) { center } else { left }, if cell == "" { v(1em) } else { cell })),
   )

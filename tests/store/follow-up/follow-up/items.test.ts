@@ -307,7 +307,8 @@ test("a circular without laggards has no section for them, and is signed on its 
     { issuer: "云溪县人大常委会办公室", day: ledger.day },
     words,
   )
-  const [first] = await textOf(renderPdf("letter", paper, { tags: false }))
+  const [first, annex] = await textOf(renderPdf("letter", paper, { tags: false }))
+  expect(annex?.boxes.map(({ text }) => text).join("")).toMatch(/应办结.*超期未销号.*截止当日到期/)
   expect(first?.boxes.map(({ text }) => text).join("")).toMatch(
     /没有红牌、黄牌事项。.*二、工作要求.*特此通报.*2033年5月31日/,
   )
