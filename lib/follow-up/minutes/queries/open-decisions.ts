@@ -1,7 +1,7 @@
-import { itemsWhere } from "@/lib/follow-up/follow-up/queries/items"
-import { type Item, STILL_OPEN } from "@/lib/follow-up/follow-up/schema/item"
+import { type Item, isStillOpen, STILL_OPEN } from "@/lib/follow-up/follow-up/schema/item"
 import { db, type Tx } from "@/lib/platform/db"
 import { isSameSeries } from "../rules/start"
+import { itemsOfDecisions } from "./decision-items"
 
 const SERIES = { title: true, startsAt: true, event: { select: { bodyId: true, kind: true } } } as const
 const markOf = ({ title, event }: { title: string; event: { bodyId: string | null; kind: string } }) => ({
@@ -14,16 +14,17 @@ const markOf = ({ title, event }: { title: string; event: { bodyId: string | nul
 export async function openDecisionsBefore(meetingId: string, tx: Tx = db()): Promise<Item[]> {
   const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: SERIES })
   if (!meeting?.startsAt) return []
-  const isOpen = { state: { in: [...STILL_OPEN] } }
-  const earlier = await tx.meeting.findMany({
-    where: {
-      startsAt: { lt: meeting.startsAt },
-      record: { parts: { some: { decisions: { some: { item: isOpen } } } } },
-    },
-    select: { ...SERIES, id: true },
+  const open = await tx.followUpItem.findMany({
+    where: { sourceKind: "decision", state: { in: [...STILL_OPEN] } },
+    select: { id: true, sourceId: true },
   })
-  const ids = earlier.filter((other) => isSameSeries(markOf(other), markOf(meeting))).map(({ id }) => id)
-  return ids.length === 0
-    ? []
-    : itemsWhere(tx, { ...isOpen, decision: { part: { minutes: { meetingId: { in: ids } } } } })
+  const earlier = await tx.minutesDecision.findMany({
+    where: {
+      OR: [{ itemId: { in: open.map(({ id }) => id) } }, { id: { in: open.map(({ sourceId }) => sourceId) } }],
+      part: { minutes: { meeting: { startsAt: { lt: meeting.startsAt } } } },
+    },
+    select: { id: true, itemId: true, part: { select: { minutes: { select: { meeting: { select: SERIES } } } } } },
+  })
+  const ofSeries = earlier.filter(({ part }) => isSameSeries(markOf(part.minutes.meeting), markOf(meeting)))
+  return (await itemsOfDecisions(tx, ofSeries)).map(({ item }) => item).filter(({ state }) => isStillOpen(state))
 }

@@ -1,3 +1,5 @@
+import { itemsWhere } from "@/lib/follow-up/follow-up/queries/items"
+import type { Item } from "@/lib/follow-up/follow-up/schema/item"
 import type { Letter } from "@/lib/generated/prisma/client"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { PaperGap } from "@/lib/kernel/official/gaps"
@@ -100,6 +102,14 @@ export async function opinionsOf(pageData: MinutesPageData, tx: Tx = db()): Prom
     return asSigned(proposed, letters)
   })
 }
+
+/** The items that wait for the answers to these opinions. The `sourceId` of each is the id of the signed paper. */
+export const itemsOfOpinions = (opinions: readonly ProposedOpinion[], tx: Tx = db()): Promise<Item[]> =>
+  itemsWhere(tx, {
+    sourceKind: "opinion",
+    sourceId: { in: opinions.flatMap(({ signed }) => signed?.id ?? []) },
+    state: { not: "withdrawn" },
+  })
 
 export function opinionGaps({ addressee, issuer, body }: Opinion, meetingId: string): PaperGap[] {
   const t = wordsFor("zh-CN", "minutes.opinion")

@@ -12,6 +12,10 @@ export type DecisionReading = {
   readonly units: readonly string[]
   /** 协办 */
   readonly helpers: readonly string[]
+  /** The `units`, when each has the task by itself (分别) and by the same day. Each of them gets an item. */
+  readonly each: readonly string[]
+  /** What reads like a unit that helps or has the task by itself, and is not in the directory. */
+  readonly unknown: readonly string[]
   readonly dues: readonly { readonly words: string; readonly due: string }[]
 }
 
@@ -73,6 +77,32 @@ function helpersIn(text: string, units: readonly Candidate[]): string[] {
   return [...new Set(mentions.filter((own) => helps(own) || isAlong(own)).map(({ name }) => name))]
 }
 
+const APART = /^(?:等(?:单位|部门)?)?[要应须]?(?:分别|各自)/
+/** 3月底、6月底前, of which only one is read as a limit. */
+const SEVERAL_DAYS = /[月底旬日前内][、和及][于在]?[\d一二三四五六七八九十年]/
+/** The shortest words that end as the name of a unit does. */
+const NAME =
+  "[^，。；：、,;和与及对就在于\\s]{2,20}?(?:局|委员会|委|办公室|办事处|办|院|厅|中心|公司|集团|街道|政府|镇|乡|部|大队|支队)"
+const NAMES = `${NAME}(?:[、和与及]${NAME})*`
+const LISTS = [
+  new RegExp(`会同(${NAMES})`, "g"),
+  new RegExp(`(?:^|[，。；：]|请|由|责成|要求)(${NAMES})(?=${HELPS.source.slice(1)}|${APART.source.slice(1)})`, "g"),
+]
+const NO_NAME = /^(?:各|有关|相关|其他)/
+
+/** The names in lists of helpers, or before 分别, in which no unit of the directory is found. */
+function unknownIn(text: string, units: readonly Candidate[]): string[] {
+  const known = "已知局"
+  const masked = mentionsIn(text, units).reduce(
+    (rest, { at, end }) => rest.replaceAll(text.slice(at, end), known),
+    text,
+  )
+  const names = LISTS.flatMap((list) => [...masked.matchAll(list)]).flatMap(([, list = ""]) => list.split(/[、和与及]/))
+  return [...new Set(names.map((name) => name.replace(/^(?:请|由|责成|会议要求)/, "")))].filter(
+    (name) => !name.includes(known) && !NO_NAME.test(name),
+  )
+}
+
 const LEAD_IN = /^(?:请|务必|必须|须|需要?|应当?|要|争取|力争|确保)?(?:赶?在|于)?/
 
 /** The limits that the sentence sets (月底前, 两周内), or else the days for which it plans something. */
@@ -89,11 +119,16 @@ function duesIn(text: string, context: DecisionContext): DecisionReading["dues"]
 }
 
 /** Reads unit and deadline from a decision. They are only proposed: nothing is stored until somebody confirms it. */
-export const readDecision = (text: string, context: DecisionContext): DecisionReading => ({
-  units: unitsIn(text, context.units),
-  helpers: helpersIn(text, context.units),
-  dues: duesIn(text, context),
-})
+export function readDecision(text: string, context: DecisionContext): DecisionReading {
+  const units = unitsIn(text, context.units)
+  const helpers = helpersIn(text, context.units)
+  const dues = duesIn(text, context)
+  const isApart = mentionsIn(text, context.units).some(
+    ({ name, end }) => units.includes(name) && APART.test(text.slice(end)),
+  )
+  const each = isApart && units.length > 1 && dues.length < 2 && !SEVERAL_DAYS.test(text) ? units : []
+  return { units, helpers, each, unknown: unknownIn(text, context.units), dues }
+}
 
 type Stored = Readonly<Record<"unit" | "due", string>>
 

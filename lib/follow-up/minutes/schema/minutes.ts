@@ -84,6 +84,8 @@ export const opinionSignInput = ofItem.extend({
   issuer: line(LONGEST.issuer),
   series: line(LONGEST.series),
   months: z.int().min(1).max(12),
+  /** Who follows up the answer. Without one, no item is opened. */
+  supervisorId: z.string().max(64).optional(),
   /** Without it, the proposed text is signed. */
   text: z.string().max(LONGEST.opinion).optional(),
 })

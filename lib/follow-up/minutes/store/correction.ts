@@ -4,8 +4,11 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { LetterContent } from "@/lib/session/letters/schema"
 import type { LetterPaper } from "@/lib/session/letters/schema/paper"
+import { decisionContextFor } from "../queries/decision-context"
+import { itemsOfDecisions } from "../queries/decision-items"
 import { concernedBy } from "../rules/correction"
 import { saysDecision } from "../rules/paper"
+import { readDecision } from "../rules/read-decision"
 import { itemWords } from "./decisions"
 import type { InMinutes } from "./open"
 
@@ -25,17 +28,30 @@ export async function noteCorrection({ tx, row, event }: InMinutes, content: Let
 }
 
 /** The items of the decisions that read differently now, or are gone. One that is gone loses its item. */
-async function rewordedDecisions({ tx, row, written }: InMinutes, issued: LetterPaper): Promise<Reworded[]> {
+async function rewordedDecisions(pageData: InMinutes, actor: Actor, issued: LetterPaper): Promise<Reworded[]> {
+  const { tx, row, written } = pageData
   const decisions = written.items.flatMap((item) => item.decisions)
   const where = { part: { minutesId: row.id }, itemId: { not: null }, id: { notIn: decisions.map(({ id }) => id) } }
-  const gone = await tx.minutesDecision.findMany({ where, select: { itemId: true } })
+  const gone = await itemsOfDecisions(tx, await tx.minutesDecision.findMany({ where }))
   await tx.minutesDecision.updateMany({ where, data: { itemId: null } })
+  const changed = await itemsOfDecisions(
+    tx,
+    decisions.filter((decision) => !saysDecision(issued, decision)),
+  )
+  const helping = changed.flatMap(({ item }) => item.helpers.map(({ name }) => ({ unit: name })))
+  const context = await decisionContextFor(actor, pageData, tx, [...decisions, ...helping])
   return [
-    ...decisions
-      .filter((decision) => !saysDecision(issued, decision))
-      .map(({ itemId, text, due }) => ({ itemId, words: itemWords(text), due })),
-    ...gone.map(({ itemId }) => ({ itemId, words: null })),
-  ].flatMap(({ itemId, ...change }) => (itemId === null ? [] : { itemId, ...change }))
+    ...changed.map(({ item, decision: { text, due } }) => ({
+      itemId: item.id,
+      words: itemWords(text),
+      due,
+      helpers: {
+        were: readDecision(item.demand || item.title, context).helpers,
+        are: readDecision(text, context).helpers,
+      },
+    })),
+    ...gone.map(({ item }) => ({ itemId: item.id, words: null })),
+  ]
 }
 
 type Sending = {
@@ -60,7 +76,7 @@ export async function sendCorrection(
   const itemHearers = await rewordItems(
     tx,
     actor,
-    await rewordedDecisions(pageData, issued),
+    await rewordedDecisions(pageData, actor, issued),
     correction?.reason ?? "",
     now,
   )

@@ -12,9 +12,11 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
-import { decisionContext } from "../queries/decision-context"
+import { decisionContext, decisionContextFor } from "../queries/decision-context"
+import { itemsOfDecisions } from "../queries/decision-items"
 import { shortDecision } from "../rules/gaps"
 import { contradictionsOf, contradicts, readDecision } from "../rules/read-decision"
+import { namesUnit } from "../rules/unit-forms"
 import { type decisionInput, minutesPath } from "../schema/minutes"
 import { changeMinutes, type InMinutes } from "./open"
 
@@ -132,7 +134,7 @@ export const itemWords = (text: string): { title: string; demand: string } => ({
 export const decisionsToHandOver = ({ items }: InMinutes["written"]) =>
   items.flatMap(({ decisions }) => decisions).filter(({ itemId, gaps }) => itemId === null && gaps.length === 0)
 
-/** Opens a follow-up item for each decision that has none and lacks nothing. Refusals: those of `openItemIn`. */
+/** Opens a follow-up item for each decision that has none and lacks nothing, and one for each unit that has it by itself. Refusals: those of `openItemIn`. */
 export async function handOverDecisions(
   { tx, written, meeting, ground, day, event }: InMinutes,
   actor: Actor,
@@ -143,9 +145,10 @@ export async function handOverDecisions(
   const chairs = resolveScope(meeting.scopes, participants, ["CHAIR"])
   const [chair, coChair] = participants.filter(({ id }) => chairs.has(id))
   const decisions = decisionsToHandOver(written)
-  const context = await decisionContext({ day, event, ground }, tx, decisions)
+  const context = await decisionContextFor(actor, { day, event, ground }, tx, decisions)
   for (const decision of decisions) {
     const { id, text, unit, ownerId, owner, supervisorId, due } = decision
+    const { helpers, each } = readDecision(text, context)
     const draft = {
       ...itemWords(text),
       sourceKind: "decision",
@@ -155,9 +158,7 @@ export async function handOverDecisions(
       // By name only: the decision is the meeting's, so its chair gets no right to extend it.
       askerName: chair && !coChair ? cut(chair.name, ITEM_LIMITS.name) : "",
       unit,
-      helpers: readDecision(text, context)
-        .helpers.slice(0, ITEM_LIMITS.helpers)
-        .map((name) => ({ unit: name })),
+      helpers: helpers.slice(0, ITEM_LIMITS.helpers).map((name) => ({ unit: name })),
       ownerId,
       ownerName: owner,
       supervisorId: supervisorId ?? "",
@@ -168,6 +169,11 @@ export async function handOverDecisions(
     const item = await openItemIn(tx, actor, draft, now)
     if (!item.ok) return item
     await tx.minutesDecision.update({ where: { id }, data: { itemId: item.value.id } })
+    const opened = await itemsOfDecisions(tx, [{ id, itemId: item.value.id }])
+    for (const other of each.filter((name) => !opened.some((known) => namesUnit(known.item.unit, name)))) {
+      const own = await openItemIn(tx, actor, { ...draft, unit: other, ownerId: null, ownerName: "" }, now)
+      if (!own.ok) return own
+    }
   }
   return accept(null)
 }

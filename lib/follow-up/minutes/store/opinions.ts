@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { openItemIn } from "@/lib/follow-up/follow-up/store/open-item"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { officialDate } from "@/lib/kernel/official/dates"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -6,19 +7,21 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { plannedParts } from "@/lib/session/letters/rules/draft"
 import { letterContent } from "@/lib/session/letters/schema"
 import { checkPrintable, takeNumber } from "@/lib/session/letters/store/signing"
-import { opinionsOf } from "../queries/opinions"
+import { itemsOfOpinions, opinionsOf } from "../queries/opinions"
 import { opinionBody, opinionPaper, opinionText } from "../rules/opinion"
-import { LONGEST, type opinionSignInput } from "../schema/minutes"
+import { LONGEST, minutesPath, type opinionSignInput } from "../schema/minutes"
+import { itemWords } from "./decisions"
 import { maySign } from "./issue"
 import { inMinutes } from "./open"
 
 /**
- * 签发 of a 审议意见 from issued minutes, by somebody who wrote none of them. Signed again, it keeps its number. Refusals: letter_own,
- * opinion_too_early, changed_meanwhile, opinion_empty, letter_lacks, and those of signing.ts.
+ * 签发 of a 审议意见 from issued minutes, by somebody who wrote none of them. Signed again, it keeps its number. With a supervisor,
+ * each addressee gets a follow-up item for its answer, once. Refusals: letter_own,
+ * opinion_too_early, changed_meanwhile, opinion_empty, letter_lacks, and those of signing.ts and `openItemIn`.
  */
 export const signOpinion = (
   actor: Actor,
-  { meetingId, partId, revision, serial, text, ...typed }: z.output<typeof opinionSignInput>,
+  { meetingId, partId, revision, serial, text, supervisorId, ...typed }: z.output<typeof opinionSignInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   inMinutes<null>(actor, meetingId, now, maySign, async (pageData) => {
@@ -51,9 +54,29 @@ export const signOpinion = (
       opinion: { partId, months, text: opinionText(body), source: proposed.source },
     })
     const data = { ...signature, signedAt: now, paper, content, authorIds: row.authorIds }
-    await (proposed.signed
+    const letter = await (proposed.signed
       ? tx.letter.update({ where: { id: proposed.signed.id }, data, select: { id: true } })
       : tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } }))
     await pageData.audit("sign_opinion", { after: { number: number.value } })
+    if (!supervisorId || (await itemsOfOpinions([proposed], tx)).length > 0) return accept(null)
+    for (const unit of new Set(
+      addressees
+        .split(/[、，,；;]/)
+        .map((name) => name.trim())
+        .filter(Boolean),
+    )) {
+      const draft = {
+        ...itemWords(`研究处理对${proposed.report}的审议意见，并向常委会提出书面报告`),
+        sourceKind: "opinion",
+        sourceId: letter.id,
+        sourceText: `审议意见（${number.value}）`,
+        sourcePath: `${minutesPath(meetingId)}/issue`,
+        unit,
+        supervisorId,
+        deadline: `${months}个月`,
+      } as const
+      const item = await openItemIn(tx, actor, draft, now)
+      if (!item.ok) return item
+    }
     return accept(null)
   })

@@ -94,3 +94,20 @@ test.each([
   const units = ["县财政局", "县教育局", "县水利局"].map((name) => searchableUnit(name))
   expect(readDecision(text, { saidOn: "2026-12-30", ownDays: [], units }).helpers).toEqual(expected)
 })
+
+test.each([
+  ["县财政局、县教育局分别于年底前完成整改。", ["县财政局", "县教育局"], []],
+  ["请县财政局和县教育局各自排查。", ["县财政局", "县教育局"], []],
+  ["县财政局、县教育局于年底前完成整改。", [], []],
+  ["县财政局牵头，县教育局、县水利局分别配合。", [], []],
+  ["县财政局、县教育局分别于3月底前、6月底前完成整改。", [], []],
+  ["县财政局、县文旅局分别于年底前完成整改。", [], ["县文旅局"]],
+  ["县教育局会同县住建局在3个月内完成排查。", [], ["县住建局"]],
+  ["由县教育局会同县水利局、城关街道和县住建局排查。", [], ["城关街道", "县住建局"]],
+  ["县财政局牵头，县住建局、县水利局配合。", [], ["县住建局"]],
+  ["县财政局会同有关部门排查，各乡镇配合。", [], []],
+  ["县财政局会同县水利局对各中心开展排查。", [], []],
+])("the units that each have a task, and the names that are not known, in %s", (text, each, unknown) => {
+  const units = ["县财政局", "县教育局", "县水利局"].map((name) => searchableUnit(name))
+  expect(readDecision(text, { saidOn: "2026-12-30", ownDays: [], units })).toMatchObject({ each, unknown })
+})

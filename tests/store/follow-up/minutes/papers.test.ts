@@ -4,10 +4,12 @@ import { expect, test } from "vitest"
 import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import { voteInput } from "@/lib/day/votes/schema/vote"
 import { recordVote } from "@/lib/day/votes/store/vote"
+import { itemsWhere } from "@/lib/follow-up/follow-up/queries/items"
 import { decisionChoices } from "@/lib/follow-up/minutes/queries/choices"
 import { paperGapsOf } from "@/lib/follow-up/minutes/queries/gaps"
 import { itemsBehind } from "@/lib/follow-up/minutes/queries/items-behind"
 import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
+import { openDecisionsBefore } from "@/lib/follow-up/minutes/queries/open-decisions"
 import { opinionsOf } from "@/lib/follow-up/minutes/queries/opinions"
 import { minutesBody } from "@/lib/follow-up/minutes/rules/paper"
 import { readDecision } from "@/lib/follow-up/minutes/rules/read-decision"
@@ -165,7 +167,60 @@ test.each([
   accepted(await sign())
   expect((await read()).paper?.body.at(-1)?.text).toBe(text)
   expect(await item()).toMatchObject({ title: text, due })
-  expect(await itemsBehind(await read())).toMatchObject(behind)
+  expect(await itemsBehind(organiser, await read())).toMatchObject(behind)
+})
+
+/** Issues minutes with this decision, as an administrator who sees the whole directory. */
+async function issuedWith(name: string, text: string) {
+  const minutes = await begun(name, [{ ...DECIDED, text }])
+  const { organiser, checker, meetingId, partId, read, seen } = minutes
+  const chief = { ...organiser, role: "ADMINISTRATOR" } as const
+  const sign = async () =>
+    accepted(
+      await signMinutes(checker, { ...(await seen()), acceptedGaps: gapsKey(paperGapsOf(await read()).toSign) }, NOW),
+    )
+  await sign()
+  accepted(await issueMinutes(chief, await seen(), NOW))
+  const correct = async (to: string) => {
+    accepted(await stepMinutes(organiser, { meetingId, step: "correct" }, NOW))
+    await db().minutesPart.update({ where: { id: partId }, data: { blocks: [{ ...DECIDED, text: to }] } })
+    accepted(await stepMinutes(organiser, { meetingId, step: "submit", signerId: checker.id, reason: "笔误" }, NOW))
+    await sign()
+  }
+  const items = async () =>
+    (await itemsWhere(db(), { sourcePath: { contains: meetingId } })).sort((a, b) => a.number - b.number)
+  return { ...minutes, correct, items, behind: async () => itemsBehind(chief, await read()) }
+}
+
+test("helping units reach the item, also from a correction, and one that is not known is named", async () => {
+  await db().person.create({ data: { name: "王磊", unit: "县住房和城乡建设局" } })
+  await db().unit.createMany({ data: [{ name: "县林业局" }, { name: "县气象局" }], skipDuplicates: true })
+  const { correct, items, behind } = await issuedWith("helped", "县交通局会同县住建局、县森林局于3月底前修路。")
+  const helpers = async () => (await items())[0]?.helpers.map(({ name }) => name).sort()
+  expect(await helpers()).toEqual(["县住房和城乡建设局"])
+  expect(await behind()).toMatchObject([{ lacking: ["县森林局"] }])
+  const { id: unitId } = await db().unit.findUniqueOrThrow({ where: { name: "县气象局" } })
+  await db().followUpHelper.create({ data: { itemId: (await items())[0].id, unitId, fromOn: "2027-01-13" } })
+  await correct("县交通局会同县林业局于3月底前修路。")
+  expect([await helpers(), await behind()]).toEqual([["县林业局", "县气象局"], []])
+})
+
+test("a decision for two units, each by itself, is an item for each, which a correction and the next meeting reach", async () => {
+  await db().unit.createMany({ data: [{ name: "县林业局" }, { name: "县气象局" }], skipDuplicates: true })
+  const { correct, items, behind, eventId, meetingId } = await issuedWith(
+    "each",
+    "县交通局、县林业局分别于3月底前整改。",
+  )
+  expect((await items()).map(({ unit, due }) => unit + due)).toEqual(["县交通局2027-03-31", "县林业局2027-03-31"])
+  const text = "县交通局、县林业局、县气象局分别于3月底前完成整改。"
+  await correct(text)
+  expect((await items()).map(({ title }) => title)).toEqual([text, text])
+  expect(await behind()).toMatchObject([{ lacking: ["县气象局"] }])
+  const { title, kind } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  const times = { startsAt: at("2027-01-15", "09:00"), endsAt: at("2027-01-15", "10:00") }
+  const next = await db().meeting.create({ data: { eventId, title, kind, ...times } })
+  const open = (await openDecisionsBefore(next.id)).filter((item) => item.title === text)
+  expect(open.map(({ unit }) => unit).sort()).toEqual(["县交通局", "县林业局"])
 })
 
 test("an opinion is signed as its signer has worded it, until the minutes change", async () => {
@@ -189,6 +244,14 @@ test("an opinion is signed as its signer has worded it, until the minutes change
   expect(signed?.paper.body.slice(1, -1).map(({ text }) => text)).toEqual(["部分村尚未动工。", "（见附件）"])
   expect(signed).toMatchObject({ isStale: false, paper: { tables: [{ rows: [["南坪", "3"]] }] } })
   expect(body[0]?.text).toBe("部分村尚未动工。")
+  const followed = () => itemsWhere(db(), { sourceKind: "opinion", sourceId: signed?.id })
+  expect(await followed()).toEqual([])
+  const following = { ...typed, text: "部分村尚未动工。", addressee: "县政府、县法院", supervisorId: checker.id }
+  expect(codeOf(await signOpinion(checker, { ...following, supervisorId: "nobody" }, NOW))).toBe("item_no_supervisor")
+  for (const _ of [1, 2]) accepted(await signOpinion(checker, following, NOW))
+  expect((await followed()).map(({ unit }) => unit).sort()).toEqual(["县政府", "县法院"])
+  // 13 March 2027 is a Saturday.
+  expect((await followed())[0]).toMatchObject({ due: "2027-03-15", title: expect.stringContaining("农村公路建设") })
   await db().minutesPart.update({ where: { id: partId }, data: { blocks: [DECIDED] } })
   expect(await opinion()).toMatchObject({ signed: { isStale: true }, body: [{ text: DECIDED.text }] })
 })

@@ -60,16 +60,29 @@ function OwnerField({ given, deadIds }: { given?: string; deadIds: readonly stri
 const onlyOf = <Thing,>(things: readonly Thing[]): Thing | undefined => (things.length === 1 ? things[0] : undefined)
 
 /** What was read from the sentence, for checking. */
-function Reading({ reading: { units, dues }, supervisor }: { reading: DecisionReading; supervisor?: string }) {
+function Reading({ reading: { units, dues, each }, supervisor }: { reading: DecisionReading; supervisor?: string }) {
   const t = useTranslations("minutes.decision")
   const locale = useLocale()
   const days = dues.map(({ words, due }) => t("readDay", { words, day: officialDay(due, locale) }))
   const facts = [
-    t("readUnit", { count: units.length, names: listed(units, locale) }),
+    each.length === 0 && t("readUnit", { count: units.length, names: listed(units, locale) }),
     t("readDue", { count: days.length, days: listed(days, locale) }),
     supervisor && t("supervisedBy", { name: supervisor }),
   ]
   return <p className="m-0 break-words text-blue text-sm">{t("read", { facts: facts.filter(Boolean).join(" · ") })}</p>
+}
+
+/** The further units that the sentence takes into the follow-up, and the names that it cannot take. */
+function OtherUnits({ reading }: { reading: DecisionReading }) {
+  const t = useTranslations("minutes.decision")
+  const locale = useLocale()
+  return (["each", "helpers", "unknown"] as const)
+    .filter((part) => reading[part].length > 0)
+    .map((part) => (
+      <p key={part} className={`m-0 break-words text-sm ${part === "unknown" ? "text-amber" : "text-blue"}`}>
+        {t(part, { names: listed(reading[part], locale) })}
+      </p>
+    ))
 }
 
 /** Who answers for one decision, what it still lacks, and the form for both. */
@@ -83,7 +96,7 @@ export function DecisionRow({
   const t = useTranslations("minutes")
   const locale = useLocale()
   const reading = useMemo(() => readDecision(text, context), [text, context])
-  const unit = onlyOf(reading.units)
+  const unit = reading.each.find((name) => name === decision?.unit) ?? reading.each[0] ?? onlyOf(reading.units)
   const due = onlyOf(reading.dues)?.words
   const differs = decision !== undefined && contradicts(reading, decision)
   const isOpen = editable && (!decision?.itemId || differs)
@@ -97,7 +110,11 @@ export function DecisionRow({
   }
   const supervisor = supervisors.find(({ id }) => id === proposed.supervisorId)?.name
   const mayConfirm =
-    isAsked && reading.units.length < 2 && reading.dues.length < 2 && proposed.unit !== "" && proposed.due !== ""
+    isAsked &&
+    (unit !== undefined || reading.units.length === 0) &&
+    reading.dues.length < 2 &&
+    proposed.unit !== "" &&
+    proposed.due !== ""
   // What is shown for checking is not called missing.
   const shown = { owner: "", unit, supervisor, due }
   const gaps = (decision?.gaps ?? (["unit", "supervisor", "due"] as const)).filter((gap) => !(isAsked && shown[gap]))
@@ -115,6 +132,7 @@ export function DecisionRow({
         <p className="m-0 break-words text-ink-2 text-sm">{facts?.filter(Boolean).join(" · ")}</p>
         {differs ? <p className="m-0 text-amber text-sm">{t("decision.differs")}</p> : null}
         {isAsked ? <Reading reading={reading} supervisor={supervisor} /> : null}
+        {decision?.itemId ? null : <OtherUnits reading={reading} />}
         <HowCounted steps={decision?.steps ?? []} />
       </div>
       {mayConfirm ? (

@@ -8,11 +8,12 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { mayWriteMinutes } from "@/lib/follow-up/minutes/policy"
 import { paperGapsOf } from "@/lib/follow-up/minutes/queries/gaps"
 import { itemsBehind } from "@/lib/follow-up/minutes/queries/items-behind"
-import { opinionsOf } from "@/lib/follow-up/minutes/queries/opinions"
+import { itemsOfOpinions, opinionsOf } from "@/lib/follow-up/minutes/queries/opinions"
 import { gapsOf } from "@/lib/follow-up/minutes/rules/gaps"
 import { minutesFilePath, minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import { paperOfMinutes } from "@/lib/follow-up/minutes/store/files"
@@ -93,6 +94,7 @@ export default async function IssuePage(props: MinutesPageProps) {
   if (!row) redirect(path)
   const gaps = stage === "issued" ? [] : gapsOf(pageData.written)
   const paperGaps = stage === "issued" ? { toSign: [], toSend: [] } : paperGapsOf(pageData)
+  const opinions = await opinionsOf(pageData)
   const signed =
     row.letter?.signedAt &&
     letters("signedBy", { name: row.letter.signedBy, time: momentLabel(row.letter.signedAt, event.zone, locale) })
@@ -123,14 +125,14 @@ export default async function IssuePage(props: MinutesPageProps) {
           </ul>
         </Callout>
       ) : null}
-      {(await itemsBehind(pageData)).map(({ itemId, text, supervisor, unit, due }) => (
+      {(await itemsBehind(actor, pageData)).map(({ itemId, text, supervisor, unit, due, lacking }) => (
         <Callout
           key={itemId}
           tone="amber"
-          title={t("correction.behind", {
+          title={t(unit || due ? "correction.behind" : "correction.lacking", {
             text,
             supervisor,
-            what: listed([unit, due && officialDay(due, locale)].filter(Boolean), locale),
+            what: listed([unit, due && officialDay(due, locale), ...lacking].filter(Boolean), locale),
           })}
           action={
             <LinkButton size="sm" href={itemPath(itemId)}>
@@ -182,7 +184,13 @@ export default async function IssuePage(props: MinutesPageProps) {
         ) : null}
         <PaperText paper={paperOfMinutes(pageData, clock.now())} />
       </Panel>
-      <Opinions actor={actor} pageData={pageData} opinions={await opinionsOf(pageData)} />
+      <Opinions
+        actor={actor}
+        pageData={pageData}
+        opinions={opinions}
+        supervisors={await supervisorsFor(actor)}
+        items={await itemsOfOpinions(opinions)}
+      />
     </MinutesFrame>
   )
 }
