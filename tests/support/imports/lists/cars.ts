@@ -60,6 +60,7 @@ export const CARS = [
       odometer: String(1000 + pick(9000)),
       inspectionUntil: dayOf(pick),
       driver: ["贺志刚", "吴一凡", "无固定"][pick(3)],
+      licence: "C1",
       排量: ["1.8T", "2.0L"][pick(2)],
     }),
   },

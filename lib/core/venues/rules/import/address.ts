@@ -1,3 +1,5 @@
+import { withoutEnd } from "@/lib/kernel/gaps"
+
 const NUMERAL = "[\\d一二三四五六七八九十两]"
 const FLOOR = `(?:地下|负|第|-|B)?${NUMERAL}{1,3}\\s?(?:楼|层|F\\b)`
 const BUILDING = "楼|大厦|中心|馆|酒店|饭店|山庄|招待所|[会礼]堂|大院|党校|[栋幢]|[A-Z]座|hotel|building|cent(?:re|er)"
@@ -15,5 +17,5 @@ export function splitLocation(text: string): { building: string; rest: string } 
 export function splitAddress(address = ""): { site: string; within: string } {
   const floorAt = address.search(FIRST_FLOOR)
   if (floorAt < 0) return { site: address, within: "" }
-  return { site: address.slice(0, floorAt).replace(/[\s,，、·/]+$/u, ""), within: address.slice(floorAt) }
+  return { site: withoutEnd(address.slice(0, floorAt), /[\s,，、·/]/u), within: address.slice(floorAt) }
 }
