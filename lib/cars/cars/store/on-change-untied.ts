@@ -16,8 +16,11 @@ type Untied = { readonly request: CarRequest; readonly line: AnswerLine }
 
 /** A ride that somebody has asked for themselves may be for a meeting that moves, although nothing ties it to that. */
 export async function leftBehind({ before, moved, event, now }: Change, tx: Tx): Promise<Untied[]> {
-  const spans = before.meetings.flatMap(({ id, from, to }) =>
-    from !== null && to !== null && moved.some((other) => other.id === id)
+  const spans = before.meetings.flatMap(({ id, from, to, cancelled }) =>
+    from !== null &&
+    to !== null &&
+    !cancelled &&
+    moved.some((other) => other.id === id && (other.cancelled || other.from !== from || other.to !== to))
       ? { at: { gte: midnightOf(fromMinutes(from), event.zone), lte: fromMinutes(to) } }
       : [],
   )

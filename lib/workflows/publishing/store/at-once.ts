@@ -31,14 +31,23 @@ const keptWithStep = z.object({
   atOnce: z.object({ meetingId: z.string(), kept: z.record(z.string(), z.unknown()) }).optional(),
 })
 
-/** Asks what follows from these meetings, as they will be. Writes nothing. */
-async function answersTo(writing: Writing, read: KnownPlan, moved: readonly MeetingPlan[]): Promise<Given> {
+type Hours = Pick<MeetingPlan, "from" | "to">
+
+/** Asks what follows from these meetings, as they will be. `were`: their hours, where the draft has the new ones already. Writes nothing. */
+async function answersTo(
+  writing: Writing,
+  read: KnownPlan,
+  moved: readonly MeetingPlan[],
+  were?: Hours,
+): Promise<Given> {
   const { tx, event, now } = writing
   const [first] = moved
   if (!first) return { writing, answers: [] }
   const { meetings } = read
   const before = {
-    meetings,
+    meetings: meetings.map((meeting) =>
+      moved.some(({ id }) => id === meeting.id) ? { ...meeting, ...were } : meeting,
+    ),
     participants: (await read.roster()).participants,
     presence: await presenceOf(event.id, tx),
   }
@@ -68,12 +77,13 @@ async function answersTo(writing: Writing, read: KnownPlan, moved: readonly Meet
 async function ask(
   { tx, actor, eventId, meetingId, now }: OfMeeting,
   supposed: Partial<MeetingPlan>,
+  were?: Hours,
 ): Promise<Outcome<Given>> {
   const opened = await openMeetings(tx, actor, eventId)
   if (!opened.ok) return opened
   const meeting = opened.value.find(meetingId)
   const writing = { tx, actor, event: opened.value.event, now }
-  return accept(await answersTo(writing, opened.value, meeting ? [{ ...meeting, ...supposed }] : []))
+  return accept(await answersTo(writing, opened.value, meeting ? [{ ...meeting, ...supposed }] : [], were))
 }
 
 /** Returns what each answer keeps. */
@@ -83,9 +93,9 @@ async function applyAgreed({ writing, answers }: Given): Promise<Record<string, 
   return kept
 }
 
-/** Lets the office's records follow a meeting that has just been moved or cancelled, once the user has agreed. */
-export async function followAtOnce(changing: OfMeeting): Promise<Outcome<unknown>> {
-  const given = await ask(changing, {})
+/** Lets the office's records follow a meeting that has just been moved from the hours that `were`, or cancelled, once the user has agreed. */
+export async function followAtOnce(changing: OfMeeting, were?: Hours): Promise<Outcome<unknown>> {
+  const given = await ask(changing, {}, were)
   return given.ok ? accept(await applyAgreed(given.value)) : given
 }
 

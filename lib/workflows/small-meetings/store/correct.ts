@@ -6,6 +6,7 @@ import { officeShares } from "@/lib/core/office/queries/settings"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
@@ -75,7 +76,8 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
       before: seen,
       now,
     })
-    const followed = written.ok ? await followAtOnce({ tx, actor, eventId, meetingId: before.id, now }) : written
+    const were = { from: before.startsAt && toMinutes(before.startsAt), to: before.endsAt && toMinutes(before.endsAt) }
+    const followed = written.ok ? await followAtOnce({ tx, actor, eventId, meetingId: before.id, now }, were) : written
     return followed.ok ? passOn(tx, actor, before.id, now) : followed
   })
 

@@ -62,9 +62,9 @@ async function riderTo(place: string, day: string) {
     request,
     home: async () =>
       (await (await homeAnswer(path, new Request(`http://localhost${path}`))).text()).replace(/(<[^>]*>)+/g, " "),
-    move: async () => {
+    move: async (to: object = { from: "14:30", to: "16:30" }) => {
       const small = await smallMeetingFor(admin, meetingId)
-      const change = { meetingId, revision: small.meeting.revision, from: "14:30", to: "16:30" }
+      const change = { meetingId, revision: small.meeting.revision, ...to }
       accepted(await correctMeeting(admin, { ...(await formOfMeeting(admin, small)), ...change }, NOW))
     },
   }
@@ -81,6 +81,14 @@ test("a ride to another place stays when the meeting moves, and its rider is war
   await move()
   expect((await request()).at).toBe(toMinutes(at("2027-03-10", "08:30")))
   expect(await home()).toMatch(/08:30 的用车未随会议调整/)
+})
+
+test("its rider is warned too when the meeting goes to another day, and not when only its title changes", async () => {
+  const { move, home } = await riderTo("东山镇", "2027-03-15")
+  await move({ title: "农村公路座谈会" })
+  expect.soft(await home()).not.toMatch(/未随会议调整/)
+  await move({ day: "2027-03-16" })
+  expect(await home()).toMatch(/3月15日.{0,5}08:30 的用车未随会议调整/)
 })
 
 test("a home shows the meeting below the ride that comes before it", async () => {
