@@ -19,6 +19,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, interval, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
+import { untimedOf } from "../rules/late-taps"
 import { openDoubts } from "../rules/readings"
 import { minutesWaited } from "../rules/waiting"
 import { THE_OFFICE } from "../schema/money"
@@ -126,6 +127,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
   const ofTrips = <Row extends { tripId: string | null }>(rows: readonly Row[]) =>
     groupedBy(rows, ({ tripId }) => tripId)
   const records = ofTrips(await tx.tripRecord.findMany({ where: { trip: where } }))
+  const taps = ofTrips(await tx.driverReport.findMany({ where: { trip: where, kind: { in: ["out", "in"] } } }))
   const readings = ofTrips(await readingsOf(tx, { ids: trips.map(({ id }) => id) }))
   const entries = ofTrips(await entriesOf(tx, { trip: where }))
   const corrections = ofTrips(
@@ -151,12 +153,13 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
     const plannedWait = waits.length > 0 ? minutesOf([trip]) - minutesOf(uncovered(trip, waits)) : 0
     const vehicle = vehicleOf(trip.vehicleId)
     const [stored] = records.get(trip.id) ?? []
+    const untimed = stored ? untimedOf(trip, stored, taps.get(trip.id) ?? [], office.zone) : []
     const [reading] = readings.get(trip.id) ?? []
     return {
       ...pick(trip, ["id", "ticket", "state", "revision", "from", "to"]),
       day: dayIn(office, trip.from),
       plannedMetres: trip.metres,
-      waitingMinutes: minutesWaited(trip, plannedWait, stored, office.zone),
+      waitingMinutes: untimed.length > 0 ? plannedWait : minutesWaited(trip, plannedWait, stored, office.zone),
       vehicle: { ...pick(vehicle, ["id", "name", "plate", "hired"]), kind: kindOf.parse(vehicle.kind) },
       driver: trip.driverId ? { id: trip.driverId, ...driverOf(trip.driverId).person } : null,
       stops: trip.stops.map((stop) => {
@@ -183,6 +186,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
         rideOf(request, metresRidden(trip, request, travel, resumes), waitOf(trip, request, travel), phones),
       ),
       record: stored ? withoutKept(stored) : null,
+      untimed,
       keptColumns: keptColumns.parse(stored?.keptColumns),
       lastKm: reading?.lastKm ?? null,
       doubts: reading ? openDoubts(reading) : [],

@@ -2,7 +2,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { sharesOf } from "@/lib/kernel/money"
 import { stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { type NamedPayer, type Posting, payerKey, THE_OFFICE } from "../schema/money"
-import { CHANGED_FIELDS, type PastTrip, type TripChanges, type TripSheet } from "../schema/register"
+import { CHANGED_FIELDS, type PastTrip, type RecordTime, type TripChanges, type TripSheet } from "../schema/register"
 import { costOf, standingEntries } from "./entries"
 import { type Price, priceFor, tripShares } from "./price"
 import { drivenMetres } from "./readings"
@@ -15,6 +15,10 @@ export const tripSeen = ({ revision, record, corrections }: TripSheet): string =
 /** A trip that was imported without any time is stored from midnight to midnight, and shows only its days. */
 export const hasTimes = ({ record }: Pick<TripSheet, "record"> | Pick<PastTrip, "record">, zone: Zone): boolean =>
   !record?.inAt || [record.outAt, record.inAt].some((at) => timeOf(at, zone) !== "00:00")
+
+/** When the car left or came back, as far as somebody has recorded it. */
+export const recordedTime = ({ record, untimed }: TripSheet, time: RecordTime): Date | null =>
+  record && !untimed.includes(time) ? record[time] : null
 
 export const metresDriven = ({ record }: TripSheet): number | null => record && drivenMetres(record)
 export const whoRides = ({ rides }: TripSheet): string => enumerated(rides.map(({ who }) => who).filter(Boolean))
@@ -75,14 +79,15 @@ export function sharesPaid({ entries }: TripSheet): { payer: NamedPayer; fen: nu
 function textsOf(trip: TripSheet, zone: Zone): Record<TripChanges[number]["field"], string> {
   const { record } = trip
   const metres = metresDriven(trip)
+  const stamp = (at: Date | null): string => (at ? stampOf(at, zone) : "")
   return {
     state: trip.state,
     vehicle: trip.vehicle.name,
     driver: trip.driver?.name ?? "",
     purpose: purposeOf(trip),
     payer: enumerated(trip.rides.map(({ payer }) => payer.name || "—")),
-    outAt: record ? stampOf(record.outAt, zone) : "",
-    inAt: record?.inAt ? stampOf(record.inAt, zone) : "",
+    outAt: stamp(recordedTime(trip, "outAt")),
+    inAt: stamp(recordedTime(trip, "inAt")),
     outKm: String(record?.outKm ?? ""),
     inKm: String(record?.inKm ?? ""),
     km: metres === null ? "" : String(metres / 1000),

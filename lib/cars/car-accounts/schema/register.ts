@@ -43,6 +43,8 @@ export type SheetRide = {
   readonly waitingMinutes: number
 }
 
+export type RecordTime = "outAt" | "inAt"
+
 type SheetStop = Stop & {
   readonly place: string
   readonly address: string
@@ -92,6 +94,8 @@ export type TripSheet = Interval & {
   readonly record: (RecordValues & { readonly answer: string; readonly answeredFor: string }) | null
   readonly keptColumns: KeptColumns
   /** The vehicle's reading before this trip. */
+  /** The times of the record that only repeat the plan, because the driver tapped late. */
+  readonly untimed: readonly RecordTime[]
   readonly lastKm: number | null
   /** Those that are not answered. */
   readonly doubts: readonly Refusal[]

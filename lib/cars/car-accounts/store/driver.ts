@@ -1,13 +1,16 @@
 import { lockCars } from "@/lib/cars/cars/store/lock"
 import { tickStop } from "@/lib/cars/cars/store/ticks"
 import { writeAudit } from "@/lib/core/audit/store"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { LinkActor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inTransaction } from "@/lib/platform/db"
 import type { LinkedDriver } from "../queries/links"
 import { sheetOf } from "../queries/sheets"
+import { isLateIn, isLateOut } from "../rules/late-taps"
 import { DAYS_BACK, type DriverDeed } from "../schema/driver"
 import type { RecordValues, TripSheet } from "../schema/register"
 import { changeTrip, removeRecord, storeRecord, tripSubject } from "./change-trip"
@@ -25,8 +28,8 @@ async function carryOut(writing: Writing, trip: TripSheet, deed: DriverDeed, at:
   switch (deed.kind) {
     case "out":
       if (record) return record.outKm === deed.km ? accept(null) : recorded(record.outKm)
-      return store({ ...BLANK, outAt: at, outKm: deed.km })
-    case "in":
+      return store({ ...BLANK, outAt: isLateOut(trip, at) ? fromMinutes(trip.from) : at, outKm: deed.km })
+    case "in": {
       if (!record)
         return refuse(
           trip.state === "CANCELLED"
@@ -34,7 +37,15 @@ async function carryOut(writing: Writing, trip: TripSheet, deed: DriverDeed, at:
             : { code: "reading_out_missing" },
         )
       if (record.inAt) return record.inKm === deed.km ? accept(null) : recorded(record.inKm)
-      return store({ ...record, inKm: deed.km, extraFen: deed.extraFen, inAt: new Date(Math.max(+at, +record.outAt)) })
+      const { zone } = await officeSettingsOf(writing.tx)
+      const back = isLateIn(trip, at, trip.untimed.includes("outAt"), zone) ? fromMinutes(trip.to) : at
+      return store({
+        ...record,
+        inKm: deed.km,
+        extraFen: deed.extraFen,
+        inAt: new Date(Math.max(+back, +record.outAt)),
+      })
+    }
     case "notOut":
       if (record?.inAt) return recorded(record.inKm)
       return record ? changeTrip(writing, trip, "", () => removeRecord(writing, trip)) : accept(null)
@@ -70,12 +81,12 @@ export const takeDriverEntry = (
     const trip = await sheetOf(tx, deed.tripId)
     if (!trip || trip.driver?.id !== driver.id) return refuse({ code: "trip_not_yours" })
     const actor: LinkActor = { kind: "standingLink", linkId: driver.linkId, name: driver.name }
-    const done = await carryOut({ tx, actor, now }, trip, deed, at)
-    if (!done.ok) return done
     const waits =
       "note" in deed
         ? { note: deed.note, minutes: deed.minutes, vehicleId: trip.vehicle.id, driverId: driver.id }
         : { settledAt: now }
+    // The tap is kept first: the costs and the audit row depend on whether it was late.
     await tx.driverReport.create({ data: { nonce, tripId: trip.id, kind: deed.kind, at, ...waits } })
-    return accept(null)
+    const done = await carryOut({ tx, actor, now }, trip, deed, at)
+    return done.ok ? accept(null) : done
   })

@@ -19,7 +19,7 @@ import type { Price } from "../rules/price"
 import { hasTimes, metresDriven, purposeOf, whoRides } from "../rules/sheet"
 import type { VehicleAccount } from "../rules/vehicle-account"
 import { EXPENSE_KINDS } from "../schema/money"
-import type { TripSheet } from "../schema/register"
+import type { RecordTime, TripSheet } from "../schema/register"
 import { clockOn, type Wording } from "./slips"
 import { statementLines } from "./statement-lines"
 import { breakText, payerName, pricedVehicles, sharesText, warningText } from "./words"
@@ -71,6 +71,9 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
   const isSheet = wording.format === "xlsx"
   const clock = (at?: Date | null): string =>
     !at || !hasTimes(trip, zone) ? "" : isSheet ? timeOf(at, zone) : clockOn(trip.day, at, wording).replace(" ", "\n")
+  // A spreadsheet's times are read back, so it has no words among them.
+  const time = (name: RecordTime): string =>
+    trip.untimed.includes(name) ? (isSheet ? "" : t("register.untimed")) : clock(record?.[name])
   const inLines = (text: string): string => (isSheet ? text : text.replaceAll("、", "\n"))
   // A spreadsheet's route is read back, so it has only places.
   const route = [routeOf(trip), isSheet ? "" : breakText(t, trip, locale)].filter(Boolean).join("\n")
@@ -83,8 +86,8 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
     purposeOf(trip),
     // A place alone would be read back as a drive from the base.
     isSheet && route === trip.stops[0]?.place ? `${route} → ${route}` : route,
-    clock(record?.outAt),
-    clock(record?.inAt),
+    time("outAt"),
+    time("inAt"),
     record?.outKm ?? "",
     record?.inKm ?? "",
     metres === null ? "" : metres / 1000,

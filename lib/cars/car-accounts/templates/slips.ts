@@ -11,7 +11,7 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { doorOf, driverTripOf } from "../rules/driver"
 import { routeOf } from "../rules/phone"
-import { hasTimes, metresDriven, payersOf, peopleOn, purposeOf } from "../rules/sheet"
+import { hasTimes, metresDriven, payersOf, peopleOn, purposeOf, recordedTime } from "../rules/sheet"
 import type { TripSheet } from "../schema/register"
 import { approverText, payerName, stopText, type Words, whenText } from "./words"
 
@@ -108,9 +108,9 @@ function slipOf(trip: TripSheet, wording: Wording, withAllowance: ReadonlySet<st
     (["outAt", "outKm", "inAt", "inKm", "km", "extra"] as const).map((column) => [t(`columns.${column}`), 1]),
     [
       [
-        when(record?.outAt),
+        when(recordedTime(trip, "outAt")),
         record?.outKm ?? "",
-        when(record?.inAt),
+        when(recordedTime(trip, "inAt")),
         record?.inKm ?? "",
         metres === null ? "" : metres / 1000,
         record?.extraFen ? yuanText(record.extraFen, locale) : "",

@@ -497,3 +497,28 @@ test("a trip entered afterwards is usually paid by its riders who have an allowa
   expect(await payersOf("09:00", [pei.id, gao.id])).toEqual([[gao.id, 7200]])
   expect(await payersOf("14:00", [pei.id])).toEqual([[null, 7200]])
 })
+
+test.each([
+  ["on time", at("08:30"), at("16:50"), "08:3016:50"],
+  ["back after midnight", at("08:00"), at("00:20", "2027-03-10"), "08:003月10日00:20"],
+  ["closed the next morning", at("09:00"), at("08:10", "2027-03-10"), "09:00未记录"],
+  ["closed weeks later", at("08:05"), at("08:40", "2027-04-01"), "08:05未记录"],
+  ["begun on the way back", at("15:00"), at("16:20"), "未记录16:20"],
+  ["entered in the evening", at("21:00"), at("21:01"), "未记录未记录"],
+])("a late tap gives no time: a trip that is %s", async (_, out, back, printed) => {
+  const { admin, vehicle, gao, dispatch, record, paper } = await office()
+  accepted(await savePrice(admin, priceInput.parse({ validFrom: "2027-02-01", kmFen: "1.5", waitFen: "12" }), EVENING))
+  const tripId = await dispatch(at("08:00"), { ...gao, waitsUntil: at("15:40") })
+  const driver = { id: vehicle.driver.id, name: "吴一凡", linkId: "link" }
+  accepted(await takeDriverEntry(driver, { nonce: "a", at: out, deed: { kind: "out", tripId, km: 1000 } }, out))
+  const deed = { kind: "in", tripId, km: 1048, extraFen: 0 } as const
+  accepted(await takeDriverEntry(driver, { nonce: "b", at: back, deed }, back))
+  const read = async (format = "pdf") =>
+    (await textInFile(await paper({ list: "register", period: "2027-03", format }))).replace(/\s/g, "")
+  expect(await read()).toContain(`${printed}1000`)
+  expect((await read("xlsx")).match(/\d\d:\d\d|2027-04/g)).toEqual(printed.match(/\d\d:\d\d/g))
+  expect(sharesPaid(await sheetOf(db(), tripId))[0].fen / 100).toBe(72 + 7 * 12)
+  const times = { outAt: `${DAY}T08:10`, inAt: `${DAY}T16:00` }
+  accepted(await record(tripId, { outKm: "1000", inKm: "1048", reason: "核对", ...times }))
+  expect(await read()).toContain("08:1016:001000")
+})

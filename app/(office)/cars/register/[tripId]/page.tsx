@@ -13,6 +13,7 @@ import { costOf } from "@/lib/cars/car-accounts/rules/entries"
 import { mayBegin, routeOf } from "@/lib/cars/car-accounts/rules/phone"
 import { priceFor } from "@/lib/cars/car-accounts/rules/price"
 import { hasTimes, lacksPrice, metresDriven, purposeOf, tripSeen, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
+import type { RecordTime } from "@/lib/cars/car-accounts/schema/register"
 import { breakText, sharesText, whenText } from "@/lib/cars/car-accounts/templates/words"
 import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { clauses, colonOf, phrases } from "@/lib/kernel/listed"
@@ -36,8 +37,12 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
   const metres = metresDriven(trip)
   const price = record?.statedFen === null && priceFor(prices, { ...vehicle, day: trip.day })
   const when = hasTimes(trip, zone) ? dayAndTime : dayLabel
-  const reading = (at: Date | null | undefined, km: number | null | undefined): string =>
-    at ? phrases([when(at, zone, locale), typeof km === "number" ? t("register.odometer", { km }) : ""], locale) : ""
+  const reading = (name: RecordTime, km: number | null | undefined): string => {
+    const at = record?.[name]
+    if (!at) return ""
+    const time = trip.untimed.includes(name) ? t("register.timeUntimed") : when(at, zone, locale)
+    return phrases([time, typeof km === "number" ? t("register.odometer", { km }) : ""], locale)
+  }
   const reckoning = [
     typeof record?.statedFen === "number" ? t("register.fareOf", { yuan: yuan(record.statedFen) }) : "",
     price && price.kmFen > 0 ? t("register.perKm", { yuan: yuan(price.kmFen) }) : "",
@@ -57,8 +62,8 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
     [t("columns.purpose"), purposeOf(trip)],
     [t("columns.route"), phrases([routeOf(trip), breakText(t, trip, locale)], locale)],
     [t("register.planned"), trip.plannedMetres > 0 ? t("km", { km: trip.plannedMetres / 1000 }) : ""],
-    [t("phone.out"), reading(record?.outAt, record?.outKm)],
-    [t("phone.in"), reading(record?.inAt, record?.inKm)],
+    [t("phone.out"), reading("outAt", record?.outKm)],
+    [t("phone.in"), reading("inAt", record?.inKm)],
     [t("register.driven"), metres === null ? "" : t("km", { km: metres / 1000 })],
     [t("register.answer"), trip.doubts.length === 0 ? record?.answer : ""],
     [

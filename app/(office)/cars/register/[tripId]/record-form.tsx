@@ -3,7 +3,7 @@ import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { DayAndTimeField } from "@/components/ui/when-field"
 import type { RegisterTrip } from "@/lib/cars/car-accounts/queries/register"
-import { tripSeen } from "@/lib/cars/car-accounts/rules/sheet"
+import { recordedTime, tripSeen } from "@/lib/cars/car-accounts/rules/sheet"
 import type { NamedPayer } from "@/lib/cars/car-accounts/schema/money"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { FleetOptions, Pair, PayerSelect } from "../../_components/account-parts"
@@ -18,13 +18,13 @@ async function RecordFields({ page: { trip, zone } }: { page: RegisterTrip }) {
       <MeasureFields record={record} lastKm={lastKm} />
       <Pair>
         {(["outAt", "inAt"] as const).map((name) => {
-          const at = record?.[name]
+          const at = recordedTime(trip, name)
           return (
             <DayAndTimeField
               key={name}
               name={name}
               label={t(`columns.${name}`)}
-              hint={at ? undefined : t("register.timeHint")}
+              hint={record?.[name] ? undefined : t("register.timeHint")}
               defaultValue={at ? fieldOfInstant(at, zone) : ""}
             />
           )
