@@ -11,7 +11,7 @@ import { longWaits } from "../rules/alarms"
 import { realDayOf, wishDueDay } from "../rules/days"
 import { type Tally, tallyOf } from "../rules/lines"
 import { nextRound } from "../rules/repeat"
-import { isOnRoll, livingSpouse } from "../rules/roll"
+import { asListed, isOnRoll } from "../rules/roll"
 import { STOP_RESULTS } from "../schema/phone"
 import type { Round } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
@@ -41,7 +41,7 @@ export async function rollPage(actor: Actor, view: { former: string; retirement:
   return {
     rows: found
       .filter(({ retirement }) => view.retirement === "" || retirement === view.retirement)
-      .map((veteran) => ({ ...veteran, searchKey: searchKeyOf(veteran.name) })),
+      .map((veteran) => ({ ...asListed(veteran, all), searchKey: searchKeyOf(veteran.name) })),
     today,
     body,
     counts: {
@@ -75,7 +75,7 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
   })
   return {
     veteran,
-    livingSpouse: livingSpouse(veteran, await veteransOf(db(), { name: veteran.spouse })),
+    listed: asListed(veteran, await veteransOf(db(), { name: veteran.spouse })),
     household: veteran.diedOn ? [] : await householdAppointments(db(), veteran, now),
     masksPhones: maskPhones,
     zone,

@@ -46,6 +46,10 @@ export const livingSpouse = (veteran: Veteran, all: readonly Veteran[]): string 
     ? ""
     : veteran.spouse
 
+/** Somebody as pages and lists show them: without a spouse who has died, except that a surviving spouse says whose they are. */
+export const asListed = (veteran: Veteran, all: readonly Veteran[]): Veteran =>
+  veteran.standing === "spouse" ? veteran : { ...veteran, spouse: livingSpouse(veteran, all) }
+
 /** After a move to another street, an area that was left as it stood is read from the address again. */
 export const areaAfterMove = (before: VeteranDetails, after: VeteranDetails): string =>
   before.area === after.area && before.address !== "" && streetOf(before.address) !== streetOf(after.address)

@@ -15,7 +15,7 @@ import { type RoundPageData, roundPageData } from "../queries/round"
 import { lastWishesOf, wishesOf } from "../queries/wishes"
 import { cardsOf, onRoute, routeMark } from "../rules/cards"
 import { type PaperWords, rollPaper, roundPaper, roundsPaper, routesPaper, wishesPaper } from "../rules/papers"
-import { isOnRoll, livingSpouse } from "../rules/roll"
+import { asListed, isOnRoll } from "../rules/roll"
 import type { veteranPaperInput } from "../schema/round"
 
 type PaperInput = z.output<typeof veteranPaperInput>
@@ -52,10 +52,7 @@ async function paperOf(
   const words = { t: wordsFor(locale, "veterans"), locale }
   if (input.paper === "roll") {
     const all = await veteransOf(db())
-    const dead = all.filter(({ diedOn }) => diedOn !== null)
-    const living = all
-      .filter((veteran) => isOnRoll(veteran, dayOf(now, zone)))
-      .map((veteran) => (veteran.standing === "spouse" ? veteran : { ...veteran, spouse: livingSpouse(veteran, dead) }))
+    const living = all.filter((veteran) => isOnRoll(veteran, dayOf(now, zone))).map((veteran) => asListed(veteran, all))
     return { report: rollPaper(living, input.format === "xlsx", words), people: idsOf(living) }
   }
   if (input.paper === "wishes") {

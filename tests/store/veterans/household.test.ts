@@ -7,7 +7,7 @@ import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db, inTransaction } from "@/lib/platform/db"
-import { veteranPage } from "@/lib/veterans/queries/pages"
+import { rollPage, veteranPage } from "@/lib/veterans/queries/pages"
 import { veteransOf } from "@/lib/veterans/queries/roll"
 import { arrangeStopInput, roundInput, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { deathInput, veteranInput } from "@/lib/veterans/schema/veteran"
@@ -132,4 +132,20 @@ test.each([
   const death = deathInput.parse({ personId, day: "2027-01-09", spouseName: name, spousePhone: "13900007301" })
   accepted(await recordDeath(keeper, death, NOW))
   expect(await veteransOf(db(), { name })).toHaveLength(count)
+})
+
+test("the pages drop a spouse who has died, and still say whose widow somebody is", async () => {
+  const add = async (details: object) => accepted(await saveVeteran(keeper, veteranInput.parse(details), NOW))
+  await add({ name: "严守义", spouse: "孔秀珍", address: "城西新村5号" })
+  await add({ name: "孔秀珍", spouse: "严守义", address: "城西新村5号" })
+  await add({ name: "柳玉兰", spouse: "钟德厚", standing: "spouse" })
+  const shown = async (name: string) => {
+    const row = (await rollPage(keeper, { former: "", retirement: "" }, NOW)).rows.find((one) => one.name === name)
+    return [row.spouse, (await veteranPage(keeper, row.personId, NOW)).listed?.spouse]
+  }
+  expect.soft(await shown("孔秀珍")).toEqual(["严守义", "严守义"])
+  const [{ personId }] = await veteransOf(db(), { name: "严守义" })
+  accepted(await recordDeath(keeper, deathInput.parse({ personId, day: "2027-01-09" }), NOW))
+  expect(await shown("孔秀珍")).toEqual(["", ""])
+  expect(await shown("柳玉兰")).toEqual(["钟德厚", "钟德厚"])
 })

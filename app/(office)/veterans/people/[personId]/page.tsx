@@ -32,7 +32,16 @@ export async function generateMetadata() {
 
 type Shown = NonNullable<Awaited<ReturnType<typeof veteranPage>>>
 
-async function DeathDialog({ shown: { veteran, today, livingSpouse, household } }: { shown: Shown }) {
+async function DeathDialog({
+  shown: {
+    veteran,
+    today,
+    listed: { spouse },
+    household,
+  },
+}: {
+  shown: Shown
+}) {
   const t = await getTranslations("veterans")
   const locale = await getLocale()
   const { personId, name, diedOn } = veteran
@@ -53,7 +62,7 @@ async function DeathDialog({ shown: { veteran, today, livingSpouse, household } 
             name="spouseName"
             label={t("death.spouseName")}
             hint={t("death.spouseHint")}
-            defaultValue={diedOn ? "" : livingSpouse}
+            defaultValue={diedOn ? "" : spouse}
             maxLength={TEXT_LIMITS.spouse}
           />
           <TextField name="spousePhone" type="tel" label={t("death.spousePhone")} maxLength={40} />
@@ -107,7 +116,7 @@ export default async function VeteranPage({ params }: { params: Promise<{ person
   const isPresent = isOnRoll(veteran, today)
   const facts = [
     ...(["phone", "post", "bornOn", ...TEXT_FIELDS] as const).map(
-      (field) => [t(`fields.${field}`), veteran[field] || "—"] as const,
+      (field) => [t(`fields.${field}`), shown.listed[field] || "—"] as const,
     ),
     [t("fields.retirement"), veteran.retirement ? t(`retirements.${veteran.retirement}`) : "—"] as const,
     ...veteran.keptColumns.map(({ heading, text }) => [heading, text] as const),
