@@ -2,7 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import { useEffect, useState } from "react"
 import { Callout } from "@/components/ui/panel"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { isKnownTrips, type KnownTrips, knownOf, newsSince } from "@/lib/cars/car-accounts/rules/phone"
+import { isKnownTrips, type KnownTrips, knownOf, newsSince, withRead } from "@/lib/cars/car-accounts/rules/phone"
 import type { DriverTrip } from "@/lib/cars/car-accounts/schema/driver"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses, itemsOf, listed } from "@/lib/kernel/listed"
@@ -37,16 +37,18 @@ export function TripNews({ trips, phone, since }: { trips: readonly DriverTrip[]
   const when = useWhen(phone)
   const current = knownOf(trips)
   const [seen, setSeen] = useState(() => seenBefore() ?? current)
+  useEffect(() => setSeen((known) => withRead(known, knownOf(trips))), [trips])
   useEffect(() => keepSeen(seen), [seen])
   const finished = trips.filter(({ state }) => state === "DONE").map(({ id }) => id)
   const news = newsSince(seen, current, finished, since)
   if (news.length === 0) return null
-  const wordsOf = ({ kind, from, who, riders, otherCar }: (typeof news)[number]): string => {
+  const wordsOf = ({ kind, from, was, who, riders, otherCar }: (typeof news)[number]): string => {
     const time = when(from)
     const names = itemsOf(who)
     const some = listed(names.slice(0, NAMED), locale)
     const trip = t(`changes.${kind}`, {
       time,
+      was: when(was),
       who: names.length > NAMED ? t("changes.andOthers", { who: some }) : some,
     })
     if (kind === "changed") return trip

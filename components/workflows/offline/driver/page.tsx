@@ -1,7 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useRef, useState } from "react"
-import { nextTrip, unclosedTrips, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
-import type { DriverDeed, DriverTrip, DriverView } from "@/lib/cars/car-accounts/schema/driver"
+import { inListOrder, nextTrip, unclosedTrips, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
+import type { DriverDeed, DriverView } from "@/lib/cars/car-accounts/schema/driver"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_ZONE, dayLabel, dayOf, midnightOf } from "@/lib/kernel/zoned"
 import { OfflineFrame } from "../frame"
@@ -15,12 +15,6 @@ import { UnclosedTrip } from "./unclosed"
 
 /** The button of the next trip or door takes the place of the last one's: a second tap within this time is a slip of the thumb (milliseconds). */
 const DOUBLE_TAP = 600
-
-/** Those to come, soonest first, and then the others, latest first. */
-function inOrder(trips: readonly DriverTrip[]): DriverTrip[] {
-  const isOpen = ({ state }: DriverTrip): boolean => state === "PLANNED" || state === "UNDER_WAY"
-  return [...trips.filter(isOpen), ...trips.filter((trip) => !isOpen(trip)).reverse()]
-}
 
 /** A driver's phone: the next trip, whom to call, and the odometer out and in. */
 export function DriverPage() {
@@ -94,7 +88,7 @@ export function DriverPage() {
           ) : null}
           {view.contact ? <Call number={view.contact.phone} name={view.contact.name} /> : null}
           <ul className="m-0 flex list-none flex-col gap-2 p-0">
-            {inOrder(trips.filter((trip) => trip !== shown)).map((trip) => (
+            {inListOrder(trips.filter((trip) => trip !== shown)).map((trip) => (
               <TripLine
                 key={trip.id}
                 trip={trip}

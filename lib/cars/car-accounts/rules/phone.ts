@@ -116,6 +116,13 @@ export function withDeeds(trips: readonly DriverTrip[], deeds: readonly DriverDe
 export const unclosedTrips = (trips: readonly DriverTrip[], startOfToday: number): DriverTrip[] =>
   trips.filter(({ state, to }) => state === "UNDER_WAY" && to < startOfToday)
 
+/** Open trips as they come, then the finished ones with the latest on top, and last the void ones. */
+export const inListOrder = (trips: readonly DriverTrip[]): DriverTrip[] => [
+  ...trips.filter(({ state }) => state === "PLANNED" || state === "UNDER_WAY"),
+  ...trips.filter(({ state }) => state === "DONE").reverse(),
+  ...trips.filter(({ state }) => state === "CANCELLED"),
+]
+
 /** The trip that is under way, or else the first that is still to come. One whose readings were forgotten yields to those of today. */
 export function nextTrip(trips: readonly DriverTrip[], startOfToday: number): DriverTrip | undefined {
   const planned = trips.filter(({ state }) => state === "PLANNED")
@@ -128,9 +135,22 @@ export function nextTrip(trips: readonly DriverTrip[], startOfToday: number): Dr
   )
 }
 
-/** What the driver knows of the open trips, by their ids: the time, the riders, and all else as one text. An earlier release kept no `pickUps`. */
+/**
+ * What the driver knows of the open trips, by their ids: the time, the riders, and all else as one text. An earlier release kept no `pickUps`.
+ * `unconfirmed`: the trip has only been shown. `read`: another start that has been shown since.
+ */
 export type KnownTrips = Readonly<
-  Record<string, Readonly<{ from: number; who: string; rest: string; pickUps?: readonly PickUp[] }>>
+  Record<
+    string,
+    Readonly<{
+      from: number
+      who: string
+      rest: string
+      pickUps?: readonly PickUp[]
+      unconfirmed?: boolean
+      read?: number
+    }>
+  >
 >
 
 export const isKnownTrips = (stored: unknown): stored is KnownTrips =>
@@ -140,6 +160,8 @@ type TripNews = Readonly<{
   id: string
   kind: "added" | "lost" | "moved" | "riders" | "changed"
   from: number
+  /** The start that the driver had in mind. */
+  was: number
   who: string
   /** Of a trip that the driver had before and still has. */
   riders: readonly RiderNews[]
@@ -160,6 +182,16 @@ export const knownOf = (trips: readonly DriverTrip[]): KnownTrips =>
       }),
   )
 
+/** What the driver knows once the phone has shown the current trips. A driver who reads without confirming still acts on it. */
+export function withRead(known: KnownTrips, current: KnownTrips): KnownTrips {
+  const read = Object.entries(current).map(([id, trip]) => {
+    const before = known[id]
+    if (!before) return [id, { ...trip, unconfirmed: true }] as const
+    return [id, before.from === trip.from ? before : { ...before, read: trip.from }] as const
+  })
+  return { ...known, ...Object.fromEntries(read) }
+}
+
 /** How the trips differ from those that the driver has seen. Trips that began before `since` are no news. */
 export function newsSince(
   known: KnownTrips,
@@ -168,16 +200,19 @@ export function newsSince(
   since: number,
 ): TripNews[] {
   return Object.entries({ ...known, ...current })
+    .map(([id, trip]) => [id, { ...trip, from: trip.read ?? trip.from }] as const)
     .filter(([id, { from }]) => from >= since && !finished.includes(id))
     .flatMap(([id, { from, who, rest }]): TripNews[] => {
       const before = known[id]
       const now = current[id]
       const riders = before && now ? riderNews(before, now) : []
       const otherCar = before !== undefined && before.rest.split(" ")[0] !== rest.split(" ")[0]
-      const news = (kind: TripNews["kind"]): TripNews[] => [{ id, kind, from, who, riders, otherCar }]
+      const was = before?.from === from ? (before.read ?? from) : (before?.from ?? from)
+      const news = (kind: TripNews["kind"]): TripNews[] => [{ id, kind, from, was, who, riders, otherCar }]
       if (!before) return news("added")
       if (!now) return news("lost")
-      if (before.from !== from) return news("moved")
+      if (was !== from) return news("moved")
+      if (before.unconfirmed) return [{ id, kind: "added", from, was, who, riders: [], otherCar }]
       if (riders.length > 0) return news("riders")
       return before.rest === rest ? [] : news("changed")
     })
