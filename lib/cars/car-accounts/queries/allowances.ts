@@ -1,13 +1,16 @@
 import { carReaderOf } from "@/lib/cars/cars/queries/reader"
+import { personsWithAllowance } from "@/lib/cars/cars/queries/usual-payer"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Zone } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { type Allowance, allowancesOf, isCost, type Statement, statementsOf, yearProgress } from "../rules/allowance"
 import { costOf } from "../rules/entries"
+import { payersOf } from "../rules/sheet"
 import { payerKey } from "../schema/money"
 import type { TripSheet } from "../schema/register"
 import { type CarAccountAccess, carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
-import { shownTo } from "./register"
+import { instantsIn, shownTo } from "./register"
 import { sheetsOf } from "./sheets"
 
 export type AllowanceYear = CarAccountAccess & {
@@ -62,15 +65,40 @@ export async function statementsOfMonth(month: string, payer?: string): Promise<
   return { month, statements, trips: new Map(trips.map((trip) => [trip.id, trip])) }
 }
 
+/** A trip whose time has come and which has no mileage yet, so that no statement has its costs. `payers` are keys. */
+export type UnrecordedTrip = Readonly<{ ticket: string; from: number; payers: readonly string[] }>
+export type OfficeStatements = Statements & { readonly unrecorded: readonly UnrecordedTrip[] }
+
+async function unrecordedIn(month: string, zone: Zone, now: Date): Promise<UnrecordedTrip[]> {
+  const trips = await sheetsOf(db(), {
+    number: { not: null },
+    state: { in: ["PLANNED", "UNDER_WAY"] },
+    startsAt: { ...instantsIn(month, zone), lte: now },
+  })
+  const withAllowance = await personsWithAllowance(db(), month.slice(0, 4))
+  return trips.map((trip) => ({
+    ticket: trip.ticket,
+    from: trip.from,
+    payers: payersOf(trip, withAllowance).map(payerKey),
+  }))
+}
+
 /** 月度对账单, by default of this month. Null for those who do not keep the accounts. */
 export async function statementsFor(
   actor: Actor,
   input: { month?: string; payer?: string },
   now: Date,
-): Promise<(CarAccountAccess & Statements) | null> {
+): Promise<(CarAccountAccess & OfficeStatements) | null> {
   const access = await carAccountAccessOf(actor, now)
   if (!access?.mayKeep) return null
   const { trips, ...statements } = await statementsOfMonth(input.month ?? access.today.slice(0, 7), input.payer)
   const reader = await carReaderOf(actor)
-  return { ...access, ...statements, trips: new Map([...trips].map(([id, trip]) => [id, shownTo(reader, trip)])) }
+  const open = await unrecordedIn(statements.month, access.zone, now)
+  const unrecorded = open.filter(({ payers }) => !input.payer || payers.includes(input.payer))
+  return {
+    ...access,
+    ...statements,
+    unrecorded,
+    trips: new Map([...trips].map(([id, trip]) => [id, shownTo(reader, trip)])),
+  }
 }

@@ -9,7 +9,7 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import { dayOf, shortDay, timeOf } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
-import type { AllowanceYear, Statements } from "../queries/allowances"
+import type { AllowanceYear, OfficeStatements, UnrecordedTrip } from "../queries/allowances"
 import type { Register } from "../queries/register"
 import type { VehicleAccounts } from "../queries/vehicle-accounts"
 import { isCost, type Statement } from "../rules/allowance"
@@ -18,10 +18,10 @@ import { routeOf } from "../rules/phone"
 import type { Price } from "../rules/price"
 import { hasTimes, metresDriven, purposeOf, whoRides } from "../rules/sheet"
 import type { VehicleAccount } from "../rules/vehicle-account"
-import { EXPENSE_KINDS } from "../schema/money"
+import { EXPENSE_KINDS, payerKey } from "../schema/money"
 import type { RecordTime, TripSheet } from "../schema/register"
 import { clockOn, type Wording } from "./slips"
-import { statementLines } from "./statement-lines"
+import { statementLines, unrecordedNotes } from "./statement-lines"
 import { breakText, payerName, pricedVehicles, sharesText, warningText } from "./words"
 
 /** In a spreadsheet amounts are numbers, so that they can be added. */
@@ -143,7 +143,10 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
 }
 
 /** 月度对账单: the sums of all payers, and then each one's lines: on paper a page to sign for each, in a spreadsheet one sheet for all. */
-export function statementPaper({ month, statements, trips }: Statements, wording: TableWording): ReportPaper {
+export function statementPaper(
+  { month, statements, trips, unrecorded }: OfficeStatements,
+  wording: TableWording,
+): ReportPaper {
   const { t, locale, officeName, format } = wording
   const amount = amountOf(wording)
   const title = t("statement.paper", { month: officialMonth(month, locale) })
@@ -159,7 +162,8 @@ export function statementPaper({ month, statements, trips }: Statements, wording
   }
   const heads = columnsOf(wording, { payer: 8, opening: 6, added: 6, spent: 6, closing: 6 })
   const total = [t("total"), "", "", amount(sumBy(statements, ({ used }) => used)), ""]
-  const summary = reportTable(t("statement.summary"), heads, [...statements.map(sums), total])
+  const below = format === "xlsx" ? unrecordedNotes(unrecorded, wording).map((note) => [note, "", "", "", ""]) : []
+  const summary = reportTable(t("statement.summary"), heads, [...statements.map(sums), total, ...below])
   const amounts = format === "xlsx" ? { amount: 5.5 } : { credit: 5.5, debit: 5.5 }
   const widths = { day: 6.5, ticket: 5, text: 15, ...amounts, balance: 5.5 }
   const lines = (own: Statement) =>
@@ -180,12 +184,15 @@ export function statementPaper({ month, statements, trips }: Statements, wording
       blocks: [summary, reportTable(t("statement.lines"), columnsOf(wording, { payer: 8, ...widths }), all)],
     }
   }
+  const lacking = (open: readonly UnrecordedTrip[]): ReportBlock[] =>
+    unrecordedNotes(open, wording).map((text) => ({ kind: "text", text }))
   const page = (own: Statement): ReportBlock[] => [
     reportTable("", heads, [sums(own)]),
     own.entries.length > 0
       ? reportTable(t("statement.lines"), columnsOf(wording, widths), lines(own))
       : { kind: "text", text: t("statement.noLines") },
     { kind: "text", text: t("statement.spentInCapitals", { sum: yuanInCapitals(own.used) }) },
+    ...lacking(other ? unrecorded.filter(({ payers }) => payers.includes(payerKey(own.payer))) : unrecorded),
     { kind: "text", text: t("statement.rule") },
     { kind: "signatures", labels: [t("statement.signKeeper"), t("statement.signPayer")] },
   ]
@@ -193,7 +200,11 @@ export function statementPaper({ month, statements, trips }: Statements, wording
     { kind: "page", text: `${title} ${payerName(t, own.payer)}` },
     ...page(own),
   ])
-  return { title: named, subtitle: officeName, blocks: only && !other ? page(only) : [summary, ...pages] }
+  return {
+    title: named,
+    subtitle: officeName,
+    blocks: only && !other ? page(only) : [summary, ...lacking(unrecorded), ...pages],
+  }
 }
 
 /** The allowances of a year, with forecasts and what was saved. */

@@ -1,5 +1,8 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Statements } from "../queries/allowances"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { shortDay } from "@/lib/kernel/zoned"
+import type { Statements, UnrecordedTrip } from "../queries/allowances"
 import type { Statement } from "../rules/allowance"
 import { standingEntries, sumOf } from "../rules/entries"
 import type { Entry } from "../schema/money"
@@ -32,4 +35,15 @@ export function statementLines(
     balance += fen
     return same.slice(0, 1).map((line) => ({ ...line, fen, balance }))
   })
+}
+
+/** The sentence that says which trips a statement lacks, or none. */
+export function unrecordedNotes(
+  trips: readonly UnrecordedTrip[],
+  { t, zone, locale }: Omit<Wording, "officeName">,
+): string[] {
+  const named = trips.map(({ ticket, from }) =>
+    t("statement.unrecordedTrip", { ticket, day: shortDay(fromMinutes(from), zone, locale) }),
+  )
+  return named.length > 0 ? [t("statement.unrecorded", { trips: listed(named, locale) })] : []
 }

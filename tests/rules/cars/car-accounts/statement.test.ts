@@ -10,7 +10,10 @@ const entries = [entry("a", "TOP_UP", 50_000, null), entry("b", "TRIP", -2000, "
 const statement = { payer, entries, hasAllowance: true, opening: 0, granted: 50_000, used: 4000, closing: 46_000 }
 const amounts = (format: "pdf" | "xlsx") => {
   const wording = { t: wordsFor("zh-CN", "carAccounts"), locale: "zh-CN", officeName: "", format }
-  const { blocks } = statementPaper({ month: "2027-09", statements: [statement], trips: new Map() }, wording)
+  const { blocks } = statementPaper(
+    { month: "2027-09", statements: [statement], trips: new Map(), unrecorded: [] },
+    wording,
+  )
   return blocks[1].rows.map((row) => row.slice(format === "pdf" ? 3 : 4))
 }
 

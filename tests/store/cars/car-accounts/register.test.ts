@@ -522,3 +522,23 @@ test.each([
   accepted(await record(tripId, { outKm: "1000", inKm: "1048", reason: "核对", ...times }))
   expect(await read()).toContain("08:1016:001000")
 })
+
+test("a statement names the month's trips without mileage, in its summary and on the page of their payer", async () => {
+  const { gao, luo, dispatch, record, paper } = await office()
+  const tripId = await dispatch(at("09:00"), gao)
+  await dispatch(at("09:00", "2027-03-10"), luo)
+  const { ticket } = await sheetOf(db(), tripId)
+  const notes = async (input: object) =>
+    (await textInFile(await paper({ list: "statement", period: "2027-03", format: "pdf", ...input })))
+      .replace(/\s/g, "")
+      .match(/尚未登记里程[^。]*。/g)
+  const note = `尚未登记里程，费用未计入：${ticket}（3月9日）。`
+  expect(await notes({})).toEqual([note, note])
+  expect(await notes({ format: "xlsx" })).toEqual([note])
+  expect(await notes({ payer: `person:${luo.id}` })).toBeNull()
+  expect(await notes({ period: "2027-02" })).toBeNull()
+  accepted(await record(tripId, { outKm: "1000" }))
+  expect(await notes({ payer: `person:${gao.id}` })).toEqual([note])
+  accepted(await record(tripId, { outKm: "1000", inKm: "1048" }))
+  expect(await notes({})).toBeNull()
+})

@@ -6,13 +6,13 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
-import { Panel } from "@/components/ui/panel"
+import { Callout, Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
 import { type Statements, statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { isCost, type Statement } from "@/lib/cars/car-accounts/rules/allowance"
 import { monthInput, type NamedPayer, payerKey } from "@/lib/cars/car-accounts/schema/money"
-import { statementLines } from "@/lib/cars/car-accounts/templates/statement-lines"
+import { statementLines, unrecordedNotes } from "@/lib/cars/car-accounts/templates/statement-lines"
 import { payerName } from "@/lib/cars/car-accounts/templates/words"
 import { officialMonth } from "@/lib/kernel/official/dates"
 import { requireActor } from "@/lib/platform/auth"
@@ -174,6 +174,7 @@ export default async function StatementPage({ searchParams }: { searchParams: Se
   if (!shown) return <NotKeeper part="statement" />
   const { t, locale } = await accountWords()
   const { month, today } = shown
+  const [lacking] = unrecordedNotes(shown.unrecorded, { t, locale, zone: shown.zone })
   const chosen = payer ? shown.statements[0] : undefined
   const actions = (
     <>
@@ -200,6 +201,7 @@ export default async function StatementPage({ searchParams }: { searchParams: Se
       actions={actions}
       bar={bar}
     >
+      {lacking ? <Callout tone="amber">{lacking}</Callout> : null}
       <Panel>
         <Summary shown={shown} />
       </Panel>
