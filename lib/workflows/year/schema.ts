@@ -70,6 +70,8 @@ export type Made = {
   readonly state: "arranged" | "done" | "calledOff"
   /** Of a meeting: its notice has gone out. */
   readonly announced?: boolean
+  /** Of a meeting or session whose time has passed with no sign that it was held: the meeting that the reader may close to say so. */
+  readonly toClose?: string
 }
 
 /** A meeting with `items` on its agenda that resemble a topic. They count for nothing until the clerk says so. */

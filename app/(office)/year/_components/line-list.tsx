@@ -10,6 +10,7 @@ import { periodOfLine } from "@/lib/workflows/year/rules/periods"
 import { isUnmade } from "@/lib/workflows/year/rules/standing"
 import { basisWords, titleOf, warningWords, whenWords, type YearWords } from "@/lib/workflows/year/rules/words"
 import { type LineState, YEAR_LIMITS } from "@/lib/workflows/year/schema"
+import { changeMeetingStateAction } from "../../events/[eventId]/meeting-state/actions"
 import { countYearTopicAction, deleteYearLineAction, tickYearLineAction } from "../actions"
 import { FollowButton, MakeButton } from "./become-buttons"
 import { LineDialog } from "./line-dialog"
@@ -46,7 +47,16 @@ function LineButtons({ line, pageData, words: { t } }: Shown & { line: WarnedLin
   return (
     <div className="no-print flex flex-wrap gap-2">
       {isUnmade(line) ? become : null}
-      {state === "done" || state === "arranged" || isFollowed ? null : (
+      {made?.toClose && state !== "done" ? (
+        <ActionButton
+          size="sm"
+          label={t("held")}
+          about={title}
+          action={changeMeetingStateAction}
+          input={{ eventId: made.id, meetingId: made.toClose, to: "closed" }}
+        />
+      ) : null}
+      {state === "done" || state === "arranged" || isFollowed || made?.toClose ? null : (
         <FormDialog
           size="sm"
           label={t("tick")}

@@ -44,6 +44,16 @@ export async function logsOfPeople(participationIds: readonly string[]): Promise
   return new Map(rows.map(({ meetingId, entries }) => [meetingId, JSON.parse(entries) as LogEntry[]]))
 }
 
+/** Those of these meetings with an arrival that was not taken back. Callers check permissions. */
+export async function meetingsWithArrivals(meetingIds: readonly string[], tx: Tx = db()): Promise<Set<string>> {
+  if (meetingIds.length === 0) return new Set()
+  const rows = await tx.$queryRaw<{ meetingId: string }[]>`
+    SELECT "meetingId" FROM "Register" r WHERE "meetingId" = ANY(${[...meetingIds]}) AND EXISTS (
+      SELECT nonce FROM "RegisterEntry" WHERE "meetingId" = r."meetingId" AND kind = 'IN'
+      EXCEPT SELECT voids FROM "RegisterEntry" WHERE "meetingId" = r."meetingId")`
+  return new Set(rows.map(({ meetingId }) => meetingId))
+}
+
 /** What a reader lacks. Callers check permissions. */
 export async function feedAfter({ roll, index, stamp }: SharedRoll, cursor: FeedCursor): Promise<RegisterFeed> {
   const known = cursor.stamp === stamp

@@ -7,12 +7,14 @@ const paper = (words: RegExp): RegExp => new RegExp(`(?:${words.source})(?=$|[�
 /**
  * What the law asks of a standing committee in a year. `month` is where it is usually put, within `from` and `until`. An item of an agenda
  * that fits `words` may be it. One agenda that has all `parts` is it: they read titles without 关于 and 的 (rules/topics.ts). `open`: the
- * title of a topic whose subject the office chooses. The articles are named in messages/<language>/workflows/year.json.
+ * title of a topic whose subject the office chooses. `orBody` may deal with it too.
+ * The articles are named in messages/<language>/workflows/year.json.
  */
 export const LAW_TOPICS = [
   {
     key: "supervisionPlan",
     body: "chairpersons",
+    orBody: "standing",
     month: 2,
     from: 1,
     until: 12,

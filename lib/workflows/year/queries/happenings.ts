@@ -1,6 +1,8 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
-import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { mayChangeState } from "@/lib/core/meeting-state/policy"
+import { isSitting, phaseAt } from "@/lib/core/meeting-state/rules"
 import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"
+import { meetingsWithArrivals } from "@/lib/day/attendance/queries/log"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -10,7 +12,10 @@ import { keptRoll } from "@/lib/veterans/queries/roll"
 import type { EventFact, Happenings } from "../rules/standing"
 import type { Line } from "../schema"
 
-/** Meetings and sessions, oldest first. One has been held when all its meetings are over, and a session only if it was published. */
+/**
+ * Meetings and sessions, oldest first. One has been held when all its meetings are over and one of them was begun, closed or had an
+ * arrival, and a session only if it was published.
+ */
 export async function eventFacts(
   tx: Tx,
   actor: Actor,
@@ -26,10 +31,14 @@ export async function eventFacts(
         title: true,
         kind: true,
         bodyId: true,
+        body: { select: { kind: true } },
+        archivedAt: true,
+        members: { where: { userId: actor.kind === "user" ? actor.id : "" }, select: { areas: true } },
         startsOn: true,
         endsOn: true,
         meetings: {
           select: { id: true, startsAt: true, endsAt: true, cancelledAt: true, agenda: { select: { title: true } } },
+          orderBy: { endsAt: "asc" },
         },
         meetingStates: { select: { meetingId: true, phase: true } },
         versions: { where: { status: "PUBLISHED" }, select: { id: true }, take: 1 },
@@ -38,17 +47,24 @@ export async function eventFacts(
     }),
     tx.event.findMany({ where: { AND: [where, visibleEvents(actor)] }, select: { id: true } }),
   ])
-  return rows.map(({ id, title, kind, bodyId, startsOn, endsOn, meetings, meetingStates, versions }) => {
+  const attended = await meetingsWithArrivals(
+    rows.flatMap(({ meetings }) => meetings.map(({ id }) => id)),
+    tx,
+  )
+  return rows.map(({ id, title, kind, bodyId, startsOn, endsOn, meetings, meetingStates, versions, ...row }) => {
     const isSession = kind === "event"
     const announced = versions.length > 0
     const live = meetings.filter(({ cancelledAt }) => cancelledAt === null)
-    const over = live.flatMap(({ id: own, startsAt, endsAt }) => {
+    const timed = live.flatMap(({ id: own, startsAt, endsAt }) => {
       const recorded = meetingStates.find(({ meetingId }) => meetingId === own)?.phase
       const phase = MEETING_PHASES.find((known) => known === recorded) ?? "notBegun"
       const time = startsAt && endsAt && { from: toMinutes(startsAt), to: toMinutes(endsAt) }
-      return time ? [phaseAt({ phase }, time, now.getTime()).phase === "closed"] : []
+      const isShown = phase === "closed" || isSitting(phase) || attended.has(own)
+      return time ? { id: own, isShown, isOver: phaseAt({ phase }, time, now.getTime()).phase === "closed" } : []
     })
-    const wasHeld = over.length > 0 && over.every(Boolean) && (announced || !isSession)
+    const isOver = timed.every((meeting) => meeting.isOver) && (announced || !isSession)
+    const wasHeld = isOver && timed.some(({ isShown }) => isShown)
+    const mayClose = row.archivedAt === null && mayChangeState(actor, row.members[0] ?? null)
     const isSeen = visible.some((event) => event.id === id)
     const href = isSession ? `/events/${id}` : `/meetings/${meetings[0]?.id}`
     return {
@@ -61,8 +77,10 @@ export async function eventFacts(
       lastDay: endsOn,
       state: live.length === 0 && (meetings.length > 0 || !isSession) ? "calledOff" : wasHeld ? "done" : "arranged",
       announced,
+      toClose: isOver && !wasHeld && mayClose ? timed.at(-1)?.id : undefined,
       isSession,
       bodyId: bodyId ?? "",
+      bodyKind: row.body?.kind ?? "",
       agenda: live.flatMap(({ agenda }) => agenda.map((item) => item.title)),
     }
   })

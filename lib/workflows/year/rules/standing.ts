@@ -1,5 +1,5 @@
 import { sessionIn } from "@/lib/core/events/rules/next-session"
-import { lawOrigin } from "../data/law"
+import { lawOrigin, lawTopicOf } from "../data/law"
 import type { Alike, Line, LineState, Made, StandingLine } from "../schema"
 import { periodAround, periodOfLine, yearOfDay } from "./periods"
 import { TO_BE_CHOSEN, topicIn } from "./topics"
@@ -9,6 +9,7 @@ export type EventFact = Made & {
   readonly name: string
   readonly isSession: boolean
   readonly bodyId: string
+  readonly bodyKind: string
   readonly lastDay: string
   readonly agenda: readonly string[]
 }
@@ -66,24 +67,35 @@ function pairs(lines: readonly Line[], { events, rounds }: Happenings): Map<stri
   return paired
 }
 
+/** Whether a topic is the business of the body that meets. */
+function isCompetent({ bodyId, origin }: Line, event: EventFact): boolean {
+  const law = lawTopicOf(origin)
+  return (
+    bodyId === "" || event.bodyId === bodyId || (law !== undefined && "orBody" in law && law.orBody === event.bodyKind)
+  )
+}
+
 /**
  * The meeting of the year that has a topic on its agenda, plainly or by the clerk's word; one that has been held goes first. `alike`: the
- * meetings that the reader sees and that may have it.
+ * meetings of any body that the reader sees and that may have it.
  */
 function meetingOfTopic(line: Line, events: readonly EventFact[]): { found?: Made; alike: Alike[] } {
-  const { bodyId, year, madeEventId, notEventIds } = line
+  const { year, madeEventId, notEventIds } = line
   const near = events
-    .filter((event) => isLive(event) && yearOfDay(event.day) === year && (bodyId === "" || event.bodyId === bodyId))
+    .filter((event) => isLive(event) && yearOfDay(event.day) === year)
     .map((event) => ({ ...event, ...topicIn(line, event.agenda) }))
     .filter(({ alike }) => alike.length > 0)
-  const counted = near.filter(({ id, isPlain }) => id === madeEventId || (isPlain && !notEventIds.includes(id)))
+  const counted = near.filter(
+    (event) =>
+      event.id === madeEventId || (event.isPlain && isCompetent(line, event) && !notEventIds.includes(event.id)),
+  )
   return {
     found: counted.find(({ state }) => state === "done") ?? counted[0],
     alike: near.filter(({ href }) => href !== "").map(({ id, title, alike: items }) => ({ id, title, items })),
   }
 }
 
-const shown = ({ id, what, title, href, day, state, announced }: Made): Made => ({
+const shown = ({ id, what, title, href, day, state, announced, toClose }: Made): Made => ({
   id,
   what,
   title,
@@ -91,6 +103,7 @@ const shown = ({ id, what, title, href, day, state, announced }: Made): Made => 
   day,
   state,
   announced,
+  toClose,
 })
 
 function stateOf(line: Line, made: Made | null, until: string, today: string): LineState {

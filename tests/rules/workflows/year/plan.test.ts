@@ -38,6 +38,7 @@ const event = (given: Partial<EventFact> = {}): EventFact => ({
   state: "arranged",
   isSession: false,
   bodyId: "standing",
+  bodyKind: "standing",
   agenda: [],
   ...given,
 })
@@ -140,6 +141,20 @@ test("a topic in the office's own words is ticked by those words alone, and an a
     afterHearing(chosen, ["听取和审议消防法执法检查报告"]).state,
   ]).toEqual(["done", "planned", "planned"])
   expect([afterHearing(own, longer).alike.length, afterHearing(own, longer, { href: "" }).alike.length]).toEqual([1, 0])
+})
+
+test("another body's agenda is offered and counts by the clerk's word, but either body adopts the plan of supervision", () => {
+  const chairs = { bodyId: "chairs", bodyKind: "chairpersons" }
+  const plan = topic("supervisionPlan", { bodyId: "chairs" })
+  const adopted = ["通过2026年度监督工作计划"]
+  const audit = ["听取审计工作报告"]
+  const offered = { state: "planned", alike: [{ id: "event" }] }
+  expect([
+    afterHearing(plan, adopted),
+    afterHearing(plan, adopted, { bodyId: "finance", bodyKind: "committee" }),
+    afterHearing(topic("audit"), audit, chairs),
+    afterHearing(topic("audit", { madeEventId: "event" }), audit, chairs),
+  ]).toMatchObject([{ state: "done" }, offered, offered, { state: "done" }])
 })
 
 test("one meeting settles the nearer of two lines, and a point is done when its lines are", () => {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { db } from "@/lib/platform/db"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
+import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
 import { yearPageData } from "@/lib/workflows/year/queries/page-data"
@@ -72,7 +73,30 @@ test("next year's plan is proposed, and its lines become a session, meetings and
     ["县人大常委会第四次会议", 3],
   ])
   const later = at("2028-09-01", "10:00")
-  expect([(await lineOf(august, later)).state, (await lineOf("law accounts", later)).state]).toEqual(["done", "done"])
+  const states = async () => [(await lineOf(august, later)).state, (await lineOf("law accounts", later)).state]
+  const [early, late] = meetings.map(({ eventId, id }) => ({ eventId, meetingId: id }))
+  const press = async (meeting: typeof late, to: "doorsOpen" | "inSession" | "closed") =>
+    accepted(await changeMeetingState(actor, { ...meeting, to }, later))
+  expect(await states()).toEqual(["overdue", "overdue"])
+  expect([(await lineOf(august)).made.toClose, (await lineOf("law accounts", later)).made.toClose]).toEqual([
+    undefined,
+    late.meetingId,
+  ])
+  expect((await standingOfYear(session.checker, year, later)).filter(({ made }) => made?.toClose)).toEqual([])
+  const { id: participationId } = await db().participation.findFirstOrThrow({ where: { eventId: late.eventId } })
+  const entry = { participationId, way: "list", at: later, scannedAt: later, receivedAt: later, byId: "", byName: "" }
+  await db().register.create({
+    data: { ...late, entries: { create: { ...entry, nonce: "in", number: 1, kind: "IN" } } },
+  })
+  expect(await states()).toEqual(["done", "done"])
+  await db().registerEntry.create({
+    data: { ...entry, meetingId: late.meetingId, nonce: "void", number: 2, kind: "VOID", voids: "in" },
+  })
+  await press(late, "doorsOpen")
+  expect(await states()).toEqual(["overdue", "overdue"])
+  await press(late, "inSession")
+  expect(await states()).toEqual(["done", "done"])
+  await press(early, "closed")
   const count = async (origin: string, eventId: string, counts: boolean, by = actor) =>
     codeOf(await countTopic(by, { lineId: (await lineOf(origin)).id, eventId, counts }, later))
   const [february, held] = meetings.map(({ eventId }) => eventId)
@@ -96,6 +120,8 @@ test("next year's plan is proposed, and its lines become a session, meetings and
   ])
   await db().agendaItem.delete({ where: { id: similar.id } })
   expect((await lineOf("law assets", later)).state).toBe("planned")
+  await press(late, "closed")
+  accepted(await changeMeetingState(actor, { ...late, to: "reopened", reason: "未召开" }, later))
   accepted(await callOffMeeting(actor, { meetingId: meetings[1].id, revision: meetings[1].revision }, now))
   expect([(await lineOf(august)).state, (await lineOf("law accounts")).state]).toEqual(["calledOff", "planned"])
 
