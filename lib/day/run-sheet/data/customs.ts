@@ -87,6 +87,15 @@ export const BY_HANDS = /^(?:选举|推选).{0,12}(?:主席团|审查委员会)|
 const DECIDES = /^(?:审议[并和]?|讨论[并和]?)?(?:表决|通过)|^(?:决定|确定|批准)/
 /** A budget, a plan or final accounts, which the meeting must approve by a vote. */
 const APPROVES = /(?:审查|审议)[和并、]?批准/
+/** A motion, a draft decision or the report on deputies' credentials, which a vote ends. A regulation has several readings. */
+export const MOVES =
+  /^(?:听取[和并、]?)?(?:审议|审查)(?![和并、]?批准|.*条例)(?=.*(?:议案|代表资格.*报告|决定|决议)(?:草案|[（(][^（()）]{1,10}[)）]|》)*$)/
+const DEBATE_AND_VOTE = [
+  say("{议题}", null, `${NEXT_WITH_SPEAKER}\n${DEBATE}`),
+  say("表决", 3, `（审议完毕）现在就{表决事项}进行表决。${SHOW_OF_HANDS}\n{表决结果}`),
+]
+/** Follows an item that usually has no vote, once one is recorded for it. */
+export const FURTHER_VOTE = say("表决", 3, VOTE)
 const DEBATES = /^(?:分组)?(?:审议|审查|讨论|酝酿)/
 
 type ItemRule = readonly [pattern: RegExp, steps: readonly CustomStep[], only?: readonly Audience[]]
@@ -120,14 +129,8 @@ export const ITEM_STEPS: readonly ItemRule[] = [
   ],
   [/^(?:审议|审查)|书面/, [item("有关文件已经印发，会上不再宣读，请各位代表在代表团会议上认真审议。")], ["congress"]],
   [/^分组/, [item("请各位按分组名单到指定会场审议。")]],
-  [
-    APPROVES,
-    [
-      say("{议题}", null, `${NEXT_WITH_SPEAKER}\n${DEBATE}`),
-      say("表决", 3, `（审议完毕）现在就{表决事项}进行表决。${SHOW_OF_HANDS}\n{表决结果}`),
-    ],
-    ["committee"],
-  ],
+  [APPROVES, DEBATE_AND_VOTE, ["committee"]],
+  [MOVES, DEBATE_AND_VOTE, ["committee"]],
   [DEBATES, [say("{议题}", null, `${NEXT_WITH_SPEAKER}\n${DEBATE}`)]],
   [/书面/, [item("有关文件已经印发，请审阅。")]],
   [/讲话|致辞|致.{0,2}词/, [item("请{报告人}讲话。", { ...LECTERN, hand: "讲话稿" })]],

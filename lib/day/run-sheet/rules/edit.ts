@@ -1,9 +1,10 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { itemOfVote } from "@/lib/day/votes/rules/agenda-item"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
-import { SCRIPT_FRAMES } from "../data/customs"
+import { FURTHER_VOTE, SCRIPT_FRAMES } from "../data/customs"
 import type { CustomStep } from "../data/steps"
 import type { AwardLine, RunContent, RunStep, SheetEdit } from "../schema"
 import { awardLine, runStep } from "../schema"
@@ -35,12 +36,33 @@ export function draftSteps(template: ScriptTemplate, meeting: MeetingPlan, makeI
 export const followsAgenda = (steps: readonly RunStep[], meeting: MeetingPlan): boolean =>
   isSame([...new Set(steps.flatMap(({ item, minutes }) => (item && minutes !== 0 ? item : [])))], agendaKeys(meeting))
 
+/** Whether the chair calls a vote in a step, also in the office's own words. */
+const takesVote = ({ script, minutes }: RunStep): boolean =>
+  minutes !== 0 && /\{表决结果\}|举手|表决器|(?:付|进行)表决/.test(script)
+
+/** The recorded votes that no step calls, each with the key of its item, or "" where the agenda has none for it. */
+export function skippedVotes(
+  steps: readonly RunStep[],
+  { meeting, voting }: SheetContext,
+): { title: string; item: string }[] {
+  const keys = agendaKeys(meeting)
+  const items = meeting.agenda.map(({ title }, at) => ({ title, key: keys[at] }))
+  return (voting?.votes ?? [])
+    .map((vote) => ({ title: vote.title, item: itemOfVote(vote, items)?.key ?? "" }))
+    .filter(
+      ({ title, item }) =>
+        !steps.some((step) => takesVote(step) && (step.item === item || (step.title + step.script).includes(title))),
+    )
+}
+
 /**
  * The steps in the order of the agenda, with new ones for new items. Nothing that was written is lost: a step of the office's
  * own moves with the item before it, and the steps of an item that has gone stay, with 0 minutes, which leaves them out. So
  * does a usual step, such as the anthem, that has become an item, and the single sentence in whose place a poll gets its steps.
+ * An item gets a step for a vote that it skips.
  */
-function afterAgenda(sheet: RunContent, { meeting, event }: SheetContext, makeId: () => string): RunStep[] {
+function afterAgenda(sheet: RunContent, context: SheetContext, makeId: () => string): RunStep[] {
+  const { meeting, event } = context
   const keys = agendaKeys(meeting)
   const template = sheet.template ?? templateForMeeting(meeting, event.settings.attendance.body)
   const steps = sheet.steps.map((step) =>
@@ -62,9 +84,13 @@ function afterAgenda(sheet: RunContent, { meeting, event }: SheetContext, makeId
   })
   const ofItem = (key: string): RunStep[] => {
     const own = blocks.get(key) ?? []
-    return own.some(({ item, minutes }) => item === key && minutes !== 0)
+    const all = own.some(({ item, minutes }) => item === key && minutes !== 0)
       ? own
       : [...made(usualSteps(key, template, keys), key, makeId), ...own]
+    const skips = skippedVotes([...steps, ...all], context).some(({ item }) => item === key)
+    return skips
+      ? all.toSpliced(all.findLastIndex(({ item }) => item === key) + 1, 0, ...made([FURTHER_VOTE], key, makeId))
+      : all
   }
   return [...(blocks.get("") ?? []), ...keys.flatMap(ofItem), ...steps.slice(last)]
 }

@@ -19,6 +19,7 @@ import { enumerated, itemsOf } from "@/lib/kernel/listed"
 import { pick } from "@/lib/kernel/pick"
 import type { Zone } from "@/lib/kernel/zoned"
 import { minuteOfDay, shortDay } from "@/lib/kernel/zoned"
+import { MOVES } from "../data/customs"
 import { CHAIRS_MIC, NEXT_ITEM, NEXT_WITH_SPEAKER } from "../data/steps"
 import type { AwardLine, RunContent, RunStep, ShownStep } from "../schema"
 import type { RunPaper } from "../schema/choices"
@@ -104,7 +105,10 @@ const FIELDS: Readonly<Record<string, (scene: Scene) => string | undefined>> = {
     agenda.length === 0 ? undefined : agenda.length === 2 ? "两" : chineseNumber(agenda.length),
   项次: ({ at }) => (at < 0 ? undefined : chineseNumber(at + 1)),
   议题: ({ meeting, at }) => meeting.agenda[at]?.title,
-  表决事项: ({ meeting, at }) => meeting.agenda[at]?.title.replace(/^.{0,100}?(?=批准.)/, ""),
+  表决事项({ meeting, at }) {
+    const title = meeting.agenda[at]?.title
+    return title?.replace(MOVES.test(title) ? MOVES : /^.{0,100}?(?=批准.)/, "")
+  },
   报告人: ({ speakers }) => speakers || undefined,
   请报告人({ meeting, at, speakersOfItem }) {
     const title = meeting.agenda[at]?.title ?? ""

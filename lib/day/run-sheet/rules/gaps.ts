@@ -5,7 +5,7 @@ import type { PaperGap } from "@/lib/kernel/official/gaps"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import type { RunContent, ShownStep } from "../schema"
 import { isBarePollStep, isElectionItem, isPollItem } from "./drafting"
-import { followsAgenda } from "./edit"
+import { followsAgenda, skippedVotes } from "./edit"
 import { type SheetContext, shownSteps } from "./fields"
 import { electionsAt, itemOfPoll, roundsAt } from "./voting-fields"
 
@@ -67,6 +67,9 @@ export function scriptGaps(sheet: RunContent, context: SheetContext): ScriptGap[
     ...(lacksAgenda ? [gap("noAgenda", "agenda")] : []),
     ...(followsAgenda(sheet.steps, context.meeting) ? [] : [gap("behind", "follow")]),
     ...sheet.steps.filter(isBarePollStep).map(({ item }) => gap("pollUnscripted", "follow", { title: item })),
+    ...skippedVotes(sheet.steps, context).map(({ title, item }) =>
+      item ? gap("voteUnscripted", "follow", { title }) : gap("voteNotOnAgenda", "agenda", { title }),
+    ),
     ...steps.flatMap(stepGaps),
     ...electionGaps(context),
     ...pollGaps(context),

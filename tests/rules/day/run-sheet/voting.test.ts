@@ -4,7 +4,7 @@ import { isPollItem } from "@/lib/day/run-sheet/rules/drafting"
 import { draftSteps, sheetChange } from "@/lib/day/run-sheet/rules/edit"
 import { shownSteps } from "@/lib/day/run-sheet/rules/fields"
 import { scriptGaps } from "@/lib/day/run-sheet/rules/gaps"
-import { runContent, runStep } from "@/lib/day/run-sheet/schema"
+import { type RunContent, runContent, runStep } from "@/lib/day/run-sheet/schema"
 import { pollWords } from "@/lib/day/votes/queries/polls"
 import { spokenPolls } from "@/lib/day/votes/rules/poll-spoken"
 import { spokenRounds } from "@/lib/day/votes/rules/spoken"
@@ -119,7 +119,14 @@ test("a committee reads the vote on a budget at the budget, and only appointment
 test.each([
   ["审查和批准2025年县本级决算", /请县长王建国作报告。.*请审议.*现在就批准2025年县本级决算进行表决.*赞成＿＿＿票/s],
   ["听取决算报告，审查批准2025年决算", /请县长王建国作报告。.*请审议.*进行表决/s],
-  ["审议县人民政府关于调整规划的议案", /请县长王建国作说明。.*请审议，有意见的请发表。$/s],
+  ["审议县人民政府关于调整规划的议案", /请县长王建国作说明。.*请审议.*现在就县人民政府关于调整规划的议案进行表决/s],
+  ["审议关于提请批准预算调整方案的议案", /现在就关于提请批准预算调整方案的议案进行表决/],
+  ["听取和审议关于设立代表联络站的议案", /请审议.*现在就关于设立代表联络站的议案进行表决/s],
+  ["审议代表资格审查报告", /请审议.*现在就代表资格审查报告进行表决/s],
+  ["听取和审议关于个别代表的代表资格的报告", /请审议.*进行表决/s],
+  ["审议关于召开大会的决定（草案）", /请审议.*进行表决/s],
+  ["审议关于代表议案办理情况的报告", /请审议，有意见的请发表。$/],
+  ["审议《物业管理条例（草案）》", /请审议，有意见的请发表。$/],
   ["票决2027年民生实事项目", /请县长王建国作说明。.*监票人/s],
   ["交流履职体会", /请县长王建国发言。$/],
 ])("the speaker of %s is called, and nobody is where the agenda names none", (title, said) => {
@@ -185,6 +192,21 @@ test.each<[string, KeptPoll[], string[]]>([
   ["请【某某】介绍经验", [], ["gap.open step", "gap.open step"]],
 ])("the item %s leaves a gap (%#)", (title, polls, gaps) => {
   expect(scriptOf([title], [], [], polls).gaps).toEqual(gaps)
+})
+
+test("a recorded vote that the script skips is a gap, until the script follows the agenda", () => {
+  const votes = [{ title: "关于养老服务情况的报告", result: "赞成17票" }]
+  const { context, gaps } = scriptOf(["审议关于养老服务情况的报告", "其他"], [], votes)
+  expect(gaps).toEqual(["gap.voteUnscripted follow"])
+  const follow = (sheet: RunContent): RunContent => {
+    const change = sheetChange(sheet, { eventId: "", meetingId: "", revision: 0, edit: "follow" }, context, () => "new")
+    return { ...sheet, ...(change.ok && change.value) }
+  }
+  const followed = follow(follow(runContent.parse({ steps: draftSteps("committee", context.meeting, () => "old") })))
+  expect(scriptGaps(followed, context)).toEqual([])
+  const said = shownSteps(followed, context).map(({ script }) => script)
+  expect(said.join().match(/请审议|赞成17票|第二项/g)).toEqual(["请审议", "赞成17票", "第二项"])
+  expect(scriptOf(["其他"], [], votes).gaps).toEqual(["gap.voteNotOnAgenda agenda"])
 })
 
 test("a script with one sentence for its poll has a gap, until it follows the agenda", () => {
