@@ -15,8 +15,12 @@ const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zo
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
   FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
 
+/** SQL: when the small meeting was closed to which notice `n` calls. Null for any other message. */
+const CLOSED_AT = Prisma.sql`(SELECT max(since) FROM "MeetingState"
+  WHERE "eventId" = e.id AND phase = 'closed' AND e.kind = 'meeting' AND n.kind = 'PUBLISHED')`
+
 /** SQL: when message `m` is no longer worth telling. */
-const LAPSES_AT = Prisma.sql`coalesce(${OVER_AT}, greatest(m.due + interval '1 day',
+const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, greatest(m.due + interval '1 day',
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
     ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 

@@ -6,6 +6,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -103,6 +104,14 @@ test("nobody is called to a meeting that is over", async () => {
   expect(await db().notice.findMany({ where: { eventId }, select: { title: true } })).toEqual([
     { title: expect.stringContaining("会议通知") },
   ])
+})
+
+test("nobody is left to be told of a meeting that is closed", async () => {
+  const { eventId, day, turn } = await held()
+  const untold = async () => (await untoldFor(clerk, at(day, "11:40"), eventId)).people
+  expect(await untold()).toBe(2)
+  await turn("closed", "11:35")
+  expect(await untold()).toBe(0)
 })
 
 test("the page of a past meeting claims no attendance that was not recorded", async () => {
