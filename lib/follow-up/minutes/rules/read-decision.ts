@@ -2,7 +2,7 @@ import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { readPeriod } from "@/lib/core/office/rules/count-period"
 import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { timesIn } from "@/lib/kernel/when/find"
-import { abbreviationsIn, spokenFormsOf } from "./unit-forms"
+import { abbreviationsIn, namesUnit, spokenFormsOf } from "./unit-forms"
 
 /** `saidOn`: the day of the meeting. `units`: those of the directory. */
 export type DecisionContext = Pick<DueContext, "saidOn" | "ownDays"> & { readonly units: readonly Candidate[] }
@@ -77,7 +77,7 @@ function helpersIn(text: string, units: readonly Candidate[]): string[] {
   return [...new Set(mentions.filter((own) => helps(own) || isAlong(own)).map(({ name }) => name))]
 }
 
-const APART = /^(?:等(?:单位|部门)?)?[要应须]?(?:分别|各自)/
+const APART = /^(?:等(?:单位|部门)?)?([要应须]?)(?:分别|各自)/
 /** 3月底、6月底前, of which only one is read as a limit. */
 const SEVERAL_DAYS = /[月底旬日前内][、和及][于在]?[\d一二三四五六七八九十年]/
 /** The shortest words that end as the name of a unit does. */
@@ -128,6 +128,20 @@ export function readDecision(text: string, context: DecisionContext): DecisionRe
   )
   const each = isApart && units.length > 1 && dues.length < 2 && !SEVERAL_DAYS.test(text) ? units : []
   return { units, helpers, each, unknown: unknownIn(text, context.units), dues }
+}
+
+/** A decision as it reads for one of the units that have it 分别: without the others. Any other stays as it is. */
+export function decisionFor(unit: string, text: string, context: DecisionContext): string {
+  const mentions = mentionsIn(text, context.units)
+  const listUpTo = (own: Mention): Mention[] => {
+    const before = mentions.find(({ end }) => JOINED.test(text.slice(end, own.at)))
+    return [...(before ? listUpTo(before) : []), own]
+  }
+  const last = mentions.find(({ end }) => APART.test(text.slice(end)))
+  const list = last ? listUpTo(last) : []
+  const own = list.find(({ name }) => name === unit) ?? list.find(({ name }) => namesUnit(unit, name))
+  if (!last || !own || readDecision(text, context).each.length === 0) return text
+  return text.slice(0, list[0]?.at) + text.slice(own.at, own.end) + text.slice(last.end).replace(APART, "$1")
 }
 
 type Stored = Readonly<Record<"unit" | "due", string>>

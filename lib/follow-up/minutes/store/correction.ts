@@ -8,7 +8,7 @@ import { decisionContextFor } from "../queries/decision-context"
 import { itemsOfDecisions } from "../queries/decision-items"
 import { concernedBy } from "../rules/correction"
 import { saysDecision } from "../rules/paper"
-import { readDecision } from "../rules/read-decision"
+import { decisionFor, readDecision } from "../rules/read-decision"
 import { itemWords } from "./decisions"
 import type { InMinutes } from "./open"
 
@@ -43,7 +43,7 @@ async function rewordedDecisions(pageData: InMinutes, actor: Actor, issued: Lett
   return [
     ...changed.map(({ item, decision: { text, due } }) => ({
       itemId: item.id,
-      words: itemWords(text),
+      words: itemWords(decisionFor(item.unit, text, context)),
       due,
       helpers: {
         were: readDecision(item.demand || item.title, context).helpers,

@@ -15,7 +15,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { decisionContext, decisionContextFor } from "../queries/decision-context"
 import { itemsOfDecisions } from "../queries/decision-items"
 import { shortDecision } from "../rules/gaps"
-import { contradictionsOf, contradicts, readDecision } from "../rules/read-decision"
+import { contradictionsOf, contradicts, decisionFor, readDecision } from "../rules/read-decision"
 import { namesUnit } from "../rules/unit-forms"
 import { type decisionInput, minutesPath } from "../schema/minutes"
 import { changeMinutes, type InMinutes } from "./open"
@@ -149,8 +149,9 @@ export async function handOverDecisions(
   for (const decision of decisions) {
     const { id, text, unit, ownerId, owner, supervisorId, due } = decision
     const { helpers, each } = readDecision(text, context)
+    const wordsOf = (name: string) => itemWords(decisionFor(name, text, context))
     const draft = {
-      ...itemWords(text),
+      ...wordsOf(unit),
       sourceKind: "decision",
       sourceId: id,
       sourceText: cut(`${written.head.title.replaceAll("\n", "")}（${number}）`, ITEM_LIMITS.short),
@@ -171,7 +172,12 @@ export async function handOverDecisions(
     await tx.minutesDecision.update({ where: { id }, data: { itemId: item.value.id } })
     const opened = await itemsOfDecisions(tx, [{ id, itemId: item.value.id }])
     for (const other of each.filter((name) => !opened.some((known) => namesUnit(known.item.unit, name)))) {
-      const own = await openItemIn(tx, actor, { ...draft, unit: other, ownerId: null, ownerName: "" }, now)
+      const own = await openItemIn(
+        tx,
+        actor,
+        { ...draft, ...wordsOf(other), unit: other, ownerId: null, ownerName: "" },
+        now,
+      )
       if (!own.ok) return own
     }
   }

@@ -212,14 +212,16 @@ test("a decision for two units, each by itself, is an item for each, which a cor
     "县交通局、县林业局分别于3月底前整改。",
   )
   expect((await items()).map(({ unit, due }) => unit + due)).toEqual(["县交通局2027-03-31", "县林业局2027-03-31"])
+  const titles = async () => (await items()).map(({ title }) => title)
+  expect(await titles()).toEqual(["县交通局于3月底前整改。", "县林业局于3月底前整改。"])
   const text = "县交通局、县林业局、县气象局分别于3月底前完成整改。"
   await correct(text)
-  expect((await items()).map(({ title }) => title)).toEqual([text, text])
+  expect(await titles()).toEqual(["县交通局于3月底前完成整改。", "县林业局于3月底前完成整改。"])
   expect(await behind()).toMatchObject([{ lacking: ["县气象局"] }])
   const { title, kind } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
   const times = { startsAt: at("2027-01-15", "09:00"), endsAt: at("2027-01-15", "10:00") }
   const next = await db().meeting.create({ data: { eventId, title, kind, ...times } })
-  const open = (await openDecisionsBefore(next.id)).filter((item) => item.title === text)
+  const open = (await openDecisionsBefore(next.id)).filter((item) => item.title.endsWith("局于3月底前完成整改。"))
   expect(open.map(({ unit }) => unit).sort()).toEqual(["县交通局", "县林业局"])
 })
 
