@@ -51,6 +51,7 @@ export function UnitPicker({ from = UNITS, given, value, onChange, knownOnly, hi
       empty={t("unitPlaceholder")}
       {...rest}
       from={from}
+      takesTyped
       hint={offer ?? hint}
       given={candidatesNamed([given])}
       value={value === undefined ? undefined : candidatesNamed([value])}

@@ -2,13 +2,15 @@
 
 import { type ChangeEvent, type InputHTMLAttributes, type KeyboardEvent, useState } from "react"
 import { optionKeys } from "@/components/ui/option-keys"
-import { type Candidate, hasName, isFirstMeant } from "@/lib/core/names/rules/candidates"
+import { type Candidate, hasName, isFirstMeant, onlyNamed } from "@/lib/core/names/rules/candidates"
 import { type CandidateSource, useCandidates } from "./use-candidates"
 
 export type OfferInput = {
   from: CandidateSource
   except: readonly string[]
   offersNew: boolean
+  /** A whole name that was typed is chosen when the field is left. Not for people, who have namesakes. */
+  takesTyped?: boolean
   /** The one option for a text that finds nobody because it holds several names. Null for any other text. */
   pasted?: (text: string) => Candidate | null
   onChoose: (choice: Candidate, typed: string) => void
@@ -30,7 +32,7 @@ export type Offer = {
 const SHOWN = 50
 
 /** What is typed into a picker, what it offers for that, and its keys. */
-export function useOffer({ from, except, offersNew, pasted, onChoose }: OfferInput): Offer {
+export function useOffer({ from, except, offersNew, takesTyped, pasted, onChoose }: OfferInput): Offer {
   const [typed, setTyped] = useState("")
   const [isWanted, setWanted] = useState(false)
   /** Null until an arrow is pressed. */
@@ -76,7 +78,10 @@ export function useOffer({ from, except, offersNew, pasted, onChoose }: OfferInp
     onChange: ({ target }: ChangeEvent<HTMLInputElement>) => show(target.value, true),
     onFocus: () => setWanted(query !== ""),
     onClick: () => setWanted(true),
-    onBlur: () => show(typed, false),
+    onBlur: () => {
+      show(typed, false)
+      if (takesTyped) choose(onlyNamed(listed, query))
+    },
     onKeyDown,
   }
   return { query, isOpen, offered, at, state: typeof answer === "string" ? answer : "none", choose, handlers }

@@ -28,6 +28,12 @@ const bareName = ({ name }: Candidate): string => name.replace(/(?!^)（[^（）
 export const hasName = (candidate: Candidate, name: string): boolean =>
   candidate.name === name || bareName(candidate) === name || (candidate.otherNames ?? []).includes(name)
 
+/** The candidate that has this name, unless another has it too. */
+export function onlyNamed(candidates: readonly Candidate[], name: string): Candidate | undefined {
+  const [first, second] = candidates.filter((candidate) => hasName(candidate, name))
+  return second ? undefined : first
+}
+
 /** Whether Enter may take the first that was found. It takes neither a near name nor one of two namesakes. */
 export const isFirstMeant = ([first, second]: readonly Candidate[]): boolean =>
   first !== undefined && !first.near && (second === undefined || bareName(first) !== bareName(second))

@@ -5,6 +5,7 @@ import {
   findCandidates,
   isFirstMeant,
   isNearName,
+  onlyNamed,
 } from "@/lib/core/names/rules/candidates"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 import { searchableNames, searchableUnit } from "@/lib/core/people/queries/search-keys"
@@ -90,4 +91,10 @@ it.each([
       query,
     )[0]?.name,
   ).toBe(name)
+})
+
+it("takes a typed name without a choice only when it is the whole name of exactly one", () => {
+  const units = candidatesNamed(["龙潭镇人大", "龙潭镇", "城关镇", "城关镇"])
+  const taken = ["龙潭镇", "龙潭", "城关镇", ""].map((typed) => onlyNamed(units, typed)?.name)
+  expect(taken).toEqual(["龙潭镇", undefined, undefined, undefined])
 })
