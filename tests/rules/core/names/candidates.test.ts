@@ -94,7 +94,7 @@ it.each([
 })
 
 it("takes a typed name without a choice only when it is the whole name of exactly one", () => {
-  const units = candidatesNamed(["龙潭镇人大", "龙潭镇", "城关镇", "城关镇"])
+  const units = [...candidatesNamed(["龙潭镇人大", "龙潭镇", "城关镇"]), { id: "other", name: "城关镇" }]
   const taken = ["龙潭镇", "龙潭", "城关镇", ""].map((typed) => onlyNamed(units, typed)?.name)
   expect(taken).toEqual(["龙潭镇", undefined, undefined, undefined])
 })
