@@ -13,17 +13,27 @@ const COMING = "参加|参会|出席|列席|到会|与会"
 const BEFORE_COMING =
   "不一定|不确定|不|无法|没法|未必|未|没|能够|能|可以|可|应该|估计|争取|尽量|[准按]时|确[认定]|本人|暂定|暂|[也都均已]"
 const RECEIVED = "已?收到|已?知悉|已阅|知道了|好的|谢谢"
+const PARTICLES = "[了啦哈啊呀哦]{0,3}(?!\\p{sc=Han})"
+/** These say no only where the clause ends with them: 赶不上火车 is a reason. */
+const SPOKEN_NO = `(?:(?:不能?|无法|没办?法)(?:到场|[过前]?[来去])|(?:${COMING}|[来去])不成|(?<![迟晚])到不了|赶不(?:[回过][来去]?|[上到])|[过回]不[来去]|请个假|请假一下)${PARTICLES}`
 
 /** Where the answer of an entry begins. */
 export const ANSWER_START = new RegExp(
-  `(?:${BEFORE_COMING}){0,4}(?:${COMING}|请假)|[病事公休]假|因[病事公]|有事|生病|出差|外出|缺席|[来去]不了|不[来去]|待定|委[托派]|改派|由|${RECEIVED}|[√✓✔✅❌]`,
+  `(?:${BEFORE_COMING}){0,4}(?:${COMING}|请假)|[病事公休]假|因[病事公]|有事|生病|出差|外出|缺席|${SPOKEN_NO}|[来去]不了|不[来去]|待定|委[托派]|改派|由|${RECEIVED}|[√✓✔✅❌]`,
   "u",
 )
 const COURTESY = new RegExp(`^(?:${RECEIVED}){1,3}`, "u")
-const STAYS_AWAY = new RegExp(`请假|(?:不能?|无法|没法)(?:${COMING})|(?:${COMING}|[来去])不了`, "u")
+const STAYS_AWAY = new RegExp(
+  `${SPOKEN_NO}|(?:请假|(?:不能?|无法|没办?法)(?:${COMING})|(?:${COMING}|[来去])不了)(?:${PARTICLES})?`,
+  "u",
+)
+/** What leads up to a no or excuses it, and is no reason. */
+const NO_REASON = /(?:我|本人|就|[这本]次|实在|确实|真的|只[能好]|所以|特此|[很真]?抱歉|不好意思|对不起){1,4}$/u
+/** 不用请假, 不是不去 */
+const DENIES = /(?:[不没未][是能用会有必想]?|[不无]需要?)$/u
 /** Beside leave, these may limit it to a part of the time, or put it in doubt. */
 const LIMITS_LEAVE = new RegExp(
-  `${COMING}|[上下中]午|晚上|[半一两\\d](?:天|个?小时)|[今明后]天|[\\d一二三四五六七八九十][日号点天场]|(?:周|星期)[一二三四五六日]|可能|也许|估计|应该|待定|如果|取消|撤[回销]|[晚迟]到|早退|提前|[代替帮?？]|委托`,
+  `${COMING}|[上下中]午|晚上|[半一两\\d](?:天|个?小时)|[今明后]天|[\\d一二三四五六七八九十][日号点天场]|(?:周|星期)[一二三四五六日]|可能|也许|恐怕|大概|[吧吗](?!\\p{sc=Han})|[那这]么[早晚久]|估计|应该|待定|如果|取消|撤[回销]|[晚迟]到|早退|提前|[代替帮?？]|委托`,
   "u",
 )
 const COMES_LATE = /^(?:可能)?[会要]?稍?(?:晚到|迟到|晚点到?|晚一点到?)(?:[\d一二三四五十几]{1,3}分钟|一会儿?)?$/u
@@ -34,16 +44,24 @@ const asCell = (clause: string): ReturnType<typeof readReplyCell> =>
   ANSWER_START.test(clause) ? readReplyCell("answer", clause.replace(/^[也都均]/u, ""), NO_FORM_WORDS) : null
 
 function leaveIn(clauses: readonly string[]): ChainAnswer {
-  const at = clauses.findIndex((clause) => STAYS_AWAY.test(clause) || asCell(clause)?.answer === "LEAVE")
+  const said = clauses.findIndex((clause) => STAYS_AWAY.test(clause))
+  const at = said >= 0 ? said : clauses.findIndex((clause) => asCell(clause)?.answer === "LEAVE")
   const clause = clauses[at]
   if (clause === undefined) return { is: "unread" }
   const whole = asCell(clause)
   const around = whole ? [whole.reason ?? ""] : clause.split(STAYS_AWAY)
-  // 不用请假, 不是不参加
-  if (!whole && /[不没未无]|^[也都均]./u.test((around[0] ?? "").slice(-2))) return { is: "unread" }
+  if (DENIES.test(clauses[at - 1] ?? "")) return { is: "unread" }
+  const lead = (around[0] ?? "").replace(NO_REASON, "")
+  if (!whole && /[不没未无]|^[也都均]./u.test(lead.slice(-2))) return { is: "unread" }
   const others = (some: readonly string[]): string[] =>
-    some.filter((each) => asCell(each)?.answer !== "LEAVE" || asCell(each)?.reason)
-  const reason = phrases([...others(clauses.slice(0, at)), ...around, ...others(clauses.slice(at + 1))], "zh-CN")
+    some.filter(
+      (each) => each.replace(STAYS_AWAY, "") !== "" && (asCell(each)?.answer !== "LEAVE" || asCell(each)?.reason),
+    )
+  const parts = [...others(clauses.slice(0, at)), ...around, ...others(clauses.slice(at + 1))]
+  const reason = phrases(
+    parts.map((part) => part.replace(NO_REASON, "")),
+    "zh-CN",
+  )
   return LIMITS_LEAVE.test(reason) ? { is: "unread" } : { is: "LEAVE", reason }
 }
 
