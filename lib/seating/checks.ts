@@ -76,9 +76,11 @@ const ofMeeting = ({ meetingId, title, from }: SeatedMeeting, code: Code, data: 
   sentence: { key: `findings.${code}`, values },
 })
 
-/** What the key of a finding is made of. Waivers store it, so it leaves out what only words the ids of a split delegation. */
+/** What the key of a finding is made of. Waivers store it, so it leaves out what only words the ids of a split delegation, and advice. */
 const situationOf = (finding: SeatingFinding): object =>
-  finding.code === "delegation_split" ? { ...finding, names: undefined, apart: undefined } : finding
+  finding.code === "delegation_split"
+    ? { ...finding, names: undefined, apart: undefined }
+    : { ...finding, way: undefined }
 
 /** A waiver of the order of a row holds as long as the same people are out of order on the same seats. */
 function membersOf(finding: SeatingFinding): Found["members"] {

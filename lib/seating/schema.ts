@@ -72,6 +72,7 @@ export type SeatingNote =
   | { code: "rostrum_not_elected" }
   | { code: "no_stage" }
   | { code: "first_row_too_short"; seats: number; people: number }
+  | { code: "back_rows_too_short"; people: number }
   | { code: "stage_too_small"; seats: number; people: number }
   | { code: "zone_overflow"; category: Category; people: number }
   | { code: "gaps_dropped" }
@@ -129,7 +130,13 @@ export type SeatingFinding = {
   /** Their places by precedence are a guess. */
   | { code: "rostrum_unranked"; count: number; names: ListValue }
   /** `seats`: how many are empty on the rostrum. */
-  | { code: "leaders_in_audience"; count: number; seats: number; names: ListValue }
+  | {
+      code: "leaders_in_audience"
+      count: number
+      seats: number
+      names: ListValue
+      way: "leaders" | "byRank" | "move" | "enlarge"
+    }
   /** `names`: the first few of the `apart` people who sit away from its largest part. */
   | { code: "delegation_split"; delegation: string; parts: number; names: ListValue; apart: number }
   | { code: "head_not_in_front"; delegation: string; name: string }

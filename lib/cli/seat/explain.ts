@@ -15,7 +15,11 @@ const SHOWN = 4
 export function explainPlan(input: SeatHallInput, result: SeatHallResult, locale: Locale): Explained[] {
   const t = wordsFor(locale, "seating")
   const seats = [...result.assignments, ...input.locked.filter((lock) => !isVoid(result, lock.participationId))]
-  const findings = checkSeating({ ...input, seats, holds: result.holds, reserves: result.reserves })
+  const isTooSmall = result.notes.some(({ code }) => code === "stage_too_small")
+  // The note says it already.
+  const findings = checkSeating({ ...input, seats, holds: result.holds, reserves: result.reserves }).filter(
+    (finding) => !(isTooSmall && finding.code === "leaders_in_audience" && finding.way !== "leaders"),
+  )
   return [
     ...result.notes.map((note) => ({
       code: note.code,

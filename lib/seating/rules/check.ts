@@ -66,7 +66,7 @@ export function checkSeating(plan: PlanToCheck): SeatingFinding[] {
   const asked = constraints.length > 0 ? askedOf(plan, constraints) : null
   findings.push(
     ...checkRanks(plan, sitting),
-    ...checkLeaders(plan, sitting),
+    ...checkLeaders(plan, sitting, asked?.rules ?? []),
     ...(plan.geometry.tables.length > 0
       ? atTables(plan, sitting)
       : [

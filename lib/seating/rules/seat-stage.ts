@@ -35,7 +35,13 @@ export function seatStage(
   if (people.front.length > first)
     notes.push({ code: "first_row_too_short", seats: first, people: people.front.length })
   if (members.left.length > 0) {
-    notes.push({ code: "stage_too_small", seats: rows.reduce((sum, row) => sum + row.length, 0), people: all.length })
+    const seats = rows.reduce((sum, row) => sum + row.length, 0)
+    const onlyBehind = seats >= all.length && people.front.length > 0 && people.front.length < first
+    notes.push(
+      onlyBehind
+        ? { code: "back_rows_too_short", people: members.left.length }
+        : { code: "stage_too_small", seats, people: all.length },
+    )
   }
   return { given, left: members.left, notes }
 }

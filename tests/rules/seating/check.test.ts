@@ -3,9 +3,9 @@ import type { Participant } from "@/lib/core/people/schema"
 import { longestRising } from "@/lib/kernel/rising"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
-import type { SeatTaken } from "@/lib/seating/schema"
+import { type SeatTaken, seatingSettings } from "@/lib/seating/schema"
 import type { PlanToCheck } from "@/lib/seating/schema/plan-to-check"
-import { ask, sampleHall, sampleRoster } from "./sample"
+import { ask, person, sampleHall, sampleRoster } from "./sample"
 
 const hall = sampleHall()
 let roster: Participant[] = []
@@ -130,4 +130,36 @@ it.each([
   [[2, 1], [1]],
 ])("the longest rising part of %j", (values, kept) => {
   expect([...longestRising(values)].sort()).toEqual(kept)
+})
+
+describe("a presidium of 20, five of them standing chairpersons", () => {
+  const presidium = Array.from({ length: 20 }, (_, at) =>
+    person(`p${at + 1}`, { rank: at + 1, presidiumDuty: at < 5 ? "常务主席" : "主席团成员" }),
+  )
+  function seated(perRow: number, rostrum = "byKind") {
+    const seats = hall.seats.filter(
+      ({ area, rowIndex, id }) => area !== "stage" || (rowIndex < 2 && Number(id.split("/")[2]) < perRow),
+    )
+    const input = ask({ ...hall, seats }, presidium, { settings: seatingSettings.parse({ rostrum }) })
+    const { assignments, holds, notes } = seatHall(input)
+    const below = checkSeating({ ...input, seats: assignments, holds }).filter(
+      ({ code }) => code === "leaders_in_audience",
+    )
+    return { below, notes }
+  }
+
+  it("names those whom the rows behind do not hold, and the advised choice seats them", () => {
+    const { below, notes } = seated(12)
+    expect(below).toMatchObject([{ participationIds: ["p18", "p19", "p20"], seats: 7, way: "byRank" }])
+    expect(notes).toEqual([{ code: "back_rows_too_short", people: 3 }])
+    expect(seated(12, "presidium").below).toEqual([])
+  })
+
+  it("names those whom a full rostrum does not hold", () => {
+    expect(seated(9, "presidium").below).toMatchObject([{ participationIds: ["p19", "p20"], way: "enlarge" }])
+  })
+
+  it("names nobody where there is no rostrum, or only the chair belongs there", () => {
+    expect([seated(0).below, seated(12, "chairs").below]).toEqual([[], []])
+  })
 })

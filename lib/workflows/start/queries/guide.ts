@@ -39,8 +39,8 @@ export type Guide = {
   staff: Candidate[]
   /** Findings that block publishing, besides key tasks without an owner. */
   blockers: JudgedFinding[]
-  /** `faulty`: its seats block publishing. */
-  seats: { meetingId: string; title: string; seated: number; expected: number; faulty: boolean }[]
+  /** `faulty`: its seats block publishing. `below`: how many belong on its rostrum and sit in the audience. */
+  seats: { meetingId: string; title: string; seated: number; expected: number; faulty: boolean; below: number }[]
   checkers: { choices: CheckerChoice[]; mayCreate: boolean }
 }
 
@@ -95,6 +95,10 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
       title: situation.meeting.title,
       seated: situation.plan?.seats.length ?? 0,
       expected: situation.attendIds.length,
+      below:
+        findings.find(
+          ({ code, meetingIds }) => code === "leaders_in_audience" && meetingIds[0] === situation.meeting.id,
+        )?.members?.each.length ?? 0,
       faulty: blockers.some(
         ({ mendedAt, meetingIds }) => mendedAt === "seating" && meetingIds[0] === situation.meeting.id,
       ),

@@ -71,18 +71,19 @@ export async function SeatsStep({ guide: { event, seats } }: { guide: Guide }) {
   if (seats.length === 0) return <Step id="seats" title={t("title")} state="later" summary={t("later")} />
   const eventId = event.id
   const count = seats.filter(({ seated }) => seated === 0).length
-  const short = seats.some(({ seated, expected }) => seated < expected)
+  const short = seats.some(({ seated, expected, below }) => seated < expected || below > 0)
   const state = seats.some(({ faulty }) => faulty) ? "needed" : short ? "advised" : "done"
   const summary = count > 0 ? t("open", { count }) : t(state === "done" ? "done" : "check", { count: seats.length })
   return (
     <Step id="seats" title={t("title")} state={state} summary={summary}>
       <ul className="m-0 flex list-none flex-col gap-1 p-0 text-sm">
-        {seats.map(({ meetingId, title, seated, expected, faulty }) => (
+        {seats.map(({ meetingId, title, seated, expected, faulty, below }) => (
           <li key={meetingId} className="flex min-h-6 flex-wrap items-center gap-x-3 gap-y-1">
             <Link href={`/events/${eventId}/seating/${meetingId}`} className="text-blue">
               {title}
             </Link>
             <span className={seated < expected ? "text-amber" : "text-ink-2"}>{t("seated", { seated, expected })}</span>
+            {below > 0 ? <span className="text-amber">{t("below", { count: below })}</span> : null}
             {seated > 0 && (faulty || seated < expected) ? (
               <ActionButton
                 label={t("again")}
