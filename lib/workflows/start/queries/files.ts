@@ -27,6 +27,9 @@ export async function recogniseFile(actor: Actor, file: SpreadsheetFile, now: Da
 /** `notes`: what was passed over in a JSON file. `unread`: the cells of a drawing that are no seats, or hold a formula. */
 type HallRead = { description: HallDescription; notes: Refusal[]; unread: string[] }
 
+/** What is no part of a hall's name: 座位图 behind it, or all that a program calls a sheet. */
+const NO_NAME = /^(?:sheet|工作表)\s*\d*(?:\s*\(\d+\))?$|(?:座位|座次|座席|平面)(?:示意)?[图表]$/iu
+
 /** The hall that a JSON file describes, or that is drawn on one sheet. Refusals: not_allowed, and those of the readers. */
 export async function readHallFile(actor: Actor, file: SpreadsheetFile, sheet: number): Promise<Outcome<HallRead>> {
   if (!(await canEditVenues(actor))) return refuse({ code: "not_allowed" })
@@ -38,7 +41,11 @@ export async function readHallFile(actor: Actor, file: SpreadsheetFile, sheet: n
   const tables = await aside("readTables", file)
   if (!tables.ok) return tables
   const chosen = tables.value.slice(sheet, sheet + 1).map((table) => ({ ...table, hidden: false }))
-  const drawn = readSketch(chosen, chosen[0]?.sheet ?? "")
+  const names = [chosen[0]?.sheet ?? "", file.name.replace(/^.*[\\/]|\.\w+$/g, "")]
+  const drawn = readSketch(
+    chosen,
+    names.map((name) => name.trim().replace(NO_NAME, "")).find(Boolean) ?? names[1] ?? "",
+  )
   if (!drawn.ok) return drawn
   const { description, notes } = drawn.value
   return accept({ description, notes: [], unread: [...notes.ignored, ...notes.formulas] })

@@ -101,4 +101,16 @@ test("a list without heads, ranks or staff: each gap is named and settled, and i
   }
   expect(await pictureOf("table-plan")).toBeNull()
   expect([await db().auditEntry.count(), await db().personalLink.count()]).toEqual([written, 0])
+
+  const where = { plan: { meetingId: reranked.seats[0]?.meetingId }, participationId: listed[0]?.id }
+  await db().seatAssignment.updateMany({ where, data: { seatId: "0/10/0" } })
+  expect((await guide()).seats.map(({ below }) => below)).toEqual([1, 0])
+
+  const drawn = async (sheet: string) => {
+    const bytes = await writeWorkbook([sheetOf(sheet, ["1", "2", "3"], ["1", "2", "3"])])
+    return must("drawing", await previewHall(actor, { name: "大礼堂座位图.xlsx", bytes }, 0))
+  }
+  for (const sheet of ["Sheet1", "工作表 2", "座位图", "大礼堂座位图"])
+    expect(await drawn(sheet), sheet).toMatchObject({ name: "大礼堂", roomId })
+  expect(await drawn("东厅")).toMatchObject({ name: "东厅", roomId: null })
 })
