@@ -32,6 +32,12 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const [waiting, start] = useTransition()
   // The address that is on its way. A second choice adds to it, and not to the one that is still shown.
   const [wanted, foresee] = useOptimistic(address)
+  // The fields of another kind appear at once: what is typed into the old ones would go with them.
+  const kind = WHATS.find((value) => value === wanted.what) ?? what
+  const switching =
+    kind === what
+      ? {}
+      : { what: kind, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
   const [words, setWords] = useState<TypedWords>({
     reason: "",
     approvedBy: "",
@@ -81,7 +87,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
         <div>
           <Segmented
             label={t("what")}
-            value={what}
+            value={kind}
             options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
               value,
               label: t(`whats.${value}`),
@@ -90,7 +96,15 @@ export function ChangeDesk(props: ChangeDeskProps) {
           />
         </div>
         <RefusedFields refusal={action.refusal}>
-          <HappenedFields {...props} wanted={wanted} key={what} words={words} onWords={setWords} onShow={go} />
+          <HappenedFields
+            {...props}
+            {...switching}
+            wanted={wanted}
+            key={kind}
+            words={words}
+            onWords={setWords}
+            onShow={go}
+          />
         </RefusedFields>
       </section>
       {!preview ? (
