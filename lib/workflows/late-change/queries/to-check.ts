@@ -9,6 +9,7 @@ import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-p
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import { toldByLateChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { peopleNamed, touchedBy } from "../rules/record"
 import { several } from "../rules/several"
 import type { Several } from "../schema/lines"
@@ -28,13 +29,15 @@ export type ToCheck = {
   besides: Several
   /** Why it was published already, to be checked afterwards; null while it waits. */
   ahead: string | null
+  /** One of its meetings is running or begins within a day. */
+  isUrgent: boolean
 }
 
 /**
- * The urgent changes that wait to be checked in an event, before or after they are published. Null when there are none, or
+ * The late changes that wait to be checked in an event, before or after they are published. Null when there are none, or
  * when the actor may not check them: nobody checks their own.
  */
-export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCheck | null> {
+export async function changeToCheck(actor: Actor, eventId: string, now: Date = clock.now()): Promise<ToCheck | null> {
   const access = await eventFor(actor, eventId)
   if (!access) return null
   const versions = await db().planVersion.findMany({
@@ -44,6 +47,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
       authorId: true,
       coAuthorIds: true,
       lateChangeIds: true,
+      meetingIds: true,
       number: true,
       note: true,
       proposedAt: true,
@@ -66,7 +70,8 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   }))
   const number = version.number ?? ((await latestPublished(db(), eventId))?.number ?? 0) + 1
   const plan = await storedPlan(db(), version)
-  const differences = diffSnapshots((await publishedPlan(db(), eventId, number - 1)) ?? plan, plan)
+  const before = await publishedPlan(db(), eventId, number - 1)
+  const differences = diffSnapshots(before ?? plan, plan)
   const records = changes.map(({ record }) => record)
   const remarks = await toldByLateChanges(db(), version.lateChangeIds)
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
@@ -74,7 +79,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   const ahead = version.number === null ? null : version.note
   const toldIds = new Set(
     ahead === null
-      ? await toldByVersion({ tx: db(), event: access.event, now: clock.now() }, version.id)
+      ? await toldByVersion({ tx: db(), event: access.event, now }, version.id)
       : (
           await db().noticeRecipient.findMany({
             where: { notice: { versionId: version.id } },
@@ -96,5 +101,6 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
     told: toldIds.size,
     besides: several(besides),
     ahead,
+    isUrgent: touchesSoon({ before, after: plan }, version.meetingIds, now),
   }
 }

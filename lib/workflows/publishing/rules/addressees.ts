@@ -14,7 +14,11 @@ export type VersionStep = {
 }
 
 /** Whether one of these meetings is under way or begins within a day, by its old or its new time. Without any, all meetings count. */
-export const touchesSoon = ({ before, after }: VersionStep, meetingIds: readonly string[], now: Date): boolean =>
+export const touchesSoon = (
+  { before, after }: Pick<VersionStep, "before" | "after">,
+  meetingIds: readonly string[],
+  now: Date,
+): boolean =>
   [...(before?.meetings ?? []), ...after.meetings]
     .filter(({ id }) => meetingIds.length === 0 || meetingIds.includes(id))
     .some(

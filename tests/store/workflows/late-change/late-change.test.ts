@@ -85,6 +85,9 @@ describe("somebody is away for the whole event", () => {
     expect(await waitingFor(session.checker, NOW)).toMatchObject([{ code: "change_to_check" }])
     expect(await changeToCheck(session.organiser, session.eventId), "not one's own").toBeNull()
     expect(await changeToCheck(session.checker, session.eventId)).toMatchObject({ number: 2, told: 3 })
+    const isUrgentAt = async (now: string) =>
+      (await changeToCheck(session.checker, session.eventId, new Date(now)))?.isUrgent
+    expect([await isUrgentAt("2026-12-24T00:00:00Z"), await isUrgentAt("2027-01-12T23:00:00Z")]).toEqual([false, true])
     expect(codeOf(await confirmUrgent(session.organiser, versionId ?? "", later(6)))).toBe("own_proposal")
     const done = accepted(await confirmUrgent(session.checker, versionId ?? "", later(6)))
     expect(done).toMatchObject({ number: 2, affected: 3 })

@@ -23,7 +23,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("lateChange"))("check.title") }
 }
 
-/** One urgent change for whoever checks it, made for a phone: what changes, who is told, and one press. */
+/** One late change for whoever checks it, made for a phone: what changes, who is told, and one press. */
 export default async function CheckChangePage({ params }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
@@ -51,7 +51,7 @@ export default async function CheckChangePage({ params }: Props) {
   return (
     <div className="mx-auto max-w-2xl">
       <PageHead
-        title={`${t("check.title")} · ${t("check.urgent")}`}
+        title={`${t("check.title")} · ${t(found.isUrgent ? "check.urgent" : "title")}`}
         lead={changes.length > 1 ? t("check.several", { count: changes.length }) : undefined}
       />
       <div className="grid gap-3">
