@@ -131,7 +131,7 @@ test.each([
   expect(await seats()).toMatchObject({ state: "done", text: "已排定" })
 })
 
-test("on a rostrum that is too short the last leader gives way to the chair", async () => {
+test("on a rostrum that is too short the last leader gives way to the chair, and is named", async () => {
   const { bodyId, member } = await bodyWith(
     office.admin,
     "常委会",
@@ -139,7 +139,7 @@ test("on a rostrum that is too short the last leader gives way to the chair", as
   )
   const { rostrum, seats } = await inHall({ bodyId, chair: member("丁一").personId })
   expect(await rostrum()).toBe("丁一 林素芬 郑怀远 欧阳明华 高峰")
-  expect(await seats()).toMatchObject({ state: "done" })
+  expect(await seats()).toMatchObject({ state: "attention", finding: { text: expect.stringContaining("唐建国") } })
 })
 
 test("a whole list brings its 序号, and a supplement comes behind", async () => {

@@ -167,7 +167,7 @@ test("a late change beyond the stay says which nights and meals are lacking, unt
   const to = (day: string) => late.asked({ what: "time", meetingId: s.debate, day, from: "14:30" })
   expect(saidBy((await late.desk(to("2027-01-13"))).lines, "lodging.nights")).toEqual([])
   const { lines } = await late.desk(to("2027-01-15"))
-  expect.soft(saidBy(lines, "lodging.nights")).toEqual([expect.stringMatching(/^\d 人.*缺 \d 晚.*张三/)])
+  expect.soft(saidBy(lines, "lodging.nights")).toEqual([expect.stringMatching(/^\d 人.*缺 \d 晚：李龚、王伟。/)])
   expect(saidBy(lines, "meals.days")).toEqual([expect.stringMatching(/1月15日.*午餐/)])
   const { changeId } = accepted(await late.confirm(to("2027-01-15")))
   const { answers } = (await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })).record
