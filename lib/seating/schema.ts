@@ -72,8 +72,7 @@ export type SeatingNote =
   | { code: "rostrum_not_elected" }
   | { code: "no_stage" }
   | { code: "first_row_too_short"; seats: number; people: number }
-  | { code: "back_rows_too_short"; people: number }
-  | { code: "stage_too_small"; seats: number; people: number }
+  | { code: "stage_too_small"; seats: number; people: number; onlyBehind: boolean }
   | { code: "zone_overflow"; category: Category; people: number }
   | { code: "gaps_dropped" }
   | { code: "companion_without_seat"; name: string }

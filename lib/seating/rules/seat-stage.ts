@@ -37,11 +37,7 @@ export function seatStage(
   if (members.left.length > 0) {
     const seats = rows.reduce((sum, row) => sum + row.length, 0)
     const onlyBehind = seats >= all.length && people.front.length > 0 && people.front.length < first
-    notes.push(
-      onlyBehind
-        ? { code: "back_rows_too_short", people: members.left.length }
-        : { code: "stage_too_small", seats, people: all.length },
-    )
+    notes.push({ code: "stage_too_small", seats, people: all.length, onlyBehind })
   }
   return { given, left: members.left, notes }
 }

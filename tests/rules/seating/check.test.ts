@@ -151,7 +151,7 @@ describe("a presidium of 20, five of them standing chairpersons", () => {
   it("names those whom the rows behind do not hold, and the advised choice seats them", () => {
     const { below, notes } = seated(12)
     expect(below).toMatchObject([{ participationIds: ["p18", "p19", "p20"], seats: 7, way: "byRank" }])
-    expect(notes).toEqual([{ code: "back_rows_too_short", people: 3 }])
+    expect(notes).toEqual([{ code: "stage_too_small", seats: 24, people: 20, onlyBehind: true }])
     expect(seated(12, "presidium").below).toEqual([])
   })
 

@@ -44,8 +44,8 @@ const asCell = (clause: string): ReturnType<typeof readReplyCell> =>
   ANSWER_START.test(clause) ? readReplyCell("answer", clause.replace(/^[也都均]/u, ""), NO_FORM_WORDS) : null
 
 function leaveIn(clauses: readonly string[]): ChainAnswer {
-  const said = clauses.findIndex((clause) => STAYS_AWAY.test(clause))
-  const at = said >= 0 ? said : clauses.findIndex((clause) => asCell(clause)?.answer === "LEAVE")
+  const noAt = clauses.findIndex((clause) => STAYS_AWAY.test(clause))
+  const at = noAt >= 0 ? noAt : clauses.findIndex((clause) => asCell(clause)?.answer === "LEAVE")
   const clause = clauses[at]
   if (clause === undefined) return { is: "unread" }
   const whole = asCell(clause)
