@@ -32,12 +32,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const [waiting, start] = useTransition()
   // The address that is on its way. A second choice adds to it, and not to the one that is still shown.
   const [wanted, foresee] = useOptimistic(address)
-  // The fields of another kind appear at once: what is typed into the old ones would go with them.
-  const kind = WHATS.find((value) => value === wanted.what) ?? what
-  const switching =
-    kind === what
-      ? {}
-      : { what: kind, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
+  const fields = fieldsOf(props, wanted)
   const [words, setWords] = useState<TypedWords>({
     reason: "",
     approvedBy: "",
@@ -87,7 +82,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
         <div>
           <Segmented
             label={t("what")}
-            value={kind}
+            value={fields.what}
             options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
               value,
               label: t(`whats.${value}`),
@@ -96,15 +91,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
           />
         </div>
         <RefusedFields refusal={action.refusal}>
-          <HappenedFields
-            {...props}
-            {...switching}
-            wanted={wanted}
-            key={kind}
-            words={words}
-            onWords={setWords}
-            onShow={go}
-          />
+          <HappenedFields {...fields} wanted={wanted} key={fields.what} words={words} onWords={setWords} onShow={go} />
         </RefusedFields>
       </section>
       {!preview ? (
@@ -147,6 +134,13 @@ export function ChangeDesk(props: ChangeDeskProps) {
       )}
     </div>
   )
+}
+
+/** The fields of another kind appear before the server has answered: what is typed into the old ones would go with them. */
+function fieldsOf(props: ChangeDeskProps, wanted: ChangeDeskProps["address"]): ChangeDeskProps {
+  const what = WHATS.find((value) => value === wanted.what) ?? props.what
+  if (what === props.what) return props
+  return { ...props, what, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
 }
 
 const touchesNothing = ({ meetings, nowhere, answers }: ChangeLines): boolean =>
