@@ -32,6 +32,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const [waiting, start] = useTransition()
   // The address that is on its way. A second choice adds to it, and not to the one that is still shown.
   const [wanted, foresee] = useOptimistic(address)
+  const fields = fieldsOf(props, wanted)
   const [words, setWords] = useState<TypedWords>({
     reason: "",
     approvedBy: "",
@@ -81,7 +82,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
         <div>
           <Segmented
             label={t("what")}
-            value={what}
+            value={fields.what}
             options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
               value,
               label: t(`whats.${value}`),
@@ -90,7 +91,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
           />
         </div>
         <RefusedFields refusal={action.refusal}>
-          <HappenedFields {...props} wanted={wanted} key={what} words={words} onWords={setWords} onShow={go} />
+          <HappenedFields {...fields} wanted={wanted} key={fields.what} words={words} onWords={setWords} onShow={go} />
         </RefusedFields>
       </section>
       {!preview ? (
@@ -133,6 +134,13 @@ export function ChangeDesk(props: ChangeDeskProps) {
       )}
     </div>
   )
+}
+
+/** The fields of another kind appear before the server has answered: what is typed into the old ones would go with them. */
+function fieldsOf(props: ChangeDeskProps, wanted: ChangeDeskProps["address"]): ChangeDeskProps {
+  const what = WHATS.find((value) => value === wanted.what) ?? props.what
+  if (what === props.what) return props
+  return { ...props, what, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
 }
 
 const touchesNothing = ({ meetings, nowhere, answers }: ChangeLines): boolean =>
