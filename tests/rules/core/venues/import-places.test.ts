@@ -207,3 +207,13 @@ test("a new room elsewhere does not move the office's own building, and a known 
     "机关|接待室|新华路9号|",
   ])
 })
+
+test("a room elsewhere does not take the address of a venue that only the sheet's name gives", () => {
+  const rows = [
+    ["名称", "座位数", "地址"],
+    ["第一会议室", 30, "人民路1号"],
+    ["报告厅", 200, "滨江路18号"],
+  ]
+  const { writes, problems } = planOf("办公室", rows)
+  expect([writes.rooms.map(({ values }) => values.name), problems]).toEqual([["第一会议室"], ["venue_elsewhere"]])
+})

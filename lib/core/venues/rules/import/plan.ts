@@ -87,6 +87,8 @@ export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judge
     const key = tidy(room.venue)
     const before = knownRooms.get(`${key}\n${room.name}`)
     if (!before && room.layouts.length === 0) return row.note("capacity", "capacity_missing", "error") ?? []
+    if (address !== "" && address !== (addresses.get(key) ?? address) && !before && !row.hasColumn("venue"))
+      return row.note("address", "venue_elsewhere", "error", { venue: room.venue }) ?? []
     const old = stored.get(key)
     const venue = venues.get(key) ?? { name: room.venue }
     venues.set(key, venue)
