@@ -212,8 +212,11 @@ export async function readOffice(): Promise<Reading> {
 
 export type Message = { readonly to: string; readonly subject: string; readonly text: string }
 
-/** The messages to people that were written after `known` others. */
+/** The messages to people that were written after the one numbered `known`. */
 export async function messagesAfter(known: number): Promise<Message[]> {
-  const sent = await db().outboxMessage.findMany({ orderBy: { number: "asc" }, skip: known })
+  const sent = await db().outboxMessage.findMany({ where: { number: { gt: known } }, orderBy: { number: "asc" } })
   return sent.map(({ payload }) => payload as Message)
 }
+
+/** The number of the newest message. Messages that are withdrawn leave the outbox, so they cannot be counted. */
+export const lastMessage = async () => (await db().outboxMessage.aggregate({ _max: { number: true } }))._max.number ?? 0

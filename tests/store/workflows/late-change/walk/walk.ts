@@ -1,7 +1,6 @@
 import { expect, vi } from "vitest"
 import type { ChangeKind } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { pickerOf, randomOf } from "@/tests/support/random"
 import {
@@ -19,7 +18,7 @@ import { leftBehind } from "./left-behind"
 import { findingsOf, type Line, linesOfToday } from "./named"
 import type { Office } from "./office"
 import { inHistory, publishDraft, publishUrgent, type Undo, unseatAbsent } from "./publishing"
-import { messagesAfter, type Reading, readOffice } from "./reading"
+import { lastMessage, messagesAfter, type Reading, readOffice } from "./reading"
 import type { Done, Step } from "./step"
 
 /** The complaints that stand: those that no finding of their event and no line on Today may excuse, or does. */
@@ -76,7 +75,7 @@ export class Walk {
   /** `act` returns the persons whom it names, or null where nobody can say whom it should tell. */
   private async watch(name: string, act: () => Promise<readonly string[] | null>): Promise<void> {
     const before = this.reading
-    const known = await db().outboxMessage.count()
+    const known = await lastMessage()
     vi.mocked(clock.now).mockReturnValue(new Date(+clock.now() + 15_000))
     try {
       const about = await act()
@@ -99,7 +98,7 @@ export class Walk {
   async take({ kind, way, what, take }: Step): Promise<void> {
     const name = `${kind} by ${way} (${what})`
     const { office, reading: before } = this
-    const known = await db().outboxMessage.count()
+    const known = await lastMessage()
     await this.watch(name, async () => {
       const done = await take({ ...office, reading: before, pick: pickerOf(this.random), number: 10 + this.count++ })
       // Only seats and chairs may wait for the version.
