@@ -138,7 +138,7 @@ test("the pages drop a spouse who has died, and still say whose widow somebody i
   const add = async (details: object) => accepted(await saveVeteran(keeper, veteranInput.parse(details), NOW))
   await add({ name: "严守义", spouse: "孔秀珍", address: "城西新村5号" })
   await add({ name: "孔秀珍", spouse: "严守义", address: "城西新村5号" })
-  await add({ name: "柳玉兰", spouse: "钟德厚", standing: "spouse" })
+  await add({ name: "柳婉贞", spouse: "钟德厚", standing: "spouse" })
   const shown = async (name: string) => {
     const row = (await rollPage(keeper, { former: "", retirement: "" }, NOW)).rows.find((one) => one.name === name)
     return [row.spouse, (await veteranPage(keeper, row.personId, NOW)).listed?.spouse]
@@ -147,5 +147,5 @@ test("the pages drop a spouse who has died, and still say whose widow somebody i
   const [{ personId }] = await veteransOf(db(), { name: "严守义" })
   accepted(await recordDeath(keeper, deathInput.parse({ personId, day: "2027-01-09" }), NOW))
   expect(await shown("孔秀珍")).toEqual(["", ""])
-  expect(await shown("柳玉兰")).toEqual(["钟德厚", "钟德厚"])
+  expect(await shown("柳婉贞")).toEqual(["钟德厚", "钟德厚"])
 })
