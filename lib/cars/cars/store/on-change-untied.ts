@@ -44,8 +44,9 @@ export async function leftBehind({ before, moved, event, now }: Change, tx: Tx):
 
 /** Warns the riders and the dispatcher. */
 export async function tellOfUntied({ tx, now }: Writing, untied: readonly Untied[]): Promise<void> {
+  if (untied.length === 0) return
+  const dispatcher = await tx.user.findUnique({ where: { id: (await carRuleOf(tx)).dispatcherId ?? "" } })
   for (const { request, line } of untied) {
-    const dispatcher = await tx.user.findUnique({ where: { id: (await carRuleOf(tx)).dispatcherId ?? "" } })
     const personIds = [...request.riderIds, ...(dispatcher?.personId ? [dispatcher.personId] : [])]
     const whole = { about: request.id, until: request.at }
     await tellAboutCars(tx, { personIds, lines: (locale) => [textIn(line.words, locale)], whole }, now)

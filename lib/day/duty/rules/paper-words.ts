@@ -6,7 +6,7 @@ import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { officialClock, officialDay } from "@/lib/kernel/official/dates"
 import type { PaperGap } from "@/lib/kernel/official/gaps"
-import { dayAfter, isWeekend } from "@/lib/kernel/when/days"
+import { dayAfter, daysBetween, isWeekend } from "@/lib/kernel/when/days"
 import { dayLabel, dayOf, shortDay } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
@@ -104,7 +104,7 @@ export function rosterGaps({ lines, all, holidays, now, href }: Shown, { t, zone
   const begun = new Set(all.map(({ from }) => dayOf(fromMinutes(from), zone)))
   const days = holidays
     .flatMap(({ first, last }) =>
-      Array.from({ length: (Date.parse(last) - Date.parse(first)) / 86_400_000 + 1 }, (_, nth) => dayAfter(first, nth)),
+      Array.from({ length: daysBetween(first, last) + 1 }, (_, nth) => dayAfter(first, nth)),
     )
     .filter((day) => !begun.has(day) && day >= dayOf(fromMinutes(now), zone))
     .map((day) => officialDay(day, locale))

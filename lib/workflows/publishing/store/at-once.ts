@@ -93,8 +93,8 @@ async function applyAgreed({ writing, answers }: Given): Promise<Record<string, 
   return kept
 }
 
-/** Lets the office's records follow a meeting that has just been moved from the hours that `were`, or cancelled, once the user has agreed. */
-export async function followAtOnce(changing: OfMeeting, were?: Hours): Promise<Outcome<unknown>> {
+/** Lets the office's records follow a meeting that has just been moved from the hours that `were`, once the user has agreed. */
+export async function followAtOnce(changing: OfMeeting, were: Hours): Promise<Outcome<unknown>> {
   const given = await ask(changing, {}, were)
   return given.ok ? accept(await applyAgreed(given.value)) : given
 }
