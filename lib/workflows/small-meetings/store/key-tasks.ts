@@ -1,6 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { worksFor } from "@/lib/core/events/rules/lead-time"
 import { admit } from "@/lib/core/events/store/admit"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { inOfficeHours } from "@/lib/core/office/rules/deadline"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -62,8 +65,8 @@ async function placeOfOwner(
 type Planned = { eventId: string; meetingId: string; from: number; now: Date } & Pick<MeetingForm, "owners" | "answers">
 
 /**
- * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, but never before
- * half of the time that is left has passed.
+ * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, or else half-way
+ * to it, and then in the office hours before. If those are over, it is due at the start.
  */
 export async function writeKeyTasks(
   tx: Tx,
@@ -73,6 +76,9 @@ export async function writeKeyTasks(
   const open = await openTasks(tx, actor, eventId)
   if (!open.ok) return open
   const t = wordsFor(DEFAULT_LOCALE, "tasks")
+  const { event } = open.value
+  const works = worksFor(event, (await officeSettingsOf(tx)).ownDays)
+  const half = Math.max(0, Math.floor((from - toMinutes(now)) / 20) * 10)
   const put: TaskRecord[] = []
   for (const kind of KEY_TASK_KINDS) {
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
@@ -80,7 +86,9 @@ export async function writeKeyTasks(
     const userId = owners[kind] || actor.id
     const place = await placeOfOwner(tx, actor, { eventId, answers }, userId)
     if (!place.ok) return place
-    const leadMinutes = Math.max(0, Math.min(LEAD_MINUTES[kind], Math.floor((from - toMinutes(now)) / 20) * 10))
+    const latest = fromMinutes(from - Math.min(LEAD_MINUTES[kind], half))
+    const due = toMinutes(inOfficeHours(latest, event.zone, works))
+    const leadMinutes = due > toMinutes(now) ? from - due : 0
     const dueAt = fromMinutes(from - leadMinutes).toISOString()
     const fresh = { ...blankTask(newId(), kind), meetingId, title: t(`kinds.${kind}`), priority: 1, leadMinutes, dueAt }
     const task = changedTask(known ?? fresh, { ownerId: place.value }, now)
