@@ -101,6 +101,16 @@ test("Today has a meeting in session for every account, and something that waits
   expect(leaders.map(({ blocks }) => blocks.length)).toEqual([2, 1, 2, 1, 1])
 })
 
+test("nobody who rides in a car is on the list of a meeting of those days, and the roster reaches into next month", async () => {
+  const riders = await db().carRider.findMany({ where: { request: { originKind: "form" } } })
+  const person = { id: { in: riders.map(({ personId }) => personId) } }
+  const event = { kind: "meeting", startsOn: { gte: "2026-10-01", lte: workingDayAfter("2026-10-01", 1) } }
+  expect(riders.length).toBeGreaterThan(8)
+  expect(await db().participation.count({ where: { person, event, category: "DEPUTY" } })).toBe(0)
+  const { facts } = await dutyFor(as("ORGANISER"), OFFICE_ID, new Date("2026-11-20T00:00:00Z"))
+  expect(Math.max(...facts.shifts.map(({ to }) => to))).toBeGreaterThan(toMinutes(new Date("2026-11-30")))
+})
+
 test("what the committee decided is about the report that it heard", async () => {
   const { meetingId } = await db().minutes.findFirstOrThrow({ where: { letterId: { not: null } } })
   const heard = await db().agendaItem.findFirstOrThrow({ where: { meetingId }, orderBy: { position: "asc" } })

@@ -133,7 +133,8 @@ export async function busyDay(
 /** The office's cars. Today is dispatched but for one request; the next working day waits for the dispatcher. */
 export async function cars({ organiser, checker, session, today }: DemoOffice): Promise<void> {
   const places = await smallFleet(today, organiser.id, checker.id)
-  const leaderIds = (await listedIn(session.eventId, "DEPUTY")).slice(0, 8).map(({ personId }) => personId)
+  // The committee's members are in meetings on both days.
+  const leaderIds = (await listedIn(session.eventId, "STAFF")).slice(-8).map(({ personId }) => personId)
   await busyDay(organiser, workingDayAfter(today, 1), places, leaderIds)
   if (workingDay(today).reason === "holiday") return
   const served = (await busyDay(organiser, today, places, leaderIds)).slice(0, -1)

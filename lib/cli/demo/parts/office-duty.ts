@@ -12,7 +12,7 @@ import { at } from "../days"
 import { must } from "../must"
 import { bodyIdOf, type DemoOffice, listedIn } from "../office"
 
-/** This month's roster of the office, with the present shifts taken over, and its contingency plans. */
+/** The office's roster of this month and the next, with the present shifts taken over, and its contingency plans. */
 export async function officeDuty({ organiser, session, today, now }: DemoOffice): Promise<void> {
   const eventId = OFFICE_ID
   const staff = await listedIn(session.eventId, "STAFF")
@@ -24,7 +24,8 @@ export async function officeDuty({ organiser, session, today, now }: DemoOffice)
   must("leaders", await addOfficePeople(organiser, { personIds, bodyId: "", role: "leader" }, planned))
   const body = { personIds: [], bodyId: await bodyIdOf("staff"), role: "staff" as const }
   const { ids } = must("staff", await addOfficePeople(organiser, body, planned))
-  must("roster", await makeOfficeRoster(organiser, { from, to: month.to, leader: "08:00", staff: "08:00" }, planned))
+  const { to } = monthAround(month.after)
+  must("roster", await makeOfficeRoster(organiser, { from, to, leader: "08:00", staff: "08:00" }, planned))
 
   const pageData = must("duty", (await dutyFor(organiser, eventId, now)) ?? undefined)
   for (const shift of pageData.facts.shifts.filter((span) => span.from <= pageData.now && pageData.now < span.to)) {
