@@ -25,8 +25,8 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
   const t = wordsFor(locale, "carAccounts")
   const yuan = (fen: number): string => yuanText(fen, locale, { withFen: true })
   const month = asked ?? today.slice(0, 7)
-  const { statements, trips } = await statementsOfMonth(month, payerKey(allowance.payer))
-  const lines = statements.flatMap((statement) => statementLines(statement, trips, { t, locale }))
+  const { statements, ...around } = await statementsOfMonth(month, payerKey(allowance.payer))
+  const lines = statements.flatMap((statement) => statementLines(statement, around, { t, locale }))
   const months = Array.from({ length: 12 }, (_, at) => `${month.slice(0, 4)}-${String(at + 1).padStart(2, "0")}`)
   const figures = (["granted", "used", "balance", "forecast", "saved"] as const).flatMap((column) => {
     const fen = allowance[column]
@@ -42,8 +42,8 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
       </div>
       <Section title={t("statement.paper", { month: officialMonth(month, locale) })}>
         {lines.length === 0 ? <p className="m-0">{t("statement.noLines")}</p> : null}
-        {lines.map(({ entry, fen, text, balance }) => (
-          <div key={entry.id} className={CARD}>
+        {lines.map(({ entry, corrects, fen, text, balance }) => (
+          <div key={`${entry.id} ${corrects?.by.id}`} className={CARD}>
             <span className="flex justify-between gap-2 font-semibold">
               <span>{entry.day}</span>
               <span>{yuan(fen)}</span>

@@ -1,5 +1,6 @@
 import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { personsWithAllowance } from "@/lib/cars/cars/queries/usual-payer"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Zone } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -52,6 +53,7 @@ export async function allowancesFor(actor: Actor, asked: number | undefined, now
 /** Statements, with the trips that their entries name. */
 export type Statements = {
   readonly month: string
+  readonly zone: Zone
   readonly statements: readonly Statement[]
   readonly trips: ReadonlyMap<string, TripSheet>
 }
@@ -62,7 +64,8 @@ export async function statementsOfMonth(month: string, payer?: string): Promise<
   const statements = statementsOf(entries, month).filter((statement) => !payer || payerKey(statement.payer) === payer)
   const ids = statements.flatMap((statement) => statement.entries.flatMap(({ tripId }) => tripId ?? []))
   const trips = await sheetsOf(db(), { id: { in: [...new Set(ids)] } })
-  return { month, statements, trips: new Map(trips.map((trip) => [trip.id, trip])) }
+  const { zone } = await officeSettingsOf()
+  return { month, zone, statements, trips: new Map(trips.map((trip) => [trip.id, trip])) }
 }
 
 /** A trip whose time has come and which has no mileage yet, so that no statement has its costs. `payers` are keys. */

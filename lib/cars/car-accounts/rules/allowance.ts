@@ -1,7 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { type Entry, type NamedPayer, payerKey } from "../schema/money"
-import { costOf, sumOf } from "./entries"
+import { costOf, standingEntries, sumOf } from "./entries"
 
 /** Nothing is forecast from fewer days. */
 const LEAST_DAYS = 14
@@ -86,7 +86,7 @@ export function statementsOf(entries: readonly Entry[], month: string): Statemen
       const allowance = allowanceOf(own, Number(month.slice(0, 4)), `${month}-01`)
       const shown = allowance ? inMonth : inMonth.filter(isCost)
       const payer = own[0]?.payer
-      if (!payer || (!allowance && shown.length === 0)) return []
+      if (!payer || (!allowance && standingEntries(shown).length === 0)) return []
       const opening = allowance ? sumOf(own.filter(({ day }) => day < month)) : 0
       const granted = sumOf(shown.filter((entry) => !isCost(entry)))
       const used = costOf(shown.filter(isCost))

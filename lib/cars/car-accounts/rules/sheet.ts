@@ -76,6 +76,9 @@ export function sharesPaid({ entries }: TripSheet): { payer: NamedPayer; fen: nu
   }))
 }
 
+/** What the stored record of a correction has for a payer without a name. */
+export const UNNAMED = { office: "—", deleted: "?" } as const
+
 function textsOf(trip: TripSheet, zone: Zone): Record<TripChanges[number]["field"], string> {
   const { record } = trip
   const metres = metresDriven(trip)
@@ -85,7 +88,9 @@ function textsOf(trip: TripSheet, zone: Zone): Record<TripChanges[number]["field
     vehicle: trip.vehicle.name,
     driver: trip.driver?.name ?? "",
     purpose: purposeOf(trip),
-    payer: enumerated(trip.rides.map(({ payer }) => payer.name || "—")),
+    payer: enumerated(
+      trip.rides.map(({ payer }) => payer.name || UNNAMED[payer.kind === "office" ? "office" : "deleted"]),
+    ),
     outAt: stamp(recordedTime(trip, "outAt")),
     inAt: stamp(recordedTime(trip, "inAt")),
     outKm: String(record?.outKm ?? ""),

@@ -144,7 +144,7 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
 
 /** 月度对账单: the sums of all payers, and then each one's lines: on paper a page to sign for each, in a spreadsheet one sheet for all. */
 export function statementPaper(
-  { month, statements, trips, unrecorded }: OfficeStatements,
+  { month, statements, unrecorded, ...around }: OfficeStatements,
   wording: TableWording,
 ): ReportPaper {
   const { t, locale, officeName, format } = wording
@@ -167,7 +167,7 @@ export function statementPaper(
   const amounts = format === "xlsx" ? { amount: 5.5 } : { credit: 5.5, debit: 5.5 }
   const widths = { day: 6.5, ticket: 5, text: 15, ...amounts, balance: 5.5 }
   const lines = (own: Statement) =>
-    statementLines(own, trips, wording).map(({ entry, fen, ticket, text, balance }) => [
+    statementLines(own, around, wording).map(({ entry, fen, ticket, text, balance }) => [
       entry.day,
       ticket,
       text,
@@ -188,7 +188,7 @@ export function statementPaper(
     unrecordedNotes(open, wording).map((text) => ({ kind: "text", text }))
   const page = (own: Statement): ReportBlock[] => [
     reportTable("", heads, [sums(own)]),
-    own.entries.length > 0
+    lines(own).length > 0
       ? reportTable(t("statement.lines"), columnsOf(wording, widths), lines(own))
       : { kind: "text", text: t("statement.noLines") },
     { kind: "text", text: t("statement.spentInCapitals", { sum: yuanInCapitals(own.used) }) },

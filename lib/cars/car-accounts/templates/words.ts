@@ -1,17 +1,18 @@
 import type { Translator } from "next-intl"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { listed, phrases } from "@/lib/kernel/listed"
+import { enumerated, itemsOf, listed, phrases } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
-import { officialMonth } from "@/lib/kernel/official/dates"
+import { officialDate, officialMonth } from "@/lib/kernel/official/dates"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { fullDayLabel, spanLabel, type Zone } from "@/lib/kernel/zoned"
-import type { Allowance } from "../rules/allowance"
+import { type Allowance, isCost } from "../rules/allowance"
 import { routeOf } from "../rules/phone"
 import type { Price } from "../rules/price"
-import { hasTimes, metresDriven, purposeOf, sharesPaid } from "../rules/sheet"
-import type { Entry, NamedPayer } from "../schema/money"
-import type { TripSheet } from "../schema/register"
+import { hasTimes, metresDriven, purposeOf, sharesPaid, UNNAMED } from "../rules/sheet"
+import type { StatementItem } from "../rules/statement"
+import type { NamedPayer } from "../schema/money"
+import type { TripChanges, TripSheet } from "../schema/register"
 
 export type Words = Translator<"carAccounts">
 
@@ -57,28 +58,43 @@ export const sharesText = (t: Words, trip: TripSheet, locale: Locale): string =>
     locale,
   )
 
-/** What a line of a statement is for. A trip's distance is left out where the line has been reversed or reverses another. */
-export function entryText(
+/** What a line of a statement is for. A trip's distance is left out where its amount has been corrected since. */
+export function itemText(
   t: Words,
-  entry: Entry,
+  { entry, shares, fen, stands, corrects }: StatementItem,
   trip: TripSheet | undefined,
-  stands: boolean,
+  zone: Zone,
   locale: Locale,
 ): string {
   const metres = trip && stands ? metresDriven(trip) : null
-  const own = trip?.rides.find(({ requestId }) => requestId === entry.requestId)
+  const own = trip?.rides.filter(({ requestId }) => shares.some((share) => share.requestId === requestId)) ?? []
   const what = trip
     ? [
         trip.vehicle.name,
         routeOf(trip),
         breakText(t, trip, locale),
-        own?.purpose ?? purposeOf(trip),
+        own.length > 0
+          ? listed([...new Set(own.map(({ purpose }) => purpose))].filter(Boolean), locale)
+          : purposeOf(trip),
         metres === null ? "" : t("km", { km: metres / 1000 }),
         stands && (trip.rides.length > 1 || sharesPaid(trip).length > 1) ? t("statement.shared") : "",
       ]
     : [t(`entryKinds.${entry.kind}`)]
-  const text = phrases([...what, entry.note], locale)
-  return entry.reversesId ? t("statement.reversal", { text }) : text
+  // The note of a trip's entry is the reason of a correction.
+  const text = phrases([...what, entry.tripId ? (corrects?.by.note ?? "") : entry.note], locale)
+  if (!corrects) return text
+  const yuan = (amount: number): string => yuanText(isCost(entry) ? 0 - amount : amount, locale, { withFen: true })
+  const day = officialDate(fromMinutes(corrects.by.at), zone, locale)
+  return t("statement.correction", { day, text, was: yuan(corrects.was), is: yuan(corrects.was + fen) })
+}
+
+/** A value in the record of a trip's corrections. */
+export function changedText(t: Words, field: TripChanges[number]["field"], value: string): string {
+  if (field === "state") return messageOfData(t, `states.${value}`)
+  if (field !== "payer" || value === "") return value || "—"
+  const named = (name: string): string =>
+    name === UNNAMED.office ? t("payers.office") : name === UNNAMED.deleted ? t("payers.deleted") : name
+  return enumerated(itemsOf(value).map(named))
 }
 
 /** "自有 · 轿车" */

@@ -95,7 +95,7 @@ test("a driver reports without a network, a reading is corrected, and the month'
   expect(await page.getByText("964.00", { exact: false }).count()).toBe(2)
   await lookInBoth(page, "allowances")
   await page.getByRole("link", { name: "高远航" }).click()
-  await seeText(page, /冲销：/)
+  await seeText(page, /同车分摊/)
   await lookInBoth(page, "statement")
   expect(await readPaper(page, "打印", "statement")).toMatch(/高远航1,000\.000\.0036\.00964\.00/)
 

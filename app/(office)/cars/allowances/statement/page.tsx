@@ -77,52 +77,54 @@ async function Summary({ shown: { statements, month } }: { shown: Statements }) 
   )
 }
 
-async function Lines({ statement, trips }: { statement: Statement; trips: Statements["trips"] }) {
+async function Lines({ statement, shown }: { statement: Statement; shown: Statements }) {
   const { t, locale, yuan } = await accountWords()
-  const rows = statementLines(statement, trips, { t, locale }).map(({ entry, stands, fen, balance, ticket, text }) => ({
-    key: entry.id,
-    cells: [
-      <span key="day" className="whitespace-nowrap">
-        {entry.day}
-      </span>,
-      entry.tripId && (
-        <Link key="trip" href={`/cars/register/${entry.tripId}`} className="whitespace-nowrap text-blue">
-          {ticket || t("register.unnumbered")}
-        </Link>
-      ),
-      <span key="text" className={stands ? undefined : "text-ink-2"}>
-        {text}
-      </span>,
-      !isCost(entry) && (
-        <Figure key="credit" label={t("columns.credit")}>
-          {yuan(fen)}
-        </Figure>
-      ),
-      isCost(entry) && (
-        <Figure key="debit" label={t("columns.debit")}>
-          {yuan(0 - fen)}
-        </Figure>
-      ),
-      statement.hasAllowance && (
-        <Figure key="balance" label={t("columns.balance")}>
-          {yuan(balance)}
-        </Figure>
-      ),
-      stands && (entry.kind === "TOP_UP" || entry.kind === "OTHER") && (
-        <FormDialog
-          key="reverse"
-          size="sm"
-          label={t("statement.reverse")}
-          about={entry.note}
-          lead={t("statement.reverseLead")}
-          submit={t("statement.reverse")}
-          done={t("saved")}
-          action={reverseCarEntryAction}
-          fixed={{ entryId: entry.id }}
-        />
-      ),
-    ],
-  }))
+  const rows = statementLines(statement, shown, { t, locale }).map(
+    ({ entry, stands, corrects, fen, balance, ticket, text }) => ({
+      key: `${entry.id} ${corrects?.by.id}`,
+      cells: [
+        <span key="day" className="whitespace-nowrap">
+          {entry.day}
+        </span>,
+        entry.tripId && (
+          <Link key="trip" href={`/cars/register/${entry.tripId}`} className="whitespace-nowrap text-blue">
+            {ticket || t("register.unnumbered")}
+          </Link>
+        ),
+        <span key="text" className={stands || corrects ? undefined : "text-ink-2"}>
+          {text}
+        </span>,
+        !isCost(entry) && (
+          <Figure key="credit" label={t("columns.credit")}>
+            {yuan(fen)}
+          </Figure>
+        ),
+        isCost(entry) && (
+          <Figure key="debit" label={t("columns.debit")}>
+            {yuan(0 - fen)}
+          </Figure>
+        ),
+        statement.hasAllowance && (
+          <Figure key="balance" label={t("columns.balance")}>
+            {yuan(balance)}
+          </Figure>
+        ),
+        stands && (entry.kind === "TOP_UP" || entry.kind === "OTHER") && (
+          <FormDialog
+            key="reverse"
+            size="sm"
+            label={t("statement.reverse")}
+            about={entry.note}
+            lead={t("statement.reverseLead")}
+            submit={t("statement.reverse")}
+            done={t("saved")}
+            action={reverseCarEntryAction}
+            fixed={{ entryId: entry.id }}
+          />
+        ),
+      ],
+    }),
+  )
   const columns = (["day", "ticket", "text", "credit", "debit", "balance", "change"] as const).map((column) => ({
     title: t(`columns.${column}`),
     actions: column === "change",
@@ -205,7 +207,7 @@ export default async function StatementPage({ searchParams }: { searchParams: Se
       <Panel>
         <Summary shown={shown} />
       </Panel>
-      {chosen ? <Lines statement={chosen} trips={shown.trips} /> : null}
+      {chosen ? <Lines statement={chosen} shown={shown} /> : null}
       <p className="m-0 text-ink-2 text-sm">{t("statement.rule")}</p>
     </AccountFrame>
   )

@@ -14,7 +14,7 @@ import { mayBegin, routeOf } from "@/lib/cars/car-accounts/rules/phone"
 import { priceFor } from "@/lib/cars/car-accounts/rules/price"
 import { hasTimes, lacksPrice, metresDriven, purposeOf, tripSeen, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
 import type { RecordTime } from "@/lib/cars/car-accounts/schema/register"
-import { breakText, sharesText, whenText } from "@/lib/cars/car-accounts/templates/words"
+import { breakText, changedText, sharesText, whenText } from "@/lib/cars/car-accounts/templates/words"
 import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { clauses, colonOf, phrases } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -87,9 +87,7 @@ async function Corrections({ page: { trip, zone } }: { page: RegisterTrip }) {
   if (trip.corrections.length === 0) return null
   const rows = trip.corrections.map(({ id, at, byName, reason, changes }) => {
     const texts = changes.map(({ field, from, to }) => {
-      const [before, after] = [from, to].map((value) =>
-        field === "state" ? messageOfData(t, `states.${value}`) : value || "—",
-      )
+      const [before, after] = [from, to].map((value) => changedText(t, field, value))
       return `${t(`columns.${field}`)}${colonOf(locale)}${before} → ${after}`
     })
     return {
