@@ -67,9 +67,28 @@ function headBlocks(paper: "plan" | "guests" | "approval" | "list", source: Visi
   ]
 }
 
+/** A line for each request for a car. `priced`: also says that it has none yet. */
+function ridesFact({ event, requests, seesPhones, t, locale }: VisitPaperSource, priced: boolean): Fact {
+  const rides = requests.map((request) => {
+    const { time, route, heads, car } = rideWords(request, seesPhones, event.zone, locale)
+    return phrases(
+      [time, route, t("people.count", { count: heads }), priced || request.rides.length > 0 ? car : ""],
+      locale,
+    )
+  })
+  return [t("rides.title"), rides.join("\n")]
+}
+
+/** A sum that is put up for approval. The fares are no part of it, and the sum of the side that pays them says so. */
+function askedYuan(side: "office" | "guests", fen: number, source: VisitPaperSource): string {
+  const { visit, requests, t } = source
+  const paysFares = (visit.kind === "reception") === (side === "guests") && requests.length + visit.trips.length > 0
+  return paysFares ? t("approval.withoutFares", { amount: yuan(fen, source) }) : yuan(fen, source)
+}
+
 /** The programme with its meals, and a line each for rooms and cars. `priced`: with prices, notes and what is not yet arranged. */
 function arrangementBlocks(source: VisitPaperSource, priced: boolean): ReportBlock[] {
-  const { event, visit, requests, seesPhones, t, locale, costs } = source
+  const { event, visit, t, locale, costs } = source
   if (costs.isWorkbook && priced) return unlessEmpty(arrangementSheets(source))
   const mealText = ({ meal, ...stop }: VisitStop): string => {
     if (!meal || !priced) return ""
@@ -110,19 +129,12 @@ function arrangementBlocks(source: VisitPaperSource, priced: boolean): ReportBlo
     })
     return phrases([terms, listed(numbers, locale)], locale)
   })
-  const rides = requests.map((request) => {
-    const { time, route, heads, car } = rideWords(request, seesPhones, event.zone, locale)
-    return phrases(
-      [time, route, t("people.count", { count: heads }), priced || request.rides.length > 0 ? car : ""],
-      locale,
-    )
-  })
   const paysOwn = priced && visit.kind === "reception" && rooms.length > 0
   return [
     ...unlessEmpty([programme]),
     ...factsOf([
       [t("rooms.titles.inspection"), clauses([...rooms, paysOwn ? t("rooms.paidByGuests") : ""], locale)],
-      [t("rides.title"), rides.join("\n")],
+      ridesFact(source, priced),
     ]),
   ]
 }
@@ -132,7 +144,10 @@ function approvedText(source: VisitPaperSource): string {
   const { event, visit, t, locale } = source
   const { approval } = visit
   if (approval?.state !== "approved") return ""
-  const scope = t("approval.scope", { visitors: approval.visitors, amount: yuan(approval.officeFen, source) })
+  const scope = t("approval.scope", {
+    visitors: approval.visitors,
+    amount: askedYuan("office", approval.officeFen, source),
+  })
   return t("approval.withScope", {
     decision: t("approval.approvedBy", decisionWords(approval, event, locale)),
     scope,
@@ -144,7 +159,7 @@ function approvedText(source: VisitPaperSource): string {
  * which names the earlier approval at its head and has no decision above its signatures.
  */
 function approvalBlocks(source: VisitPaperSource): ReportBlock[] {
-  const { event, visit, findings, t, locale, costs } = source
+  const { event, visit, findings, settlement, t, locale, costs } = source
   const { approval } = visit
   const isOutgrown = outgrewApproval(visit)
   const { officeFen } = approvedScope(visit)
@@ -172,17 +187,20 @@ function approvalBlocks(source: VisitPaperSource): ReportBlock[] {
     [t("approval.opinion"), approval?.opinion ?? ""],
   ]
   const asked: Fact[] = [
-    [t("costs.office"), yuan(officeFen, source)],
+    [t("costs.office"), askedYuan("office", officeFen, source)],
     capitalsFact(t("costs.office"), officeFen, costs.t),
-    [t("costs.guests"), visit.kind === "reception" ? yuan(fenIn(lines, ["guests"]), source) : ""],
+    [t("costs.guests"), visit.kind === "reception" ? askedYuan("guests", fenIn(lines, ["guests"]), source) : ""],
   ]
+  const isCorrected = settlement?.lines.some(({ kind, part }) => kind === "correction" && part !== "collected")
   return [
     ...(isOutgrown ? [{ kind: "text", text: t("approval.outgrown", { earlier: decision }) } as const] : []),
     ...headBlocks("approval", source),
     ...(hasShrunk ? [] : unlessEmpty([mealsTable(source), linesTable(lines, COST_PARTS, costs)])),
     ...unlessEmpty([remarks]),
     ...factsOf([
+      ridesFact(source, false),
       ...(hasShrunk ? [[t("costs.title"), t("approval.shrunk")] as const] : asked),
+      [costs.t("note"), isCorrected ? t("approval.corrected") : ""],
       ...(isOutgrown ? [] : decided),
     ]),
     ...(costs.isWorkbook ? [] : [opinionsTable(source)]),
