@@ -1,5 +1,6 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { Participant } from "@/lib/core/people/schema"
+import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
@@ -59,6 +60,9 @@ function facts(
   const [approval] = rows.VisitApproval
   const visiting = row.kind === "reception" ? SIDES.guest : SIDES.deputy
   const settled = rows.CostStatement.some(({ stage }) => stage === "settlement")
+  const visitors = participants.filter(({ category }) => category === visiting).map(personOf)
+  const entered = participants.filter(({ category }) => category !== visiting).map(personOf)
+  const hosts = inOrderOfRank(entered, around?.leaderIds ?? [], ({ personId }) => ({ personId }))
   const visit = {
     ...(around ?? ALONE),
     ...pick(row, ["kind", "unit", "purpose", "contact", "handlerName"]),
@@ -66,9 +70,9 @@ function facts(
     state: visitState({ cancelled: row.cancelledAt !== null, settled, approval: approval?.state }),
     letter: letter ? pick(letter, reads.VisitLetter) : null,
     approval: approval ?? null,
-    visitors: participants.filter(({ category }) => category === visiting).map(personOf),
-    hosts: participants.filter(({ category }) => category !== visiting).map(personOf),
-    stops: stopsOf(rows, participants.map(personOf)),
+    visitors,
+    hosts,
+    stops: stopsOf(rows, [...visitors, ...hosts]),
     stays: allLodged(lodging),
   }
   const items = sortedBy(rows.CostItem, ({ id }) => [id])

@@ -82,6 +82,8 @@ export type VisitSurroundings = {
   readonly busy: readonly (Interval & { readonly personId: string; readonly title: string })[]
   /** The ids of the persons on its list who have died, or have no mandate on its last day. */
   readonly gone: readonly string[]
+  /** The persons who lead the office, in their order. */
+  readonly leaderIds?: readonly string[]
   readonly trips: readonly { readonly purpose: string; readonly fen: number }[]
   readonly rides: readonly { readonly at: number; readonly route: string }[]
 }

@@ -2,6 +2,7 @@ import { carCostsOfEvent } from "@/lib/cars/car-accounts/queries/event-costs"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
 import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import type { EventPart } from "@/lib/core/findings/rules/details"
+import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { goneAmong } from "@/lib/day/attendance/queries/gone"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
@@ -61,6 +62,7 @@ export async function installation(
       .filter(({ causeId }) => !own.has(causeId))
       .map(({ subjectId: personId, from, to, title }) => ({ personId, from, to, title })),
     gone: await goneFrom(tx, { event, participants }),
+    leaderIds: await leaderIdsOn(event.startsOn, tx),
     trips: await carCostsOfEvent(event.id, tx),
     rides: requests.map(({ at, fromName, toName }) => ({ at, route: `${fromName} → ${toName}` })),
   }

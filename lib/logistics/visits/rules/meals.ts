@@ -1,7 +1,7 @@
 import { fromMinutes } from "@/lib/kernel/interval"
 import { minuteOfDay, type Zone } from "@/lib/kernel/zoned"
 import { inForceOn } from "@/lib/logistics/costs/rules/quotas"
-import type { ReceptionStandard, Visit, VisitMeal, VisitStop } from "../schema"
+import type { ReceptionStandard, Visit, VisitMeal, VisitPerson, VisitStop } from "../schema"
 
 /** A county's standard for guests from outside. It holds until the office enters its own. */
 export const SHIPPED_STANDARD: ReceptionStandard = {
@@ -28,6 +28,12 @@ export function standardFen(from: number, zone: Zone, standard: ReceptionStandar
 export type MealStop = VisitStop & { readonly meal: VisitMeal }
 export const mealsAmong = (stops: readonly VisitStop[]): MealStop[] =>
   stops.filter((stop): stop is MealStop => stop.meal !== null)
+
+/** Whom the form of a reception's next meal ticks: at the working meal the first hosts, as many as may sit there, and at any other nobody. */
+export const proposedAtTable = (visit: Pick<Visit, "visitors" | "hosts" | "stops" | "standard">): VisitPerson[] =>
+  mealsAmong(visit.stops).some(({ meal }) => meal.working)
+    ? []
+    : visit.hosts.slice(0, mostHostsAtTable(visit.visitors.length, visit.standard))
 
 /** How many eat. The deputies of an inspection are among the attendees, and the guests of a reception are not. */
 export const headsAt = ({ kind, visitors }: Pick<Visit, "kind" | "visitors">, { attendees, meal }: MealStop): number =>

@@ -327,11 +327,14 @@ test("a fare that changes after the settlement is named until a correction makes
       await correctCosts(clerk, correctCostsInput.parse({ eventId, after, part, amount, reason: "补记" }), AFTER),
     )
   }
-  const list = async () => {
-    const printed = await printVisit(clerk, { eventId, paper: "list", format: "pdf" }, { now: AFTER, locale: "zh-CN" })
+  const list = async (paper: "list" | "approval" = "list") => {
+    const printed = await printVisit(clerk, { eventId, paper, format: "pdf" }, { now: AFTER, locale: "zh-CN" })
     return (await textInFile(Buffer.from(must("list", printed).bytes))).replace(/\s/g, "")
   }
   await correct("collected", "380")
+  expect(await list()).toContain("应向来宾收取380.00元")
+  expect(await list("approval")).toContain("应向来宾收取240.00元（不含车费，按实结算）")
+  expect(await list("approval")).not.toContain("另有更正")
   expect(await waits(clerk, eventId, AFTER)).toEqual([])
   await charge(2000)
   expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_correct"])
@@ -339,6 +342,7 @@ test("a fare that changes after the settlement is named until a correction makes
   expect(await list()).toContain("车费比已结算的多20.00元")
   await correct("guests", "20")
   expect(await list()).not.toContain("尚未更正")
+  expect(await list("approval")).toContain("结算后另有更正")
   expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_collect"])
   await charge(-16_000)
   expect(await list()).toContain("车费比已结算的少160.00元")
@@ -360,6 +364,18 @@ test("a party that is too large for one car asks for two, and keeps its parts wh
   const participationId = (await read(eventId)).visit.visitors[0].id
   must("removal", await removeVisitPerson(clerk, { eventId, participationId }, BEFORE))
   expect(await seats()).toEqual(["1+2", "3+3"])
-  const printed = await printVisit(clerk, { eventId, paper: "plan", format: "pdf" }, { now: BEFORE, locale: "zh-CN" })
-  expect((await textInFile(Buffer.from(must("plan", printed).bytes))).match(/东山镇/g)).toHaveLength(2)
+  for (const paper of ["plan", "approval"] as const) {
+    const printed = await printVisit(clerk, { eventId, paper, format: "pdf" }, { now: BEFORE, locale: "zh-CN" })
+    expect((await textInFile(Buffer.from(must(paper, printed).bytes))).match(/东山镇/g), paper).toHaveLength(2)
+  }
+})
+
+test("hosts are named by the office's order of leaders, however they were entered", async () => {
+  const { eventId } = await reception("北江县人大常委会")
+  const { hosts } = (await read(eventId)).visit
+  const members = { create: { personId: hosts[2].personId, role: "副主任" } }
+  await db().body.create({ data: { name: "云溪县人大常委会", kind: "standing", members } })
+  const { visit } = await read(eventId)
+  const ranked = [2, 0, 1, 3].map((at) => hosts[at])
+  expect([visit.hosts, visit.stops[0].attendees]).toEqual([ranked, ranked])
 })

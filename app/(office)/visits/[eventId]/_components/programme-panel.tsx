@@ -10,7 +10,7 @@ import { DayField, TimeField } from "@/components/ui/when-field"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
-import { headsAt, mealsAmong, mostHostsAtTable } from "@/lib/logistics/visits/rules/meals"
+import { headsAt, mealsAmong, mostHostsAtTable, proposedAtTable } from "@/lib/logistics/visits/rules/meals"
 import { namesOf, stopTime } from "@/lib/logistics/visits/rules/words"
 import type { Visit, VisitMeal, VisitStop } from "@/lib/logistics/visits/schema"
 import { removeVisitStopAction, saveVisitStopAction } from "../../actions"
@@ -73,6 +73,7 @@ function StopDialog({
       : { from: last && clock(last.to), to: "" }
   const isTable = isMeal && visit.kind === "reception"
   const most = mostHostsAtTable(visit.visitors.length, visit.standard)
+  const proposed = isTable ? proposedAtTable(visit) : attendeesOf(visit)
   return (
     <FormDialog
       label={t(stop ? "change" : isMeal ? "meals.add" : "programme.add")}
@@ -101,7 +102,7 @@ function StopDialog({
       <AttendeeTicks
         legend={isTable ? t("meals.hostsAtMost", { most }) : t(`attendees.${visit.kind}`)}
         people={attendeesOf(visit)}
-        isTicked={({ id }) => (stop ? stop.attendees.some((other) => other.id === id) : !isTable)}
+        isTicked={({ id }) => (stop?.attendees ?? proposed).some((other) => other.id === id)}
       />
       <TextAreaField name="note" label={t("programme.note")} rows={2} maxLength={500} defaultValue={stop?.note} />
     </FormDialog>
