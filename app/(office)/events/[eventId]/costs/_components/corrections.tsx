@@ -7,7 +7,7 @@ import { Callout } from "@/components/ui/panel"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { momentLabel, type Zone } from "@/lib/kernel/zoned"
 import type { CostPageData } from "@/lib/logistics/costs/queries/costs"
-import { billDiffersText, faresDifferText } from "@/lib/logistics/costs/rules/words"
+import { billDiffersText, faresDifferText, lineWords } from "@/lib/logistics/costs/rules/words"
 import type { CostPart, CostStatement } from "@/lib/logistics/costs/schema"
 import { correctCostsAction } from "../actions"
 import { useYuan, YuanField } from "./money"
@@ -27,7 +27,7 @@ export function CorrectionDialog({ eventId, settlement, parts, deputies = [], fe
   const t = useTranslations("costs")
   return (
     <FormDialog
-      label={t("correction.open")}
+      label={t(fen === undefined ? "correction.open" : "correction.ofDifference")}
       lead={t("correction.lead")}
       size="sm"
       action={correctCostsAction}
@@ -54,9 +54,9 @@ export function Corrections({ settlement, zone }: { settlement: CostStatement; z
   return settlement.lines
     .map((line, index) => ({ ...line, number: index + 1 }))
     .filter(({ kind }) => kind === "correction")
-    .map(({ number, at, byName, title, fen }) => (
-      <p key={number} className="m-0 break-words px-4 pb-2 text-ink-2">
-        {[byName, momentLabel(at, zone, locale), t("lines.correction", { title }), yuan(fen)].join(" · ")}
+    .map((line) => (
+      <p key={line.number} className="m-0 break-words px-4 pb-2 text-ink-2">
+        {[line.byName, momentLabel(line.at, zone, locale), lineWords(line, t)[0], yuan(line.fen)].join(" · ")}
       </p>
     ))
 }
