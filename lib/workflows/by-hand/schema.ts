@@ -10,6 +10,8 @@ export type HandLine = HandMessage & {
   readonly earlier: readonly string[]
   /** Those of them that a text for a group has to say before it counts as telling this person. */
   readonly owed: HandWords["lines"]
+  /** By sentence, the minute at which its matter is over, if it names one. */
+  readonly ends: ReadonlyMap<string, number | undefined>
   /** What they have missed before it: nothing, a change, or the first notice and so all. */
   readonly missed: "nothing" | "change" | "all"
 }

@@ -33,7 +33,8 @@ export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
     const earlier = unsaid.flat()
     const owed = news.flatMap(({ words }, at) => owedOf(words, unsaid[at] ?? []))
     const missed = news.length < 2 ? "nothing" : news[0]?.words.isFirst ? "all" : "change"
-    return { ...newest, urgent, keys: own.map(({ key }) => key), earlier, owed, missed }
+    const ends = new Map(news.flatMap(({ words }) => words.lines.map(({ text, until }) => [text, until] as const)))
+    return { ...newest, urgent, keys: own.map(({ key }) => key), earlier, ends, owed, missed }
   })
 }
 
@@ -47,6 +48,12 @@ export function callUnderWay({ calls }: HandMessage, now: Date): HandCall | unde
 }
 
 const dueOf = ({ due }: Pick<Matter, "due">): number => due?.getTime() ?? Number.MAX_SAFE_INTEGER
+
+/** A heading has to hold for everybody below it. Where they read different titles, their topic stands alone. */
+function titleOver(messages: readonly HandMessage[]): string | undefined {
+  const titles = new Set(messages.filter(({ words }) => words.topic !== "").map(({ words }) => words.title))
+  return titles.size > 1 ? "" : [...titles][0]
+}
 
 /**
  * Messages by their round. The urgent come first, then what begins soonest, then the newest. Within one, leaders come first, and
@@ -66,7 +73,8 @@ export function mattersOf(messages: readonly HandMessage[], lines: readonly Hand
     const shown = new Set(open.map(({ key }) => key))
     const { eventId, zone, createdAt, words } = first
     const { due } = open.reduce<HandMessage>((a, b) => (dueOf(b) < dueOf(a) ? b : a), open[0] ?? first)
-    const head = { round, eventId, zone, createdAt, topic: words.topic, title: words.title, due }
+    const title = titleOver(open.length > 0 ? open : own) ?? words.title
+    const head = { round, eventId, zone, createdAt, topic: words.topic, title, due }
     return [
       { ...head, isUrgent: open.some(({ urgent }) => urgent), open, rest: own.filter(({ key }) => !shown.has(key)) },
     ]

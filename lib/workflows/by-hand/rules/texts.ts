@@ -44,10 +44,13 @@ const ownWords = ({ words, missed }: HandLine, t: Say): HandWords =>
 /** What is said to one person, on the telephone or in writing. With `common`, only what a group's text with these lines leaves out. */
 export function sayTo(line: HandLine, t: Say, common?: readonly string[]): string {
   const words = ownWords(line, t)
+  const all = [...textsOf(words), ...line.earlier].filter((text) => !common?.includes(text))
+  const endOf = (text: string): number => line.ends.get(text) ?? 0
+  // Sentences of several messages go by their times, where each has one.
+  if (line.earlier.length > 0 && all.every(endOf)) all.sort((a, b) => endOf(a) - endOf(b))
   return joined([
     common ? "" : bodyOf(words),
-    ...textsOf(words).filter((text) => !common?.includes(text)),
-    ...line.earlier.filter((text) => !common?.includes(text)).map((text) => t("text.earlier", { text })),
+    ...all.map((text) => (line.earlier.includes(text) ? t("text.earlier", { text }) : text)),
   ])
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { type HandMessage, handWords } from "@/lib/core/notices/schema/by-hand"
 import { wordsFor } from "@/lib/platform/messages"
 import { linesOf, mattersOf } from "@/lib/workflows/by-hand/rules/lines"
-import { groupText, personText, unitTexts, withoutNumbers } from "@/lib/workflows/by-hand/rules/texts"
+import { groupText, personText, sayTo, unitTexts, withoutNumbers } from "@/lib/workflows/by-hand/rules/texts"
 
 const t = wordsFor("zh-CN", "byHand")
 let made = 0
@@ -153,4 +153,21 @@ test("a change by name names all whom it concerns, also those who have more to h
 test("the seat at a meeting that is called off is not told", () => {
   const lines = linesOf([message("张", "1", ["seat a=3排", "seat b=4排"]), message("张", "2", ["meeting a=取消"])])
   expect(lines[0].earlier).toEqual(["4排"])
+})
+
+test.each([
+  [["用车已取消", "用车有变更"], [null, null], ""],
+  [["用车已取消", "用车有变更"], ["direct", null], "用车有变更"],
+  [["用车已取消", "用车已取消"], [null, null], "用车已取消"],
+  [["用车已取消", "用车有变更"], ["direct", "direct"], ""],
+])("a round whose people read %j, told %j, is headed %j", (titles, told, heading) => {
+  const all = titles.map((title, at) => message(`人${at}`, "1", [], { how: told[at] }, { title }))
+  expect(mattersOf(all, linesOf(all.filter(({ how }) => how === null)))[0].title).toBe(heading)
+})
+
+test("somebody's trips are said in the order of their times, whichever was written first", () => {
+  const trips = (round: string, ...ends: number[]) =>
+    message("牛", round, [], {}, { body: "", lines: ends.map((until) => ({ text: `${until}点`, until })) })
+  const [line] = linesOf([trips("1", 14, 20), trips("2", 12), trips("3", 16)])
+  expect(sayTo(line, t).split("\n")).toEqual(["此前尚未告知：12点", "此前尚未告知：14点", "16点", "此前尚未告知：20点"])
 })
