@@ -1,12 +1,12 @@
 import { closedOf } from "@/lib/core/events/queries/closed"
-import type { EventHead } from "@/lib/core/events/schema"
+import { type EventHead, OFFICE_ID } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -43,6 +43,9 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   if (due.length === 0) return 0
   const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])
   const byPerson = groupedBy(due, ({ to }) => to)
+  // A task of the office has no event or meeting to say what it is for, and is no part of the duty after which that list is named.
+  const ofOffice = eventId === OFFICE_ID
+  const head = ofOffice ? { ...event, shortTitle: wordsFor(DEFAULT_LOCALE, "tasks")("remind.ofOffice") } : event
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "tasks")
     const byTask = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)]
@@ -52,7 +55,7 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
         reasons.map((reason) => t(`remind.${reason.why}`)),
         locale,
       )
-      return [why, task.title, reasons[0]?.meeting, dueText(task, event.zone, locale), owner]
+      return [why, task.title, ofOffice ? task.standard : reasons[0]?.meeting, dueText(task, event.zone, locale), owner]
         .filter(Boolean)
         .join(" · ")
     })
@@ -62,7 +65,7 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
   await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
   return (
-    await tellPeople(tx, event, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
+    await tellPeople(tx, head, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
   ).mails
 }
 
