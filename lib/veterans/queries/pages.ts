@@ -62,7 +62,8 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
   if (!body || !veteran) return null
   const { zone, maskPhones } = await officeSettingsOf()
   const stops = await db().roundStop.findMany({
-    where: { personId },
+    // The dead have left the rounds that had not reached them.
+    where: { personId, ...(veteran.diedOn && { OR: [{ result: { not: "" } }, { counted: true }] }) },
     include: { round: true },
     orderBy: { round: { fromDay: "desc" } },
     take: 50,

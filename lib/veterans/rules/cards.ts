@@ -3,16 +3,19 @@ import { pick } from "@/lib/kernel/pick"
 import type { StopCard } from "../schema/phone"
 import { type RoundFacts, type RoundLine, wantsCar } from "./lines"
 import { hasTransportNeeds, livingSpouse, transportNeedsOf } from "./roll"
+import { isDrivenTo } from "./team-car"
 
 /** The stops of a team by day and order, as it carries them. Nobody who has died is among them, also in a round that is closed. */
 export function cardsOf(
-  { round, veterans, teams }: RoundFacts,
+  { round, veterans, teams, today }: RoundFacts,
   lines: readonly RoundLine[],
   teamId: string,
   lastWishes: ReadonlyMap<string, StopCard["lastWish"]> = new Map(),
 ): StopCard[] {
   const dead = veterans.filter(({ diedOn }) => diedOn !== null)
   const teamCars = teams.find(({ id }) => id === teamId)?.cars
+  const lacksCar = (day: string): boolean =>
+    day < today || lines.some((line) => line.stop.teamId === teamId && line.stop.day === day && isDrivenTo(line, today))
   return lines
     .filter(({ stop, veteran }) => stop.teamId === teamId && stop.day !== "" && veteran.diedOn === null)
     .sort((a, b) => a.stop.day.localeCompare(b.stop.day) || a.number - b.number)
@@ -22,7 +25,7 @@ export function cardsOf(
       ...pick(stop, ["day", "result"]),
       spouse: livingSpouse(veteran, dead),
       survives: veteran.standing === "spouse" ? veteran.spouse : undefined,
-      teamCar: teamCars && (teamCars[stop.day] ?? null),
+      teamCar: teamCars && (teamCars[stop.day] ?? (lacksCar(stop.day) ? null : undefined)),
       bring: [
         round.bring,
         round.kind === "papers" ? veteran.papers : "",

@@ -15,6 +15,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { readRound, roundContext } from "../queries/round"
 import { TEAM_ORIGIN } from "../queries/team-cars"
 import { type RoundLine, toursOf } from "../rules/lines"
+import { isDrivenTo } from "../rules/team-car"
 import type { Round } from "../schema/round"
 
 /** What a team's day needs of the dispatcher. `to`: the area of its first call. `onward`: those that follow, if any. */
@@ -64,12 +65,9 @@ async function needsOf({ tx, now }: Writing, baseId: string): Promise<Map<string
   if (rounds.length === 0) return needs
   const context = await roundContext(tx, now)
   const baseName = context.places.find(({ id }) => id === baseId)?.name ?? ""
-  // Who was visited before their day needs no call on it.
-  const isDue = ({ stop, veteran }: RoundLine): boolean =>
-    veteran.diedOn === null && (stop.day === context.today || (stop.day > context.today && stop.result === ""))
   for (const row of rounds) {
     const { facts, lines } = await readRound(tx, row, context)
-    for (const tour of toursOf(lines.filter(isDue))) {
+    for (const tour of toursOf(lines.filter((line) => isDrivenTo(line, context.today)))) {
       const need = needOf(facts.round, tour, baseName, context.zone)
       if (need) needs.set(`${tour[0]?.stop.teamId} ${tour[0]?.stop.day}`, need)
     }

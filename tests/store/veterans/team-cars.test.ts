@@ -26,7 +26,7 @@ import { importRoll } from "@/lib/veterans/store/import"
 import { printVeteranPaper } from "@/lib/veterans/store/papers"
 import { setUpRoll } from "@/lib/veterans/store/roll"
 import { deleteRound, keepRounds, saveRound } from "@/lib/veterans/store/rounds"
-import { arrangeStop, shareOutRound } from "@/lib/veterans/store/stops"
+import { arrangeStop, markStop, shareOutRound } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -97,6 +97,13 @@ test("a team's day has one car that waits, which follows the plan and its undo, 
   accepted(await saveTeam(keeper, { ...team, teamId }, NOW))
   expect(await asked()).toEqual([])
   accepted(await saveTeam(keeper, { ...team, teamId, byCar: true }, NOW))
+  expect(await asked()).toEqual(whole)
+  for (const { veteran } of lines.filter(({ number }) => number > 0))
+    accepted(await markStop(keeper, { roundId, personId: veteran.personId, note: "", was: "", result: "visited" }, NOW))
+  const early = await roundPageData(db(), roundId, NOW)
+  expect([await asked(), cardsOf(early.facts, early.lines, teamId)[0].teamCar]).toEqual([[], undefined])
+  for (const { veteran } of lines.filter(({ number }) => number > 0))
+    accepted(await markStop(keeper, { roundId, personId: veteran.personId, note: "", was: "visited", result: "" }, NOW))
   expect(await asked()).toEqual(whole)
   accepted(await deleteRound(keeper, { roundId }, NOW))
   expect(await asked()).toEqual([])

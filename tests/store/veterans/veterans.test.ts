@@ -24,6 +24,7 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, transaction } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
+import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { installation } from "@/lib/veterans/queries/dead-on-list"
 import { previewRoll } from "@/lib/veterans/queries/import"
 import { ownRounds, teamView } from "@/lib/veterans/queries/own"
@@ -372,7 +373,10 @@ test("a team's leader is still to be told of a death when the visit is weeks awa
   const personId = await idOf("周桂芳")
   accepted(await arrangeStop(keeper, arrangeStopInput.parse({ roundId, teamId, personId, day: "2027-02-22" }), NOW))
   await db().person.update({ where: { id: leaderId }, data: { email: "" } })
+  const rounds = async () => (await veteranPage(keeper, personId, NOW))?.stops.map(({ round }) => round.title)
+  expect(await rounds()).toContain("二月慰问")
   await dies("周桂芳")
+  expect.soft(await rounds()).not.toContain("二月慰问")
   const untold = async (time: string) =>
     (await handMessages(db(), stillWaits(new Date(time)), new Date(time))).filter(({ kind }) => kind === "veterans")
   expect.soft(await untold("2027-02-22T08:00+08:00")).toHaveLength(1)
@@ -434,4 +438,10 @@ test("somebody who is on the office's list as a car's rider can own a wish", asy
   const wish = { wishId: "of-a-rider", roundId: "", ownerIds: [rider.id], text: "换灯泡", dueDay: "2027-01-20" }
   accepted(await saveWish(administrator, { ...wish, personId: await idOf("周桂芳") }, NOW))
   expect(await place()).toEqual({ category: "STAFF", ownedTasks: [{ title: "换灯泡" }] })
+  await remindOfTasks(NOW)
+  const told = (await handMessages(db(), stillWaits(NOW), NOW)).filter(({ kind }) => kind === "task")
+  expect(told.find(({ personId }) => personId === rider.id)?.words).toMatchObject({
+    topic: "机关工作",
+    lines: [{ text: expect.stringContaining("换灯泡 · 老干部工作：周桂芳") }],
+  })
 })

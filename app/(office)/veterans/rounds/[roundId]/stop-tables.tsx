@@ -10,7 +10,7 @@ import { dayWords, stageWords, stopWhenWords, transportWords } from "@/lib/veter
 import { realDayOf } from "@/lib/veterans/rules/days"
 import { apartFrom, type RoundLine, toursOf } from "@/lib/veterans/rules/lines"
 import { transportNeedsOf } from "@/lib/veterans/rules/roll"
-import { teamCarWords } from "@/lib/veterans/rules/team-car"
+import { isDrivenTo, teamCarWords } from "@/lib/veterans/rules/team-car"
 import { isByCar } from "@/lib/veterans/rules/way"
 import { goneWords, rideWords, stateWords } from "@/lib/veterans/rules/words"
 import { DAY_STEPS, type StopState } from "@/lib/veterans/schema/round"
@@ -142,7 +142,7 @@ export async function StopTables({ shown }: ShownRound) {
         const { leader, cars } = tour[0]?.team ?? {}
         const day = tour[0]?.stop.day ?? ""
         const led = t("team.ledBy", { name: leader?.name ?? t("team.nobody"), count: countWords(facts.round, tour, t) })
-        const isUnasked = cars && !(day in cars) && day >= facts.today
+        const isUnasked = cars && !(day in cars) && tour.some((line) => isDrivenTo(line, facts.today))
         const aside = [led, isUnasked ? t("teamCar.unasked") : teamCarWords(cars?.[day], t)].filter(Boolean).join(" · ")
         return <StopTable isTour key={order(tour)} shown={shown} title={title} aside={aside} lines={tour} />
       })}
