@@ -27,7 +27,7 @@ export function dayWords({ from }: Interval, { zone, ownDays, t, locale }: Roste
 }
 
 /** "20:00至次日8:00". Midnight ends its own day, as 24:00. */
-export function hoursWords(line: Interval, { zone, t, locale }: RosterWording): string {
+export function hoursWords(line: Interval, { zone, t, locale }: Pick<RosterWording, "zone" | "t" | "locale">): string {
   const first = dayOf(fromMinutes(line.from), zone)
   const last = dayOf(fromMinutes(line.to - 1), zone)
   const from = officialClock(fromMinutes(line.from), zone)

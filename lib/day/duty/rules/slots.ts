@@ -9,7 +9,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import type { Zone } from "@/lib/kernel/zoned"
-import { dayLabel, dayOf, instantOf, minuteOfDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
+import { dayLabel, dayOf, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
 import type { DutyRole, DutySlot, RosterWish, Shift } from "../schema"
 import { DUTY_ROLES } from "../schema"
 import { dutyGaps } from "./gaps"
@@ -81,10 +81,6 @@ export const shiftTime = ({ from, to }: Interval, zone: Zone, locale: Locale): s
 /** "2027-01": the month in which it begins. */
 export const monthOfShift = ({ from }: Pick<Interval, "from">, zone: Zone): string =>
   dayOf(fromMinutes(from), zone).slice(0, 7)
-
-/** "20:00–08:00", where the day stands beside it. */
-export const shiftHours = ({ from, to }: Interval, zone: Zone): string =>
-  `${timeOf(fromMinutes(from), zone)}–${timeOf(fromMinutes(to), zone)}`
 
 /** A shift in turns of about a day. */
 export function dailyTurns({ from, to }: Interval): Interval[] {

@@ -7,7 +7,8 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyLedger, spreadOf } from "@/lib/day/duty/rules/fairness"
-import { type RosterLine, shiftHours } from "@/lib/day/duty/rules/slots"
+import { hoursWords } from "@/lib/day/duty/rules/paper-words"
+import type { RosterLine } from "@/lib/day/duty/rules/slots"
 import type { Shift } from "@/lib/day/duty/schema"
 import { BURDENS, DUTY_ROLES } from "@/lib/day/duty/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -55,7 +56,7 @@ export function RosterTable({
       key: `${line.from}`,
       cells: [
         date,
-        shiftHours(line, event.zone),
+        hoursWords(line, { zone: event.zone, t, locale }),
         ...line.shifts.map((shift, role) => (!shift && (line.to <= now || !line.vacant[role]) ? "—" : cell(shift))),
       ],
     }
