@@ -23,11 +23,15 @@ export async function MatterRows({ matters }: { matters: readonly Matter[] }): P
         const { open, round } = matter
         const shared = texts[at]
         const names = listed(open.slice(0, NAMED).map(namerOf(matter)), locale)
+        const left = open.length - (shared?.covers.length ?? 0)
         const label = t(open.length > 0 ? "oneByOne" : "seeRecord")
         return (
           <li key={round} className={`${ROW} flex flex-wrap items-center gap-x-3 gap-y-2`}>
             <MatterHead matter={matter}>
               {names ? <span className="block">{t("names", { names, more: String(open.length > NAMED) })}</span> : null}
+              {left > 0 && open.length > 1 ? (
+                <span className="block">{shared ? t("beyondGroup", { count: left }) : t("notForGroup")}</span>
+              ) : null}
             </MatterHead>
             <div className="flex flex-wrap gap-2">
               {shared ? <GroupButtons matter={matter} shared={shared} /> : null}

@@ -31,6 +31,8 @@ export const handWords = z.object({
   isFirst: z.boolean().default(false),
   /** The present facts as a first notice would give them, for a reader who has missed the message before this change. */
   afresh: z.object({ title: z.string(), body: z.string(), lines: z.array(z.string()) }).optional(),
+  /** How a session's first notice begins, or would begin now: its body, its first lines, and a deadline for answers that is still to come. */
+  outset: z.object({ body: z.string(), lines: z.array(z.string()), answerBy: z.string().default("") }).optional(),
   /** Whom to ask, and the office's name. */
   signature: z.array(z.string()).default([]),
   /** Null: no answer is wanted. "": it has no deadline. */

@@ -38,6 +38,7 @@ export type NoticeCopy = {
   about?: ToldWords["about"]
   audience?: ToldWords["audience"]
   afresh?: ToldWords["afresh"]
+  outset?: ToldWords["outset"]
   essentials?: (locale: Locale) => ToldWords["essentials"]
   short?: (locale: Locale) => ToldWords["short"]
 }
@@ -83,6 +84,7 @@ export async function createNotice(
       about: copy?.about,
       audience: copy?.audience,
       afresh: copy?.afresh,
+      outset: copy?.outset,
       essentials: copy?.essentials?.(locale),
       short: copy?.short?.(locale) ?? { kind: "notice" },
     }

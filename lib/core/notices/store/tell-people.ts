@@ -41,6 +41,7 @@ export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
     /** When it begins, which orders that list. Otherwise the event's next meeting does. */
     due?: Date
     afresh?: HandWords["afresh"]
+    outset?: HandWords["outset"]
     short?: { kind: ShortKind; gist?: string; at?: Date; where?: string }
   }
 
@@ -100,6 +101,7 @@ function handWordsOf(topic: string, signature: string[], content: ToldWords): Pi
       ...content.whole,
       isFirst,
       afresh,
+      outset: content.outset,
       signature,
       answerBy: wantsAnswer ? (answerBy ?? "") : null,
     },

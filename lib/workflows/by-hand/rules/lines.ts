@@ -14,9 +14,31 @@ export const isWaiting = ({ how, hasLapsed }: HandMessage): boolean => how === n
 
 export const isLapsed = ({ how, hasLapsed }: HandMessage): boolean => how === null && hasLapsed
 
-/** A first notice to everybody is told in a group by its days (a line for all that is about no change), without anybody's seat or bed. */
+/** A line for all that is about no change: the opening and the days of a first notice to everybody. */
+export const isOutset = ({ audience, about }: HandWords["lines"][number]): boolean => audience === "all" && !about
+
+/**
+ * A session's first notice with its body as a line, and with the opening, the days and the reader's first meeting as the `newest`
+ * message has them. Any other message stays as it is.
+ */
+function upToDate(words: HandWords, newest: HandWords): HandWords {
+  const [days] = words.lines
+  if (!days || days.about || !(isOutset(days) || words.isFirst || words.outset?.lines[0] === days.text)) return words
+  const { audience } = days
+  const { outset: was } = words
+  const is = was && newest.outset
+  const restated = (is?.lines ?? []).map((text, at) => ({ text, audience: at === 0 ? audience : ("own" as const) }))
+  const rest = words.lines.filter(({ text }) => !is || !was?.lines.includes(text))
+  return { ...words, lines: [{ text: newest.outset?.body ?? words.body, audience }, ...restated, ...rest] }
+}
+
+/** A change that asks for an answer without a deadline has that of the notice which it replaces. */
+const withDeadline = (words: HandWords): HandWords =>
+  words.answerBy === "" && words.outset ? { ...words, answerBy: words.outset.answerBy } : words
+
+/** A first notice to everybody is told in a group by its opening and its days, without anybody's seat or bed. */
 function owedOf({ lines }: HandWords, unsaid: readonly string[]): HandWords["lines"] {
-  const forAll = lines.filter(({ audience, about }) => audience === "all" && !about)
+  const forAll = lines.filter(isOutset)
   if (forAll.length > 0) return forAll.filter(({ text }) => unsaid.includes(text))
   return unsaid.map((text) => lines.find((line) => line.text === text) ?? { text })
 }
@@ -29,11 +51,13 @@ export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
     const newest = news.at(-1) ?? own.at(-1)
     if (!newest) return []
     const urgent = own.some((message) => message.urgent)
-    const unsaid = newest.isWhole ? [] : stillToSay(news.map(({ words }) => words)).slice(0, -1)
+    const said = news.map(({ words }) => (words === newest.words ? words : upToDate(words, newest.words)))
+    const unsaid = newest.isWhole ? [] : stillToSay(said).slice(0, -1)
     const earlier = unsaid.flat()
-    const owed = news.flatMap(({ words }, at) => owedOf(words, unsaid[at] ?? []))
+    const owed = said.flatMap((words, at) => owedOf(words, unsaid[at] ?? []))
     const missed = news.length < 2 ? "nothing" : news[0]?.words.isFirst ? "all" : "change"
-    return { ...newest, urgent, keys: own.map(({ key }) => key), earlier, owed, missed }
+    const words = news.length > 1 ? withDeadline(newest.words) : newest.words
+    return { ...newest, words, urgent, keys: own.map(({ key }) => key), earlier, owed, missed }
   })
 }
 

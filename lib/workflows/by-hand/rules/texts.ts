@@ -4,7 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import type { HandLine, Matter, SharedText } from "../schema"
-import { namerOf } from "./lines"
+import { isOutset, namerOf } from "./lines"
 
 type Say = Translator<"byHand">
 
@@ -81,7 +81,8 @@ function sharedPart({ open, rest }: Matter, t: Say): Shared | null {
   )
   const sharing = new Set(alike)
   const readers = open.filter((line) => sharing.has(line))
-  const first = readers.find(({ words }) => words.answerBy !== null) ?? readers[0]
+  const asked = readers.filter(({ words }) => words.answerBy !== null)
+  const first = asked.find(({ words }) => words.answerBy !== "") ?? asked[0] ?? readers[0]
   if (!first || alike.length < 2) return null
   const isRestated = readers.some(({ missed }) => missed !== "nothing") && readers.every(({ words }) => words.afresh)
   const wordsOf = ({ words }: HandMessage): HandWords => (isRestated ? restated(words, true, t) : words)
@@ -134,12 +135,14 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
   const covers = readers.filter((line) => leftOf(line).length === (changes.length > 0 ? nameable(line).length : 0))
   const opening =
     readers[0]?.kind === "reminder" ? t("text.silent", { names: namesOf(readers, nameOf) }) : bodyOf(words)
-  if (common.length + changes.length === 0 && ANNOUNCES_LINES.test(opening)) return null
+  const outset = forAll(readers.flatMap(({ owed }) => owed.filter(isOutset)))
+  const news = [...common.filter((text) => !outset.includes(text)), ...changes]
+  if (news.length === 0 && ANNOUNCES_LINES.test(opening)) return null
   const text = joined([
     headOf(words, t),
+    ...outset,
     opening,
-    ...common,
-    ...changes,
+    ...news,
     covers.length < readers.length ? t("text.oneByOne") : "",
     askFor(words, "group", t),
     ...words.signature,

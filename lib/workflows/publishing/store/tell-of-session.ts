@@ -3,6 +3,8 @@ import { publishedWords } from "@/lib/core/notices/rules/published"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { Recent } from "@/lib/kernel/recent"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { changeKey, changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
@@ -24,6 +26,13 @@ export type Publishing = VersionStep & {
 
 const isNewcomer = (changes: readonly Change[]): boolean => changes[0]?.code === "person_added"
 
+/** The deadline for answers that an earlier version has set, while it is still to come. */
+async function standingDeadline(tx: Tx, eventId: string, now: Date): Promise<Date | null> {
+  const where = { eventId, kind: "PUBLISHED", answerBy: { not: null } } as const
+  const last = await tx.notice.findFirst({ where, orderBy: { createdAt: "desc" }, select: { answerBy: true } })
+  return last?.answerBy && last.answerBy > now ? last.answerBy : null
+}
+
 /** Tells the people of a session about a version, in one notice. Returns the number of messages. */
 export async function tellOfSession({ tx, actor, event, now }: Writing, publishing: Publishing): Promise<number> {
   const { versionId, number, answerBy, urgent, addressees, parts, after: plan } = publishing
@@ -40,11 +49,22 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
   const notices = perLanguage((locale) => wordsFor(locale, "notices"))
   const dates = perLanguage((locale) => datesLine(event, locale, notices(locale)))
   const firstLines = [...addressees.values()].some(isNewcomer) ? await firstLinesOf({ tx, event, plan, now }) : null
-  const opening = number === 1 ? openingOf(plan, now) : undefined
+  const opening = openingOf(plan, now)
+  const deadline = number === 1 ? null : await standingDeadline(tx, event.id, now)
+  const outset = {
+    body: firstBody(plan, opening, DEFAULT_LOCALE, notices(DEFAULT_LOCALE)),
+    answerBy: deadline ? dayAndTime(deadline, event.zone, DEFAULT_LOCALE) : "",
+  }
   const audienceOf = audiencesIn(publishing)
   const copies = [...addressees].map(([participationId, changes]): NoticeCopy => {
     const entries = parts.get(participationId)?.entries ?? []
-    const copy = { participationId, changes: [...changes] }
+    const next = nextEntry(entries, now)
+    // Only the notice of a later newcomer does not name the opening itself.
+    const named = number > 1 && isNewcomer(changes) ? undefined : opening
+    const firstMeeting = (locale: Locale): string[] =>
+      next && next.meetingId !== named?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []
+    const essentials = (locale: Locale): string[] => [dates(locale), ...firstMeeting(locale)]
+    const copy = { participationId, changes: [...changes], outset: { ...outset, lines: essentials(DEFAULT_LOCALE) } }
     const linesOf = (some: readonly Change[], locale: Locale) => some.map((change) => lineOf(change, entries, locale))
     if (!firstLines || !isNewcomer(changes))
       return {
@@ -54,10 +74,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
         lines: (locale) => linesOf(changes, locale),
         short: () => ({ kind: "change" }),
       }
-    const next = nextEntry(entries, now)
     const remarks = changes.slice(1).filter((change) => !isInFirstLines(change))
-    const firstMeeting = (locale: Locale): string[] =>
-      next && next.meetingId !== opening?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []
     const about = [
       ...firstLines(participationId, entries, DEFAULT_LOCALE).map((line) => line.about),
       ...remarks.map(changeKey),
@@ -77,7 +94,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
               title: notices(locale)("published.joinedTitle"),
               body: notices(locale)("published.joined", { event: event.title }),
             }),
-      essentials: (locale) => [dates(locale), ...firstMeeting(locale)],
+      essentials,
       lines: (locale) => [
         ...firstLines(participationId, entries, locale).map(({ text }) => text),
         ...linesOf(remarks, locale),

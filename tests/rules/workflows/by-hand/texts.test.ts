@@ -154,3 +154,35 @@ test("the seat at a meeting that is called off is not told", () => {
   const lines = linesOf([message("张", "1", ["seat a=3排", "seat b=4排"]), message("张", "2", ["meeting a=取消"])])
   expect(lines[0].earlier).toEqual(["4排"])
 })
+
+const DAYS = { text: "会期：3天", audience: "all" }
+
+test("what is left of a first notice is no change, and gives a group no text", () => {
+  const first = message("张", "1", [], {}, { body: "定于9点召开。", lines: [DAYS] })
+  const leave = message("张", "2", ["您的请假已批准"])
+  const [matter] = mattersOf([leave, message("李", "2", ["张不乘车"], { how: "page" })], linesOf([first, leave]))
+  expect(groupText(matter, t)).toBeNull()
+})
+
+const outset = (hour: number) => ({ body: `定于${hour}点召开。`, lines: [DAYS.text, `首场：${hour - 1}点`] })
+
+test.each([
+  ["as it is now", DAYS, outset(9), outset(10), ["定于10点召开。", "会期：3天", "首场：9点", "3排"], 2],
+  ["as it was, without later facts", DAYS, undefined, undefined, ["定于9点召开。", "会期：3天", "首场：8点", "3排"], 2],
+  [
+    "to a newcomer alone",
+    { ...DAYS, audience: "own" },
+    outset(9),
+    outset(10),
+    ["定于10点召开。", "会期：3天", "首场：9点", "3排"],
+    0,
+  ],
+])("a first notice that was not told is said %s", (_, days, was, is, earlier, toGroup) => {
+  const lines = [days, ...["首场：8点", "3排"].map((text) => ({ text, audience: "own" }))]
+  const [line] = linesOf([
+    message("张", "1", [], {}, { body: "定于9点召开。", lines, outset: was }),
+    message("张", "2", ["会=改期"], {}, { outset: is }),
+  ])
+  expect(line.earlier).toEqual(earlier)
+  expect(line.owed.filter(({ audience }) => audience === "all")).toHaveLength(toGroup)
+})

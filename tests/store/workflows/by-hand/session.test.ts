@@ -3,7 +3,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
+import { personText, sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import { tickInput } from "@/lib/workflows/by-hand/schema"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { freshDatabase } from "@/tests/support/database"
@@ -59,3 +59,28 @@ test("whoever has missed the first notice hears each seat and ride once, as it i
   expect.soft(said("王伟").match(/1号车/g)).toHaveLength(2)
   expect.soft(said("赵四")).toMatch(/您的座位：.*（第一次全体会议）/)
 })
+
+test.each([
+  ["another meeting", "debate", "2027-01-14", /定于1月13日[^\n]*08:30在[^\n]+召开/],
+  ["the opening", "opening", "2027-01-13", /定于1月13日[^\n]*09:30在[^\n]+召开/],
+])(
+  "whoever has missed the first notice hears when and where it opens, after %s has moved",
+  async (_, key, day, opens) => {
+    const { s, newest } = await announced()
+    await db().notice.updateMany({
+      where: { eventId: s.eventId },
+      data: { answerBy: new Date("2027-01-12T17:00+08:00") },
+    })
+    for (const [at, time] of ["09:15", "09:30"].entries()) {
+      await move(s, s[key], day, time)
+      await published(s, later(2 + at))
+    }
+    const matter = await newest()
+    const own = matter.open.map((line) => personText(line, null, wordsFor("zh-CN", "byHand")))
+    for (const text of [(await groupTextOf(matter)).text, ...own]) {
+      expect.soft(text).toMatch(opens)
+      expect.soft(text).toMatch(/请于 1月12日[^\n]*17:00 前/)
+      expect.soft(text.match(/定于|会期/g)).toEqual(["定于", "会期"])
+    }
+  },
+)
