@@ -51,10 +51,10 @@ export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
     const newest = news.at(-1) ?? own.at(-1)
     if (!newest) return []
     const urgent = own.some((message) => message.urgent)
-    const said = news.map(({ words }) => (words === newest.words ? words : upToDate(words, newest.words)))
-    const unsaid = newest.isWhole ? [] : stillToSay(said).slice(0, -1)
+    const wordings = news.map(({ words }) => (words === newest.words ? words : upToDate(words, newest.words)))
+    const unsaid = newest.isWhole ? [] : stillToSay(wordings).slice(0, -1)
     const earlier = unsaid.flat()
-    const owed = said.flatMap((words, at) => owedOf(words, unsaid[at] ?? []))
+    const owed = wordings.flatMap((words, at) => owedOf(words, unsaid[at] ?? []))
     const missed = news.length < 2 ? "nothing" : news[0]?.words.isFirst ? "all" : "change"
     const words = news.length > 1 ? withDeadline(newest.words) : newest.words
     return { ...newest, words, urgent, keys: own.map(({ key }) => key), earlier, owed, missed }
