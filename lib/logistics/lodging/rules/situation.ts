@@ -48,6 +48,24 @@ function wantedNights(need: Need | null, stay: Nights | null, tonight: string): 
   return need && need.arrivesOn < tonight && tonight < need.leavesOn ? { ...need, arrivesOn: tonight } : need
 }
 
+const wholeOf = (stays: readonly Nights[]): Nights | null => {
+  const [first, last] = [stays[0], stays.at(-1)]
+  return first && last ? { arrivesOn: first.arrivesOn, leavesOn: last.leavesOn } : null
+}
+
+/**
+ * The needs as meals and costs count them: without the past nights that lodging leaves out. While nobody has a room they stay whole,
+ * because the hotel may give out the rooms itself.
+ */
+export function countedNeeds({ needs, stays }: Pick<Lodging, "needs" | "stays">, tonight: string): readonly Need[] {
+  if (stays.length === 0) return needs
+  const staysOf = groupedBy(stays, ({ participationId }) => participationId)
+  return needs.map((need) => ({
+    ...need,
+    ...wantedNights(need, wholeOf(staysOf.get(need.participationId) ?? []), tonight),
+  }))
+}
+
 function lackOf(wanted: Guest, stays: readonly Stay[], room: GuestRoom | undefined): Lodger["lack"] {
   const [first, stay] = [stays[0], stays.at(-1)]
   if (!first || !stay || !room) return "no_bed"
@@ -76,7 +94,7 @@ export function situationOf(lodging: Lodging, participants: readonly Participant
     const stays = staysOf.get(person.id) ?? []
     const stay = stays.at(-1) ?? null
     if (!need && !stay) continue
-    const wholeStay = stay && { arrivesOn: (stays[0] ?? stay).arrivesOn, leavesOn: stay.leavesOn }
+    const wholeStay = wholeOf(stays)
     const guest = (
       { arrivesOn, leavesOn }: Nights,
       sex: Guest["sex"],

@@ -9,6 +9,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { mayPlanLogistics, mayReadLogistics, maySeeNeeds } from "@/lib/logistics/buses/policy"
 import { busesOf } from "@/lib/logistics/buses/queries/buses"
 import { lodgingOf } from "@/lib/logistics/lodging/queries/lodging"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { unitTables } from "@/lib/session/unit-receipts/tables"
 import { mealFacts } from "../facts"
@@ -26,7 +27,7 @@ export async function mealsOf(event: EventHead, tx: Tx = db(), given?: EventStat
   const { buses, context } = await busesOf(event, tx, given)
   const { participants, presence, meetings, rooms } = context
   const lodging = await lodgingOf(event, tx, { participants, presence })
-  const earlier = { event, participants, presence, meetings, rooms, lodging, buses }
+  const earlier = { event, participants, presence, meetings, rooms, lodging, buses, now: toMinutes(clock.now()) }
   const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [mealFacts]), tx })
   const { meals } = mealFacts.of(rows, earlier)
   return { ...meals, context: { ...earlier, diets: meals.diets, along: meals.along } }

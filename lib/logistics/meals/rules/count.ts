@@ -1,4 +1,4 @@
-import type { EventPart } from "@/lib/core/findings/rules/details"
+import type { EventPart, NowPart } from "@/lib/core/findings/rules/details"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
@@ -7,12 +7,14 @@ import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { BusPart } from "@/lib/logistics/buses/facts"
 import type { LodgingPart, PeoplePart } from "@/lib/logistics/lodging/facts"
+import { countedNeeds, tonightOf } from "@/lib/logistics/lodging/rules/situation"
 import { type CountedSitting, type DinerFacts, type Diners, diners, type Sitting } from "../schema"
 import { countsOf, portionOf } from "./orders"
 import { busDriversAt, lodgedAt, notArrivedAt, onTheRoadAt } from "./whereabouts"
 
 export type MealContext = DinerFacts &
   EventPart &
+  NowPart &
   PeoplePart &
   LodgingPart &
   BusPart & { readonly meetings: readonly MeetingPlan[]; readonly rooms: readonly RoomDto[] }
@@ -77,7 +79,10 @@ function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: M
 }
 
 /** The sittings at the times of their meetings, earliest first, each with those who eat at it. */
-export function countSittings(sittings: readonly Sitting[], context: MealContext): CountedSitting[] {
+export function countSittings(sittings: readonly Sitting[], given: MealContext): CountedSitting[] {
+  const { lodging, now, event } = given
+  const needs = countedNeeds(lodging, tonightOf(fromMinutes(now), event.zone))
+  const context = { ...given, lodging: { ...lodging, needs } }
   return sittings
     .map((stored): CountedSitting => {
       const meeting = context.meetings.find(({ id }) => id === stored.meetingId)

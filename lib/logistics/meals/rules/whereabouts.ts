@@ -8,7 +8,7 @@ import type { Lodging } from "@/lib/logistics/lodging/schema"
 import { mealAt } from "./days"
 
 /** Whoever has less of a sitting than this gets a packed meal (minutes). */
-const TIME_TO_EAT = 15
+export const TIME_TO_EAT = 15
 /** From a station to the table (minutes). */
 const FROM_STATION = 45
 

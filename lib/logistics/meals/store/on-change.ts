@@ -1,10 +1,12 @@
 import { z } from "zod"
 import type { AnswerLine, Change, OnChange, Responder } from "@/lib/core/contracts/change"
+import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
-import { mealsOf } from "../queries/meals"
+import { type EventMeals, mealsOf } from "../queries/meals"
+import { keptFrom } from "../rules/clash"
 import { differing, portionOf, servingsOf } from "../rules/orders"
 import { sittingHours, sittingTitle } from "../rules/words"
 import type { CountedSitting } from "../schema"
@@ -48,6 +50,23 @@ function linesOf(touched: readonly Touched[], { after, event: { zone } }: Change
   return [...people, ...sittings, ...(count > 0 ? [kitchen] : [])]
 }
 
+/** A line for each sitting to which a moved meeting, or the bus to it or from it, now keeps people from coming on time. */
+function clashLines(before: EventMeals, after: EventMeals, change: Change): AnswerLine[] {
+  const kinds = kindsOf(change)
+  if (!kinds.has("moved") && !kinds.has("lengthened") && !kinds.has("relocated")) return []
+  return after.sittings.flatMap((is): AnswerLine[] => {
+    const was = before.sittings.find(({ id }) => id === is.id)
+    if (!was || is.from <= toMinutes(change.now)) return []
+    const known = new Set(keptFrom(was, before.context))
+    const count = keptFrom(is, after.context).filter((id) => !known.has(id)).length
+    const { zone } = change.event
+    const words = say((t, locale) =>
+      t("onChange.clash", { sitting: sittingTitle(is, zone, locale), hours: sittingHours(is, zone, locale), count }),
+    )
+    return count > 0 ? [{ key: `clash ${is.id}`, tone: "warning", words }] : []
+  })
+}
+
 /** The counts follow by themselves. What the kitchen was told is amended for those whom the change touches. */
 const counts: Responder = {
   title: () => say((t) => t("title")),
@@ -71,7 +90,7 @@ const counts: Responder = {
       .map(({ id, name }) => ({ key: `bed ${id}`, words: say((t) => t("onChange.withBed", { name })) }))
     const ids = new Set([...touched.flatMap((sitting) => sitting.ids), ...newcomers.map(({ id }) => id)])
     return {
-      lines: [...linesOf(touched, change), ...withBed],
+      lines: [...linesOf(touched, change), ...clashLines(before, after, change), ...withBed],
       async apply(applying) {
         const moved = touched.filter(({ was, is }) => is.ordered && was.from !== is.from).map(({ is }) => is.id)
         await applying.tx.sitting.updateMany({ where: { id: { in: moved } }, data: { amended: true } })

@@ -2,6 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { leaveSpan } from "@/lib/core/presence/rules/scope"
+import { keptFrom } from "@/lib/logistics/meals/rules/clash"
 import { countSittings, type MealContext } from "@/lib/logistics/meals/rules/count"
 import { orderWithout } from "@/lib/logistics/meals/rules/erased"
 import { countsOf, differenceOf, differing, servingsOf, withServings } from "@/lib/logistics/meals/rules/orders"
@@ -152,4 +153,29 @@ test("the difference is counted against the order, which keeps its number but no
     fen: -12_000,
   })
   expect(countsOf(orderWithout(diners, { ids: new Set(["b"]) }))).toMatchObject({ total: 10, halal: 0 })
+})
+
+test.each([
+  ["group", NINE - 2880, ["a", "b"]],
+  ["group", NINE, []],
+  ["entered", NINE, ["a", "b"]],
+])("a night without a bed brings breakfast until it has passed, unless it was entered: %s, %i", (source, now, ids) => {
+  const nights = { arrivesOn: "2027-01-12", leavesOn: "2027-01-15", source }
+  const needs = ["a", "b"].map((participationId) => ({ participationId, ...nights }))
+  const stays = [{ ...needs[0], arrivesOn: "2027-01-13" }]
+  const breakfast = { audience: "lodged", from: NINE - 120, to: NINE - 60 }
+  expect(counted(mealContext(around, { now, lodging: { stays, needs } }), breakfast).diners.ordinary).toEqual(ids)
+})
+
+test.each([
+  ["ends in time", -30, "云溪宾馆餐厅", []],
+  ["ends when it begins, and a bus brings one back", 0, "云溪宾馆餐厅", ["a"]],
+  ["ends when it begins, at the same venue", 0, "会堂二楼", []],
+  ["ends after it has begun", 10, "会堂二楼", ["a", "b"]],
+])("who is late for their time of a sitting when the meeting %s", (_, late, place, ids) => {
+  const meetings = [{ ...meeting("opening", "开幕会", "PLENARY", NINE), to: NOON + late }]
+  const seats = [{ participationId: "a", meetingId: null, busId: "b0" }]
+  const runs = [{ ...run("b0"), after: 10, minutes: 15 }]
+  const context = mealContext({ ...around, meetings }, {}, { buses: [bus("b0", 9)], runs, seats })
+  expect(keptFrom(counted(context, { place }), context).filter((id) => id.length === 1)).toEqual(ids)
 })

@@ -42,6 +42,7 @@ export const mealContext = (
 ): MealContext => ({
   ...around,
   event: EVENT,
+  now: 0,
   diets: new Map(),
   along: new Map(),
   lodging: { needs: [], stays: [] },

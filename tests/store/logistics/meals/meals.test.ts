@@ -205,3 +205,11 @@ test("an event's file brings its orders and riders along, and next year's copy o
   expect([await copied({}), await copied({ startsOn: "2028-01-12" })]).toEqual([[], null])
   expect(String(await fileOf(false))).not.toMatch(/13900000601|halal/)
 })
+
+test("the preview says when a moved meeting runs into a meal", async () => {
+  const { asked, desk, opening } = await withLunches()
+  const said = async (from: string) =>
+    saidBy((await desk(asked({ what: "time", meetingId: opening, day: "2027-01-13", from }))).lines, "meals.counts")
+  expect(await said("10:00")).toEqual([])
+  expect(await said("10:20")).toEqual([expect.stringMatching(/午餐.*12:00.*\d 人.*仍在开会/)])
+})
