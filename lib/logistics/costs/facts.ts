@@ -1,4 +1,5 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { NowPart } from "@/lib/core/findings/rules/details"
 import { pick } from "@/lib/kernel/pick"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
@@ -18,7 +19,7 @@ const reads = {
   CostStatement: ["stage"],
 } as const satisfies Reads<Source>
 export type CostRows = RowsRead<Source, typeof reads>
-type Earlier = ExpectedPeople & LodgingPart & { readonly meals: Pick<MealFacts, "sittings"> }
+type Earlier = ExpectedPeople & NowPart & LodgingPart & { readonly meals: Pick<MealFacts, "sittings"> }
 
 export const sourcesOf = (
   own: Pick<CostSources, "account" | "items" | "claims">,
@@ -26,7 +27,7 @@ export const sourcesOf = (
   quotas: readonly Quota[],
 ): CostSources => ({
   ...own,
-  ...pick(earlier, ["event", "participants", "meetings", "presence", "lodging"]),
+  ...pick(earlier, ["event", "participants", "meetings", "presence", "lodging", "now"]),
   sittings: earlier.meals.sittings,
   quota: quotaOn(quotas, own.account.meetingClass, earlier.event.startsOn),
 })

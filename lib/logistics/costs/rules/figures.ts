@@ -1,6 +1,8 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { hotelNights, nightCount } from "@/lib/logistics/lodging/rules/nights"
-import type { Beds, Lodging } from "@/lib/logistics/lodging/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { hotelNights, nightCount, nightsOf } from "@/lib/logistics/lodging/rules/nights"
+import { countedNeeds, tonightOf } from "@/lib/logistics/lodging/rules/situation"
+import type { Beds, Lodging, Need } from "@/lib/logistics/lodging/schema"
 import { countsOf } from "@/lib/logistics/meals/rules/orders"
 import type { CountedSitting } from "@/lib/logistics/meals/schema"
 import type {
@@ -29,6 +31,8 @@ type PricedSitting = Pick<CountedSitting, "name" | "priceFen" | "cancelled" | "p
 
 /** All that the costs of a meeting are computed from. */
 export type CostSources = ExpectedPeople & {
+  /** Minutes since the epoch. */
+  readonly now: number
   readonly account: CostAccount
   readonly quota: Quota | null
   readonly items: readonly CostItem[]
@@ -70,10 +74,17 @@ function bedFen({ lodging, quota }: CostSources): number {
   return Math.round(sum(priced.map(({ priceFen }) => priceFen)) / sum(priced.map(({ beds }) => beds)))
 }
 
-function unbookedLines(sources: CostSources): CostLine[] {
-  const { needs, stays } = sources.lodging
-  const lodged = new Set(stays.map(({ participationId }) => participationId))
-  const quantity = sum(needs.filter(({ participationId }) => !lodged.has(participationId)).map(nightCount))
+const needsIn = ({ lodging, now, event }: CostSources): readonly Need[] =>
+  countedNeeds(lodging, tonightOf(fromMinutes(now), event.zone))
+
+/** The nights of those who need a bed and have no room. The bill for a night is taken to include them. */
+function unbookedLines(sources: CostSources, bill: Lodging["bill"] = []): CostLine[] {
+  const lodged = new Set(sources.lodging.stays.map(({ participationId }) => participationId))
+  const billed = new Set(bill.map(({ night }) => night))
+  const quantity = needsIn(sources)
+    .filter(({ participationId }) => !lodged.has(participationId))
+    .flatMap(nightsOf)
+    .filter((night) => !billed.has(night)).length
   return quantity > 0
     ? [{ part: "lodging", kind: "unbooked", title: "", quantity, fen: quantity * bedFen(sources) }]
     : []
@@ -154,7 +165,7 @@ export function plannedCosts(sources: CostSources, isSettled: boolean): PlannedC
     ...items.map((item) => itemLine(item, item.budgetFen)),
     ...subsidyLines(sources, ({ participationId }) => daysOfPerson(days, participationId)),
   ]
-  const nights = lodging.needs.length > 0 ? sum(lodging.needs.map(nightCount)) / lodging.needs.length : 0
+  const nights = lodging.needs.length > 0 ? sum(needsIn(sources).map(nightCount)) / lodging.needs.length : 0
   const board = sum(meals.map(({ fen }) => fen)) / Math.max(1, heads.people)
   const used = new Set(lodging.stays.map(({ roomId }) => roomId))
   const free = new Set(
@@ -194,6 +205,7 @@ export function realCosts(sources: CostSources, { registers, trips }: Happened):
   }
   const lines = [
     ...billedLines(sources.lodging),
+    ...unbookedLines(sources, sources.lodging.bill).map((line) => ({ ...line, estimated: true })),
     ...mealLines(sources.sittings, reallyEaten).map((line) => ({
       ...line,
       estimated: uncounted.some(({ name }) => name === line.title),

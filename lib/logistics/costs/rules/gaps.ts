@@ -16,6 +16,7 @@ type Costs = {
 /** The page on which an estimated line of each kind gets its real figure. */
 const MENDED_AT = [
   ["nights", "lodging/bill"],
+  ["unbooked", "lodging/bill"],
   ["meals", "meals"],
   ["item", "costs#items"],
   ["subsidy", "costs#subsidies"],

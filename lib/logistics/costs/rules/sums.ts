@@ -48,10 +48,11 @@ export const signedLines = (lines: readonly CostLine[]): CostLine[] => lines.fil
 
 /** By how much the hotels' bills, changed since the settlement, exceed its nights and its corrections of lodging. Negative: they are lower. */
 export function billDifference(settled: readonly CostLine[], present: readonly CostLine[]): number {
-  const nightsOf = (lines: readonly CostLine[]): CostLine[] => lines.filter(({ kind }) => kind === "nights")
+  const nightsOf = (lines: readonly CostLine[]): CostLine[] =>
+    lines.filter(({ kind }) => kind === "nights" || kind === "unbooked")
   const billOf = (lines: readonly CostLine[]): CostLine[] => nightsOf(lines).filter(({ estimated }) => !estimated)
   if (billOf(present).length === 0 || officeFenOf(billOf(present)) === officeFenOf(billOf(settled))) return 0
-  const booked = settled.filter(({ kind }) => kind === "nights" || kind === "correction")
+  const booked = [...nightsOf(settled), ...settled.filter(({ kind }) => kind === "correction")]
   return officeFenOf(nightsOf(present)) - fenIn(booked, ["lodging"])
 }
 

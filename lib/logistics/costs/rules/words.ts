@@ -14,7 +14,9 @@ export const lineWords = (
   { part, kind, title, quantity, estimated }: CostLine,
   t: Say<"costs">,
 ): [what: string, amount: string] => [
-  part === "collected" || kind === "unchecked" ? title : markedEstimate(t(`lines.${kind}`, { title }), estimated, t),
+  part === "collected" || kind === "unchecked"
+    ? title
+    : markedEstimate(t(`lines.${kind}`, { title }), estimated || kind === "unbooked", t),
   kind === "item" || kind === "correction" || kind === "unchecked" ? "" : t(`quantities.${kind}`, { count: quantity }),
 ]
 

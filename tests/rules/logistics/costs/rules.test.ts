@@ -1,12 +1,13 @@
 import { expect, test } from "vitest"
 import { presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { headsOf, type PeopleByDay, plannedDays, realDays } from "@/lib/logistics/costs/rules/days"
+import { plannedCosts, realCosts } from "@/lib/logistics/costs/rules/figures"
 import { forbiddenKindsOf } from "@/lib/logistics/costs/rules/forbidden"
-import { acceptedSentences } from "@/lib/logistics/costs/rules/gaps"
+import { acceptedSentences, settlementGaps } from "@/lib/logistics/costs/rules/gaps"
 import { dailyFen, quotaOn, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
-import { againstQuota, costOfOneMore } from "@/lib/logistics/costs/rules/sums"
+import { againstQuota, billDifference, costOfOneMore, officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import type { CostLine, CostPart } from "@/lib/logistics/costs/schema"
 import { costItemInput } from "@/lib/logistics/costs/schema/inputs"
 import { wordsFor } from "@/lib/platform/messages"
@@ -136,4 +137,50 @@ test("a settlement names those without a check-in once", () => {
     acceptedSentences("e", { subsidyFen: 1 }, { lines }, { t: wordsFor("zh-CN", "costs"), locale: "zh-CN" })
   expect(said(unchecked("other", "城关"), unchecked("subsidy", ""))).toEqual([expect.stringContaining("城关 2 人")])
   expect(said(unchecked("subsidy", ""))).toEqual([expect.stringContaining("未计补贴")])
+})
+
+const NEED = { arrivesOn: "2027-01-11", leavesOn: "2027-01-14", source: "group" }
+
+/** Two people need three nights, and a bed costs 100 fen. */
+const lodgers = (at: string, lodging: object) => ({
+  event: { startsOn: "2027-01-12", endsOn: "2027-01-14", zone: "Asia/Shanghai" },
+  now: toMinutes(new Date(`2027-01-${at}+08:00`)),
+  ...{ participants: [], meetings: [], presence: new Map(), items: [], claims: [], sittings: [], quota: null },
+  account: { personDays: 6, subsidyFen: 0 },
+  lodging: {
+    hotels: [{ id: "h", name: "宾馆" }],
+    rooms: [{ id: "r", hotelId: "h", beds: 2, priceFen: 200 }],
+    needs: ["a", "b"].map((participationId) => ({ participationId, ...NEED })),
+    ...{ stays: [], bill: [], ...lodging },
+  },
+})
+const settled = (lodging: object) => realCosts(lodgers("20T10:00", lodging), { registers: [], trips: [] })
+const billed = (...nights: string[]) => ({
+  bill: nights.map((day) => ({ hotelId: "h", night: `2027-01-${day}`, rooms: 1, fen: 250 })),
+})
+
+test.each([
+  [[], 600],
+  [["11"], 400],
+  [["11", "12", "13"], 0],
+])("with bills for %j, the nights without a room are settled at an estimate of %i fen", (nights, fen) => {
+  const settlement = settled(billed(...nights))
+  const costs = { account: {}, present: { settlement }, openRegisters: [] }
+  const gaps = settlementGaps("e", costs, { t: wordsFor("zh-CN", "costs"), locale: "zh-CN" })
+  expect(officeFenOf(settlement.lines.filter(({ estimated }) => estimated))).toBe(fen)
+  expect(gaps.map(({ href }) => href)).toEqual(fen > 0 ? ["/events/e/lodging/bill"] : [])
+})
+
+test("a later bill differs from the estimate of nights without a room, and not from nothing", () => {
+  expect(billDifference(settled({}).lines, settled(billed("11", "12", "13")).lines)).toBe(150)
+})
+
+test.each([
+  ["before the event", "10T10:00", true, 3],
+  ["on its first day", "12T10:00", true, 2],
+  ["on its first day, where the hotel gives out the rooms", "12T10:00", false, 6],
+])("the budget counts the nights without a room as lodging does: %s", (_, at, isAllocated, nights) => {
+  const stays = isAllocated ? [{ ...NEED, participationId: "a", roomId: "r", arrivesOn: "2027-01-12" }] : []
+  const { lines } = plannedCosts(lodgers(at, { stays }), false).budget
+  expect(lines.find(({ kind }) => kind === "unbooked").quantity).toBe(nights)
 })

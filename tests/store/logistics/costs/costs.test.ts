@@ -120,11 +120,12 @@ test("a settlement takes the bill, asks before it signs estimates, and marks the
   expect(unbilled.map(({ href }) => href.split(`${eventId}/`)[1])).toEqual([
     "costs",
     "lodging/bill",
+    "lodging/bill",
     "meals",
     "costs#items",
     "costs#subsidies",
   ])
-  expect(await text("settlement")).toMatch(/有5处待补充.*云溪宾馆（估算）2间夜520\.00/)
+  expect(await text("settlement")).toMatch(/有6处待补充.*云溪宾馆（估算）2间夜520\.00/)
   await enterBill(eventId, { "2027-01-11": 90_000 })
   const sheet = lodgingPaperInput.parse({ eventId, list: "bill", format: "pdf" })
   const { bytes } = must("bill", await printLodging(admin, sheet, { now: AFTER, locale: "zh-CN" }))
@@ -146,20 +147,22 @@ test("a settlement takes the bill, asks before it signs estimates, and marks the
   expect(await sign("settlement", gapsKey(await gaps()))).toBe("ok")
 
   await db().sitting.updateMany({ where: { eventId }, data: { served: 3 } })
-  const correction = { eventId, after: 6, part: "other", amount: "50", reason: "补开发票" }
+  const correction = { eventId, after: 7, part: "other", amount: "50", reason: "补开发票" }
   must("correction", await correctCosts(admin, correctCostsInput.parse(correction), AFTER))
   const settled = await text("settlement")
-  expect(settled).toMatch(/金额1,863\.00元。此后另有更正，更正后为1,913\.00元.*人天数（估算）/)
-  expect(settled).toMatch(/云溪宾馆1间夜900\.00.*云溪宾馆（估算）1间夜260\.00.*午餐（估算）/)
+  expect(settled).toMatch(/金额1,993\.00元。此后另有更正，更正后为2,043\.00元.*人天数（估算）/)
+  expect(settled).toMatch(
+    /云溪宾馆1间夜900\.00.*云溪宾馆（估算）1间夜260\.00.*未安排房间的住宿（估算）1人夜130\.00.*午餐（估算）/,
+  )
   expect(settled).toMatch(/注明“估算”的.*晚餐未填写餐标/)
   expect(settled).not.toContain("未填写实际金额")
   expect(settled).not.toMatch(/待补充|签到表|账单比|\d{4}-\d\d/)
   expect(await text("subsidies")).toMatch(/赵春生2（估算）120\.00240\.00.*总计（大写）人民币贰佰肆拾元整/)
-  expect(settled).toContain("总计（大写）人民币壹仟玖佰壹拾叁元整")
+  expect(settled).toContain("总计（大写）人民币贰仟零肆拾叁元整")
 
-  await enterBill(eventId, { "2027-01-12": 30_000 })
+  await enterBill(eventId, { "2027-01-12": 43_000 })
   expect(await text("settlement")).toContain("宾馆账单比决算多40.00元")
-  const forBill = { eventId, after: 7, part: "lodging", amount: "40", reason: "补录账单" }
+  const forBill = { eventId, after: 8, part: "lodging", amount: "40", reason: "补录账单" }
   must("correction", await correctCosts(admin, correctCostsInput.parse(forBill), AFTER))
   expect((await costs()).billDiffersFen).toBe(0)
   await (await chargedTrip(eventId, "2027-01-12"))(2000)
