@@ -94,7 +94,8 @@ export function handbookParts(
     isSummary: true,
     rows: loads.length > 0 && someUnserved ? [{ key: "others", cells: [t("paper.others")] }] : [],
   }
-  const gaps = busGaps(eventId, stillToCome(facts.shuttles, now), participants, { t, people, locale })
+  const coming = stillToCome(facts.shuttles, now)
+  const gaps = busGaps(eventId, { shuttles: facts.shuttles, coming }, participants, { t, people, locale })
   const tables = [
     fleet,
     others,

@@ -82,6 +82,16 @@ function partyLine(change: Change, { bus, offers, best }: Apart): { line: Answer
   return { line: { key, choice, tone: "warning", words: say((t) => t("onChange.apart", { name, bus })) } }
 }
 
+/** A warning for somebody who makes their own way while their new delegation rides, or the other way round. `way`: that of the delegation. */
+function otherWayLines({ subject }: Change, shuttles: readonly Shuttle[], way: "bus" | "own" | null): AnswerLine[] {
+  const { id, name } = subject
+  const warning = (words: Worded): AnswerLine[] => [{ key: "ownWay", tone: "warning", words }]
+  if (way === "bus" && shuttles.some(({ ownWay }) => ownWay.includes(id)))
+    return warning(say((t) => t("onChange.partyRides", { name })))
+  const run = shuttles.flatMap(({ runs }) => runs).find(({ bus, riders }) => bus.leaderId !== id && riders.includes(id))
+  return way === "own" && run ? warning(say((t) => t("onChange.partyWalks", { name, bus: run.bus.name }))) : []
+}
+
 /** The offer that the user chose, or else the best bus, or with `isOwnWay` none. Where all are full the line stays open. */
 function offerLine(
   change: Change,
@@ -171,13 +181,8 @@ export const riders: Responder = {
       const losing = leadersTold(change, subjectId, before, "changes")
       ofParty.push(...losing.filter(({ id }) => gaining.every((other) => other.id !== id)), ...gaining)
     }
-    const walks = kindsOf(change).has("regrouped") && after.some(({ ownWay }) => ownWay.includes(subjectId))
-    if (walks && wayOfParty(subjectId, after, context) === "bus")
-      lines.push({
-        key: "ownWay",
-        tone: "warning",
-        words: say((t) => t("onChange.partyRides", { name: change.subject.name })),
-      })
+    if (kindsOf(change).has("regrouped") && !apart)
+      lines.push(...otherWayLines(change, after, wayOfParty(subjectId, after, context)))
     const waiting: string[] = []
     for (const id of newlyWithoutBus(before, after)) {
       const principal = listedAs(context.participants, id)?.standsForId ?? ""

@@ -137,7 +137,7 @@ function lists(meetingId: string, isWorkbook: boolean, printing: Printing): Pape
   return {
     title: t("paper.lists"),
     blocks: loads.length > 0 ? [fleet, ...tables, ...pages] : [],
-    gaps: busGaps(desk.event.id, coming, context.participants, { t, people, locale }),
+    gaps: busGaps(desk.event.id, { shuttles: desk.shuttles, coming }, context.participants, { t, people, locale }),
     people: [...new Set([...[...loads, ...occasional].flatMap(({ riders }) => riders), ...lacking])],
   }
 }

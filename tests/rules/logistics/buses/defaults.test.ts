@@ -1,6 +1,8 @@
 import { expect, test } from "vitest"
+import { busGaps } from "@/lib/logistics/buses/rules/gaps"
 import { wayOfParty } from "@/lib/logistics/buses/rules/party"
 import { clashingRides, returnsInTheWay, shuttlesOf } from "@/lib/logistics/buses/rules/shuttles"
+import { wordsFor } from "@/lib/platform/messages"
 import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
 import { bus, contextOf, run } from "./ground"
 
@@ -22,4 +24,17 @@ test("a party rides or makes its own way as most of its others do", () => {
   }))
   const shuttles = shuttlesOf({ buses: [bus("b", 9)], runs: [run("b")], seats }, context)
   expect(["g0-2", "g1-2", "g2-0"].map((id) => wayOfParty(id, shuttles, context))).toEqual(["bus", "own", null])
+})
+
+test.each([
+  [[], [expect.stringMatching(/没有返程班车：分团会议/)]],
+  [[run("b", "next", { before: null })], []],
+])("those who stay on for a meeting are a gap of the papers until it has a bus back", (later, sentences) => {
+  const opening = meeting("opening", "开幕会", "PLENARY", NINE)
+  const context = contextOf([1], { meetings: [opening, meeting("next", "分团会议", "DELEGATION", opening.to + 30)] })
+  const seats = context.participants.map(({ id }) => ({ participationId: id, meetingId: null, busId: "b" }))
+  const shuttles = shuttlesOf({ buses: [bus("b", 9)], runs: [run("b"), ...later], seats }, context)
+  const wording = { t: wordsFor("zh-CN", "buses"), people: wordsFor("zh-CN", "people"), locale: "zh-CN" }
+  const gaps = busGaps("e", { shuttles, coming: shuttles.slice(0, 1) }, context.participants, wording)
+  expect(gaps.map(({ sentence }) => sentence)).toEqual(sentences)
 })

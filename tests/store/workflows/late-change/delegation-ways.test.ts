@@ -21,7 +21,7 @@ import { turnStep } from "@/tests/support/row-steps"
 import { accepted, NOW, published } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
 import { atForm } from "./busy-session"
-import { type LateDesk, lateDesk } from "./desk"
+import { type LateDesk, lateDesk, saidBy } from "./desk"
 
 freshDatabase()
 
@@ -251,4 +251,11 @@ test("a page shows the wave of the published delegation", async () => {
   await published(late.session)
   expect(await mealLine()).not.toEqual(before)
   expect(await newsOf("赵四")).toMatch(/用餐批次[^"]*午餐 12:00/)
+})
+
+test("the preview names the bus that somebody keeps whose new delegation makes its own way", async () => {
+  await db().bus.updateMany({ where: { eventId, name: "1号车" }, data: { leaderId: late.idOf("周海燕") } })
+  await db().busRider.updateMany({ where: { participationId: late.idOf("王伟") }, data: { busId: null } })
+  const { lines } = await late.desk(late.asked({ what: "delegation", who: late.idOf("赵四"), groupId: newGroupId }))
+  expect(saidBy(lines, "buses.riders")).toContainEqual(expect.stringContaining("赵四仍乘2号车，新代表团自行前往"))
 })
