@@ -5,7 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
 import { useList } from "@/components/ui/use-list"
-import type { Evenness } from "@/lib/seating/queries/rotation"
+import type { Evenness, Rotating } from "@/lib/seating/queries/rotation"
 
 const NAMED = 3
 
@@ -30,7 +30,7 @@ export function EffectPanel({
   past: Evenness
   now: Evenness
   rotated: Evenness
-  rotates: boolean
+  rotates: Rotating
   planHref: string
 }) {
   const t = useTranslations("rotation.effect")
@@ -44,7 +44,7 @@ export function EffectPanel({
     value === null ? t("unknown") : t("percent", { value: Math.round(value * 100) })
   const share = `${(session - 1) % sessions}/${sessions}`
   return (
-    <Panel title={t("title")} aside={rotates ? undefined : t("aside")}>
+    <Panel title={t("title")} aside={rotates === "both" ? undefined : t("aside")}>
       <div className="flex flex-wrap items-start gap-x-6 gap-y-2 px-4 pt-3 pb-2">
         <div className="min-w-0 flex-1" style={{ flexBasis: 320 }}>
           <p className="m-0">
@@ -52,7 +52,7 @@ export function EffectPanel({
               ? t("first")
               : t("shift", { shift, share, inRows: inRows ? "yes" : "no", heads: headsInFront ? "yes" : "no" })}
           </p>
-          <p className="m-0 text-[14px] text-ink-2">{rotates ? t("rotates") : t("rotatesNot")}</p>
+          <p className="m-0 text-[14px] text-ink-2">{t(`rotates.${rotates}`)}</p>
         </div>
         <LinkButton href={planHref}>{t("open")}</LinkButton>
       </div>

@@ -49,7 +49,7 @@ export type RotationPage = {
   mayRun: boolean
   meetings: { meetingId: string; title: string; seated: number }[]
   /** The meeting whose plan is evaluated; null while no plan has seats. */
-  chosen: { meetingId: string; planId: string; title: string; rotates: boolean } | null
+  chosen: { meetingId: string; planId: string; title: string; rotates: Rotating } | null
   /** The sessions with seats, including the current plan. */
   sessions: readonly number[]
   people: RotationPerson[]
@@ -124,7 +124,7 @@ export async function rotationFor(actor: Actor, eventId: string, meetingId: stri
             meetingId: situation.meeting.id,
             planId: situation.plan.id,
             title: situation.meeting.title,
-            rotates: situation.plan.settings.delegationOrder === "rotated" && situation.plan.settings.rotateMembers,
+            rotates: rotatingIn(situation.plan.settings),
           }
         : null,
     sessions: fair.sessions,
@@ -139,6 +139,14 @@ export async function rotationFor(actor: Actor, eventId: string, meetingId: stri
     term: termOfRotation(inHall, settings, event.settings),
     kept: { people: kept.length, same: kept.length === now.length && sameSeats(kept, now) },
   }
+}
+
+/** What a plan rotates. */
+export type Rotating = "both" | "delegations" | "members" | "none"
+
+function rotatingIn({ delegationOrder, rotateMembers }: SeatingSettings): Rotating {
+  if (delegationOrder === "rotated") return rotateMembers ? "both" : "delegations"
+  return rotateMembers ? "members" : "none"
 }
 
 const rotatingSettings = (settings: SeatingSettings): SeatingSettings => ({

@@ -104,6 +104,11 @@ describe("the next session", () => {
     expect(found.rotated.twiceAtBack.length).toBeLessThan(found.now.twiceAtBack.length)
     expect(found.rotated.deviation ?? 1).toBeLessThan(found.now.deviation ?? 0)
     expect(found.shift).toBe(2)
+    const { settings } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
+    const store = (own: object) => db().seatingPlan.update({ where: { id: planId }, data: { settings: own } })
+    await store({ ...settings, delegationOrder: "rotated", rotateMembers: false })
+    expect((await page()).chosen.rotates).toBe("delegations")
+    await store(settings)
     expect(found.term.map(({ delegations }) => delegations.length)).toEqual([9, 9, 9, 9, 9])
   })
 
