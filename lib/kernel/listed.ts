@@ -16,6 +16,10 @@ function separatorOf(locale: Locale): string {
 /** Formats a list for readers: "甲、乙、丙" / "A, B, C". */
 export const listed = (things: readonly (string | number)[], locale: Locale): string => things.join(separatorOf(locale))
 
+/** "1. 甲", "2. 乙". A single item has no number. */
+export const numbered = (items: readonly string[]): string[] =>
+  items.map((item, at) => (items.length > 1 ? `${at + 1}. ${item}` : item))
+
 /** A language that lists with "、" writes its other marks in full width too. */
 const markOf = (locale: Locale, wide: string, narrow: string): string => (separatorOf(locale) === "、" ? wide : narrow)
 

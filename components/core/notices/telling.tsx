@@ -10,17 +10,27 @@ type Told = { readonly toCall: readonly string[] }
 
 const NAMED = 8
 
+/** The sentence that asks to tell these people. Of many it names the first. */
+export function useCallSentence(): (toCall: readonly string[]) => string {
+  const t = useTranslations("shell")
+  const list = useList()
+  return (toCall) => {
+    const first = list(toCall.slice(0, NAMED))
+    return t("toCall", {
+      names: toCall.length > NAMED ? t("andOthers", { names: first, count: toCall.length }) : first,
+    })
+  }
+}
+
 /** Says who has been put on the list 待通知, and leads there. That stays until it is closed. */
 export function useToCall(): (result: Told) => void {
   const t = useTranslations("shell")
   const tell = useToast()
-  const list = useList()
+  const sentence = useCallSentence()
   const router = useRouter()
   return ({ toCall }) => {
     if (toCall.length === 0) return
-    const first = list(toCall.slice(0, NAMED))
-    const names = toCall.length > NAMED ? t("andOthers", { names: first, count: toCall.length }) : first
-    tell(t("toCall", { names }), "refused", { label: t("toUntold"), onSelect: () => router.push("/today/untold") })
+    tell(sentence(toCall), "refused", { label: t("toUntold"), onSelect: () => router.push("/today/untold") })
   }
 }
 

@@ -1,10 +1,10 @@
 "use client"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { useCallSentence } from "@/components/core/notices/telling"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
-import { useList } from "@/components/ui/use-list"
 import { cuesAhead, followerName, slackOf } from "@/lib/day/run-sheet/rules/run"
 import type { FollowedRun } from "./use-live-run"
 
@@ -45,8 +45,7 @@ export function NextCue({ run, me, calls }: Props & { me: string; calls: boolean
 /** What waits for the end: all that the delay touches, and the tightest of the rest. */
 export function DelayEffects({ run, calls }: Props & { calls: boolean }) {
   const t = useTranslations("live")
-  const shell = useTranslations("shell")
-  const list = useList()
+  const callSentence = useCallSentence()
   const { end, told, currentId } = run.clock
   const late = Math.floor(end / 60_000) - run.sheet.to
   const waits = run.pending.some(({ kind }) => kind === "told")
@@ -77,9 +76,7 @@ export function DelayEffects({ run, calls }: Props & { calls: boolean }) {
           {waits ? t("telling") : t("told", { time: run.time(told.at), count: told.minutes })}
         </p>
       ) : null}
-      {told && run.toCall?.length ? (
-        <p className="m-0 text-[15px] text-seal">{shell("toCall", { names: list(run.toCall) })}</p>
-      ) : null}
+      {told && run.toCall?.length ? <p className="m-0 text-[15px] text-seal">{callSentence(run.toCall)}</p> : null}
       {calls && Math.max(0, late) !== (told?.minutes ?? 0) && late <= 600 ? (
         <Button className="mt-1 w-full" onClick={() => run.press("told", currentId, Math.max(0, late))}>
           {t("tell")}

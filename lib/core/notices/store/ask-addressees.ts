@@ -7,20 +7,16 @@ import type { Addressees } from "./tell-people"
 
 const say = wordsOf("undo")
 
-/** Of those who get a message, so many are named. Those who have to be called are all named. */
+/** So many people are named. The list 待通知 has all who have to be called. */
 const NAMED = 20
 
 function linesOf({ sent, toCall }: Addressees, when: "now" | "published"): Worded[] {
-  const messages = say((t, locale) =>
-    t("tell.sent", {
-      when,
-      names: listed([...sent.values()].sort().slice(0, NAMED), locale),
-      count: sent.size,
-      more: String(sent.size > NAMED),
-    }),
-  )
-  const calls = say((t, locale) => t("tell.toCall", { when, names: listed([...toCall.values()].sort(), locale) }))
-  return [...(sent.size > 0 ? [messages] : []), ...(toCall.size > 0 ? [calls] : [])]
+  const lineOf = (key: keyof Addressees, people: Addressees["sent"]): Worded[] => {
+    const first = [...people.values()].sort().slice(0, NAMED)
+    const values = { when, count: people.size, more: String(people.size > NAMED) }
+    return people.size > 0 ? [say((t, locale) => t(`tell.${key}`, { ...values, names: listed(first, locale) }))] : []
+  }
+  return [...lineOf("sent", sent), ...lineOf("toCall", toCall)]
 }
 
 /** Has the user agree to whom an undo or a redo tells: at once, and with the version that it proposes. */

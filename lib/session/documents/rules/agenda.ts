@@ -23,10 +23,8 @@ export function agendaPaper(paper: Paper, meetingId?: string): ReportPaper | nul
     agenda.map(({ title, speaker }, at) => {
       const subject = title.replace(/[。；.;]$/, "")
       const item = speaker ? t("agenda.reported", { title: subject, speaker }) : subject
-      return {
-        kind: "text",
-        text: numberedHeading(at, t(at === agenda.length - 1 ? "agenda.last" : "agenda.item", { item })),
-      }
+      const text = t(at === agenda.length - 1 ? "agenda.last" : "agenda.item", { item })
+      return { kind: "text", text: agenda.length > 1 ? numberedHeading(at, text) : text }
     })
   // 第一次全体会议 does not say of which session.
   const named = /^第.{1,3}次|^预备会议/.test(first.title) ? plan.event.title + first.title : first.title

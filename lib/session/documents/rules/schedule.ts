@@ -1,3 +1,4 @@
+import { numbered } from "@/lib/kernel/listed"
 import { officialFullDay } from "@/lib/kernel/official/dates"
 import { weekdaysInWords } from "@/lib/kernel/official/reworded"
 import { dayOf, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
@@ -88,9 +89,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
         .flatMap((id) => toldApart(paper, id) || [])
         .join(t("comma")),
     notes: [
-      ...meeting.agenda.map(({ title, speaker }, index) =>
-        speaker === "" ? `${index + 1}. ${title}` : t("agendaItem", { number: index + 1, title, speaker }),
-      ),
+      ...numbered(meeting.agenda.map(({ title, speaker }) => (speaker ? t("agendaItem", { title, speaker }) : title))),
       ...[meeting.note, meeting.dress].filter((text) => text !== ""),
     ],
     cancelled: meeting.cancelled,

@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import { listed } from "@/lib/kernel/listed"
+import { listed, numbered } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
 import {
@@ -115,7 +115,7 @@ export function meetingNoticeWords(
   const { address = "" } = plan.rooms.find(({ id }) => id === meeting.roomId) ?? {}
   const place = placeIn(plan, meeting) || t("meeting.placeOpen")
   const chairs = plan.people.filter(({ id }) => meeting.chair.includes(id)).map(({ name }) => name)
-  const agenda = meeting.agenda.map(({ title }, index) => `${index + 1}. ${title}`)
+  const agenda = numbered(meeting.agenda.map(({ title }) => title))
   const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
   const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const details = [

@@ -49,3 +49,5 @@ test("an event without a plenary has the matters of all its meetings", () =>
       ["OTHER", "学习代表法", "学习重要讲话", "交流"],
     ]),
   ).toEqual(["一、学习代表法；", "二、学习重要讲话；", "三、交流。"]))
+
+test("an agenda of one item has no number", () => expect(linesOf(session, "m1")).toEqual(["推定常务主席。"]))

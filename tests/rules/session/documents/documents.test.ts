@@ -162,7 +162,7 @@ describe("the schedule", () => {
     expect(days[0]?.rows[0]).toMatchObject({
       time: "08:00–10:00",
       place: "人民会堂大礼堂（1层）",
-      notes: ["1. 听取报告（县长）"],
+      notes: ["听取报告（县长）"],
     })
   })
 })

@@ -2,6 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
+import { useCallSentence } from "@/components/core/notices/telling"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
@@ -45,11 +46,11 @@ export function usePlan({ eventId, hotels, rooms, guests, tonight, mayEdit }: Pl
   const t = useTranslations("lodging")
   const words = lodgingWords(t, useLocale())
   const refusalWords = useRefusalWords()
-  const shell = useTranslations("shell")
+  const callSentence = useCallSentence()
   const list = useList()
   // In the line of status, because a message that floats would cover the rooms.
   const withCalls = (text: string, { toCall }: { toCall: readonly string[] }): string =>
-    toCall.length > 0 ? `${text} ${shell("toCall", { names: list(toCall) })}` : text
+    toCall.length > 0 ? `${text} ${callSentence(toCall)}` : text
   const [status, setStatus] = useState<Status>({ text: "", refused: false })
   const inRoom = useMemo(() => groupedBy(guests, ({ current }) => current?.roomId), [guests])
   const nameOf = useMemo(() => roomNamer({ hotels, rooms }), [hotels, rooms])
