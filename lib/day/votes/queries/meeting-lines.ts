@@ -16,7 +16,7 @@ export async function meetingLines({
   const t = wordsFor(locale, "votes.onPage")
   const ofMeeting = { eventId: event.id, meetingId: meeting.id }
   const [votes, elections] = await Promise.all([
-    db().vote.count({ where: { headCount: ofMeeting } }),
+    db().vote.count({ where: { headCount: ofMeeting, annulledFor: "" } }),
     db().election.findMany({ where: { ...ofMeeting, state: { not: "annulled" } }, select: { state: true } }),
   ])
   const open = elections.filter(({ state }) => state !== "announced").length
