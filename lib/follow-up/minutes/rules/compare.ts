@@ -10,13 +10,21 @@ export type ComparedBlock = {
   readonly pieces: readonly ComparedPiece[]
 }
 
+/** Whether a place in a text lies between two characters of one number. */
+const isInNumber = (text: string, at: number): boolean =>
+  [...text.matchAll(/\d+(?:\.\d+)?/g)].some(({ index, 0: digits }) => index < at && at < index + digits.length)
+
 function piecesOfStretch(was: string, is: string): ComparedPiece[] {
-  const { from, to, text } = editBetween(was, is)
+  const edit = editBetween(was, is)
+  let head = edit.from
+  let tail = was.length - edit.to
+  while (head > 0 && [was, is].some((text) => isInNumber(text, head))) head--
+  while (tail > 0 && [was, is].some((text) => isInNumber(text, text.length - tail))) tail--
   return [
-    { how: "same", text: was.slice(0, from) },
-    { how: "removed", text: was.slice(from, to) },
-    { how: "added", text },
-    { how: "same", text: was.slice(to) },
+    { how: "same", text: was.slice(0, head) },
+    { how: "removed", text: was.slice(head, was.length - tail) },
+    { how: "added", text: is.slice(head, is.length - tail) },
+    { how: "same", text: was.slice(was.length - tail) },
   ]
 }
 
@@ -43,7 +51,7 @@ function alongCommon<Item, Piece>(
   return [...pieces, ...between(older.slice(done.from), newer.slice(done.to))]
 }
 
-const clausesOf = (text: string): string[] => text.match(/[^，。；！？,.;!?]+.?|./gu) ?? []
+const clausesOf = (text: string): string[] => text.match(/(?:[^，。；！？,.;!?]|(?<=\d)\.(?=\d))+.?|./gu) ?? []
 
 /** Clause by clause, so that two small edits do not mark all that lies between them. */
 const piecesOf = (was: string, is: string): ComparedPiece[] =>

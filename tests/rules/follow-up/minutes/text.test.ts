@@ -214,3 +214,16 @@ test.each([
     expected,
   )
 })
+
+test.each([
+  ["赞成16票", "赞成17票", "赞成[16][17]票"],
+  ["反对10票", "反对20票", "反对[10][20]票"],
+  ["共1人", "共11人", "共[1][11]人"],
+  ["增长3.5%", "增长3.6%", "增长[3.5][3.6]%"],
+  ["增长3.5%", "增长4.5%", "增长[3.5][4.5]%"],
+  ["赞成16票、反对1票、弃权1票", "赞成17票、反对0票、弃权1票", "赞成[16票、反对1][17票、反对0]票、弃权1票"],
+  ["第3项", "第3条", "第3[项][条]"],
+])("the comparison of %s and %s keeps numbers whole", (was, is, marked) => {
+  const pieces = compared(text(`a:${was}`), text(`a:${is}`)).flatMap((block) => block.pieces)
+  expect(pieces.map((piece) => (piece.how === "same" ? piece.text : `[${piece.text}]`)).join("")).toBe(marked)
+})
