@@ -1,18 +1,31 @@
 import type { z } from "zod"
+import { unitMeant } from "@/lib/core/people/queries/unit-names"
 import { openItemIn } from "@/lib/follow-up/follow-up/store/open-item"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { officialDate } from "@/lib/kernel/official/dates"
+import { placeIn } from "@/lib/kernel/official/place"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { plannedParts } from "@/lib/session/letters/rules/draft"
 import { letterContent } from "@/lib/session/letters/schema"
 import { checkPrintable, takeNumber } from "@/lib/session/letters/store/signing"
 import { itemsOfOpinions, opinionsOf } from "../queries/opinions"
 import { opinionBody, opinionPaper, opinionText } from "../rules/opinion"
+import { spokenFormsOf } from "../rules/unit-forms"
 import { LONGEST, minutesPath, type opinionSignInput } from "../schema/minutes"
 import { itemWords } from "./decisions"
 import { maySign } from "./issue"
 import { inMinutes } from "./open"
+
+/** A paper names an organ of the issuer's own `place` in full. The office may have it without that place: 县人民政府. */
+async function unitOfAddressee(tx: Tx, addressee: string, place: string): Promise<string> {
+  for (const form of place && addressee.startsWith(place) ? spokenFormsOf(addressee) : []) {
+    const name = await unitMeant(tx, form)
+    if ((await tx.unit.count({ where: { name } })) + (await tx.person.count({ where: { unit: name } })) > 0) return name
+  }
+  return addressee
+}
 
 /**
  * 签发 of a 审议意见 from issued minutes, by somebody who wrote none of them. Signed again, it keeps its number. With a supervisor,
@@ -59,12 +72,10 @@ export const signOpinion = (
       : tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } }))
     await pageData.audit("sign_opinion", { after: { number: number.value } })
     if (!supervisorId || (await itemsOfOpinions([proposed], tx)).length > 0) return accept(null)
-    for (const unit of new Set(
-      addressees
-        .split(/[、，,；;]/)
-        .map((name) => name.trim())
-        .filter(Boolean),
-    )) {
+    const units = new Set<string>()
+    for (const name of addressees.split(/[、，,；;]/).flatMap((one) => one.trim() || []))
+      units.add(await unitOfAddressee(tx, name, placeIn(issuer)))
+    for (const unit of units) {
       const draft = {
         ...itemWords(`研究处理对${proposed.report}的审议意见，并向常委会提出书面报告`),
         sourceKind: "opinion",

@@ -295,3 +295,16 @@ test("new minutes have a series of their own beside the notice's, and a red head
   const { head } = (await minutesFor(organiser, meetingId, NOW))?.written ?? {}
   expect(head).toMatchObject({ mark: "云溪县人大常委会主任会议纪要", series: "云人常纪" })
 })
+
+test("an opinion to the county's organs is followed up with the units that the office has for them", async () => {
+  const { checker, eventId, meetingId, partId, seen } = await issuedWith("organs", DECIDED.text)
+  await db().meeting.update({ where: { id: meetingId }, data: { kind: "STANDING_COMMITTEE" } })
+  await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  await db().unit.createMany({ data: [{ name: "县人民政府" }, { name: "县监察委员会" }], skipDuplicates: true })
+  await db().person.create({ data: { name: "覃检", unit: "县检察院" } })
+  const addressee = "云溪县人民政府、云溪县人民检察院、青川县监察委员会"
+  const typed = { partId, addressee, issuer: "云溪县人大常委会", series: "云审", months: 2, supervisorId: checker.id }
+  accepted(await signOpinion(checker, { ...(await seen()), ...typed }, NOW))
+  const items = await itemsWhere(db(), { sourceKind: "opinion", sourcePath: { contains: meetingId } })
+  expect(items.map(({ unit }) => unit).sort()).toEqual(["县人民政府", "县检察院", "青川县监察委员会"])
+})
