@@ -9,6 +9,7 @@ import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-p
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import { toldByLateChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { AWAITS_LATER_CHECK } from "@/lib/workflows/publishing/queries/waiting"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { peopleNamed, touchedBy } from "../rules/record"
 import { several } from "../rules/several"
@@ -41,7 +42,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const access = await eventFor(actor, eventId)
   if (!access) return null
   const versions = await db().planVersion.findMany({
-    where: { eventId, urgent: true, OR: [{ status: "PROPOSED" }, { status: "PUBLISHED", checkedAt: null }] },
+    where: { eventId, urgent: true, OR: [{ status: "PROPOSED" }, AWAITS_LATER_CHECK] },
     select: {
       ...PLAN_KEY,
       authorId: true,

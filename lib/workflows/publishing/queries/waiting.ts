@@ -6,6 +6,14 @@ import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
+/** A version that was published ahead of its check. In a small meeting, one without a reason for that went out where nobody checks. */
+export const AWAITS_LATER_CHECK = {
+  status: "PUBLISHED",
+  urgent: true,
+  checkedAt: null,
+  NOT: { event: { kind: "meeting" }, note: "" },
+} as const
+
 const PLACES = {
   version_to_check: "publish",
   version_to_publish: "publish",
@@ -34,7 +42,6 @@ async function meetingsAhead(eventId: string, now: Date): Promise<{ id: string; 
 /** Versions to check, to publish or to propose again, and urgent changes that were published ahead of their check, until the last meeting is over. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   if (events.size === 0) return []
-  const ahead = { status: "PUBLISHED", urgent: true } as const
   // A small meeting has its notice checked on its own page.
   const large = { kind: { not: "meeting" } }
   const rows = await db().planVersion.findMany({
@@ -43,8 +50,8 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
       OR: [
         { event: large, status: { in: ["PROPOSED", "CHECKED"] } },
         { event: large, status: "RETURNED", authorId: actor.id },
-        { ...ahead, checkedAt: null },
-        { ...ahead, returnReason: { not: null } },
+        AWAITS_LATER_CHECK,
+        { status: "PUBLISHED", urgent: true, returnReason: { not: null } },
       ],
     },
     omit: { snapshot: true },

@@ -20,7 +20,7 @@ import type { Publishing } from "./tell-of-session"
  * Its text is the same for all, and what is personal stands in the lines. Returns the number of messages.
  */
 export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishing: Publishing): Promise<number> {
-  const { versionId, answerBy, urgent, addressees, parts, before, after: plan } = publishing
+  const { versionId, answerBy, addressees, parts, before, after: plan } = publishing
   const [meeting] = plan.meetings
   const occasions = occasionsOf(before, plan, publishing.changes)
   const away = new Set(meeting?.away?.map(({ participationId }) => participationId))
@@ -69,6 +69,9 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
       }
     })
     const wantsAnswer = occasion === "invited" || occasion === "changed"
+    // Whoever stays away has nothing to do, unless the meeting moves.
+    const isMoved = ids.some((id) => addressees.get(id)?.some(({ code }) => code === "time_changed"))
+    const urgent = publishing.urgent && (occasion !== "away" || isMoved)
     const about = { kind: "PUBLISHED", meetingId: null, asksAbout: "EVENT", wantsAnswer } as const
     return (await createNotice(tx, actor, { ...about, event, versionId, words: common, answerBy, now, urgent }, copies))
       .mails
