@@ -16,6 +16,7 @@ import { hasGoneOut } from "../queries/meeting"
 import type { CorrectInput } from "../schema"
 import { type Announced, announce, NOBODY_TOLD, openMeeting } from "./announce"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
+import { closeUpAfter } from "./renumber"
 import { writeMeeting } from "./write-meeting"
 import { takesPart } from "./write-people"
 
@@ -93,5 +94,8 @@ export const callOffMeeting = (
     if (opened.value.meeting.cancelledAt) return accept(NOBODY_TOLD)
     keepNoSteps(tx)
     const cancelled = await freeing(cancelMeeting)(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
-    return cancelled.ok ? passOn(tx, actor, meetingId, now) : cancelled
+    if (!cancelled.ok) return cancelled
+    const { bodyId, meeting } = opened.value
+    const closedUp = bodyId ? await closeUpAfter({ tx, actor, bodyId, now }, meeting) : accept(null)
+    return closedUp.ok ? passOn(tx, actor, meetingId, now) : closedUp
   })

@@ -20,8 +20,10 @@ import { handOverBooking } from "@/lib/schedule/bookings/store/hand-over"
 import { mayHoldMeetings } from "../policy"
 import { checkerFor, smallMeetingFor } from "../queries/meeting"
 import { startOfBooking } from "../queries/start"
+import { withOrdinal } from "../rules/series"
 import { type HoldInput, holdInput } from "../schema"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
+import { makeWayFor } from "./renumber"
 import { writeMeeting } from "./write-meeting"
 
 export type HeldMeeting = { meetingId: string; eventId: string }
@@ -51,9 +53,12 @@ async function justMade(
   const createdAt = { gt: new Date(clock.now().getTime() - SENT_TWICE) }
   const event = { kind: "meeting", createdAt, members: { some: { userId: actor.id } } }
   const twin = await tx.meeting.findFirst({
-    where: { title, roomId, startsAt: instantOf(day, from, zone), cancelledAt: null, event },
+    where: { roomId, startsAt: instantOf(day, from, zone), cancelledAt: null, event },
   })
-  return twin && { meetingId: twin.id, eventId: twin.eventId }
+  // Its day may have given it another number than the form's.
+  return twin && withOrdinal(twin.title, 1) === withOrdinal(title, 1)
+    ? { meetingId: twin.id, eventId: twin.eventId }
+    : null
 }
 
 /** The customs of the meeting before, under those of the body. Lists and rows follow the order of the form, which is the rank. */
@@ -101,7 +106,12 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     if (!people.ok) return people
     const body = input.bodyId === "" || !input.inSeries ? null : await bodyFor(actor, input.bodyId, tx)
     const bodyId = body?.id ?? null
-    const number = await numberFor(tx, bodyId, input)
+    const startsAt = instantOf(input.day, input.from, zone)
+    const title =
+      bodyId && startsAt ? await makeWayFor({ tx, actor, bodyId, now }, input.title, startsAt) : accept(input.title)
+    if (!title.ok) return title
+    const form = { ...input, title: title.value }
+    const number = await numberFor(tx, bodyId, form)
     if (!number.ok) return number
     const settings = settingsFor(
       input,
@@ -109,7 +119,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
       body,
       (await checkerFor(tx, bodyId, actor.id)) !== null,
     )
-    const columns = eventColumns(input)
+    const columns = eventColumns(form)
     const shared = !input.restricted && !body?.restricted && (await officeShares(tx))
     const { id: eventId } = await tx.event.create({
       data: {
@@ -126,7 +136,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     await writeAudit(tx, actor, {
       eventId,
       action: "event.create",
-      subject: { kind: "event", id: eventId, title: input.title },
+      subject: { kind: "event", id: eventId, title: form.title },
       after: columns,
     })
     const keepers = bodyId ? await tx.bodyKeeper.findMany({ where: { bodyId } }) : []
@@ -141,7 +151,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     const written = await writeMeeting(tx, actor, {
       eventId,
       zone,
-      form: input,
+      form,
       people: people.value,
       kind,
       booking,

@@ -9,10 +9,15 @@ import type { Invitee, NameQuestion } from "../schema/people"
 
 const NAMED = 5
 
+export const titleColumns = (title: string) => ({ title, shortTitle: [...title].slice(0, 40).join("") })
+
+/** Those who give numbers in a body's series take turns. */
+export const lockSeries = (tx: Tx, bodyId: string): Promise<number> =>
+  tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`series ${bodyId}`}, 0))`
+
 /** What the event of a small meeting repeats of it. */
 export const eventColumns = ({ title, day, endDay }: MeetingForm) => ({
-  title,
-  shortTitle: [...title].slice(0, 40).join(""),
+  ...titleColumns(title),
   startsOn: day,
   endsOn: endDay || day,
 })
@@ -47,7 +52,7 @@ export async function numberFor(
   eventId = "",
 ): Promise<Outcome<number | null>> {
   if (bodyId === null) return accept(null)
-  await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`series ${bodyId}`}, 0))`
+  await lockSeries(tx, bodyId)
   const named = ordinalOf(title)
   if (named === null) {
     const own = await tx.event.findUnique({ where: { id: eventId }, select: { number: true } })
