@@ -5,6 +5,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { FoldedNames } from "@/components/ui/folded-names"
 import { Callout, Panel } from "@/components/ui/panel"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { listed } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -63,6 +64,7 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
   const isOver = phase === "closed" || (meeting.endsAt !== null && meeting.endsAt <= clock.now())
   const maySend = mayRun && !isOver && !room && (state === "changed" || (state === "unsent" && count > 0))
   const untold = await untoldFor(actor, clock.now(), event.id)
+  const isUnreached = (await eventsWithUnreached([event.id], clock.now())).has(event.id)
   const label = checkerName ? t("sendToChecker", { name: checkerName }) : count > 0 ? t("send", { count }) : t("apply")
   return (
     <Panel
@@ -70,7 +72,7 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
       title={t("title")}
       aside={
         <>
-          <Badge tone={state === "sent" && untold.people > 0 ? "amber" : TONES[state]} mark>
+          <Badge tone={state === "sent" && isUnreached ? "amber" : TONES[state]} mark>
             {t(`state.${state}`)}
           </Badge>{" "}
           {pageData.sentAt ? dayAndTime(pageData.sentAt, event.zone, locale) : null}

@@ -15,21 +15,36 @@ const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zo
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
   FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
 
-/** SQL: when the small meeting was closed to which notice `n` calls. Null for any other message. */
-const CLOSED_AT = Prisma.sql`(SELECT max(since) FROM "MeetingState"
-  WHERE "eventId" = e.id AND phase = 'closed' AND e.kind = 'meeting' AND n.kind = 'PUBLISHED')`
+/** SQL: when the meeting was closed of which notice `n` or its `paper` tells. Null for any other message, such as minutes. */
+const CLOSED_AT = Prisma.sql`(SELECT max(since) FROM "MeetingState" state WHERE state."eventId" = e.id AND phase = 'closed'
+  AND (e.kind = 'meeting' AND n.kind = 'PUBLISHED'
+    OR paper.kind <> 'minutes' AND (e.kind = 'meeting' OR state."meetingId" = n."meetingId")))`
+
+/**
+ * SQL: the newest notice to the same reader that takes the place of the `paper` which notice `n` carries: the correction of minutes, and
+ * for a letter one that puts its meeting off or calls it off, or the changed notice of its small meeting.
+ */
+const SUCCESSOR = Prisma.sql`
+  SELECT later.id, later.kind FROM "NoticeRecipient" r JOIN "Notice" later ON later.id = r."noticeId"
+    LEFT JOIN "Letter" next ON next."noticeId" = later.id LEFT JOIN "PlanVersion" v ON v.id = later."versionId"
+  WHERE paper.kind IS NOT NULL AND r."participationId" = place.id AND later.id > n.id AND CASE paper.kind
+    WHEN 'minutes' THEN next.content->>'kind' = 'minutes' AND later."meetingId" = n."meetingId"
+    ELSE e.kind = 'meeting' AND v.number > 1 OR next.content->>'kind' IN ('postponed', 'cancelled')
+      AND (e.kind = 'meeting' OR later."meetingId" IS NULL OR later."meetingId" = n."meetingId") END
+  ORDER BY later.id DESC LIMIT 1`
 
 /** SQL: when message `m` is no longer worth telling. */
 const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, greatest(m.due + interval '1 day',
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
     ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 
-/** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one. */
+/** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one, and a successor for its paper. */
 const KNOWN = Prisma.sql`
   SELECT m.how, m."toldAt" AS at, CASE m.how WHEN 'page' THEN 1 ELSE 0 END AS nth WHERE m."toldAt" IS NOT NULL
   UNION ALL SELECT CASE WHEN r."readAt" >= m."createdAt" THEN 'receipt' ELSE 'sent' END, greatest(r."readAt", r."mailedAt"), 1
     FROM "NoticeRecipient" r JOIN "Notice" later ON later.id = r."noticeId"
-    WHERE r."participationId" = place.id AND (later.id = n.id OR later.kind = 'PUBLISHED' AND n.kind = 'PUBLISHED' AND later.id > n.id)
+    WHERE r."participationId" = place.id AND (later.id IN (n.id, successor.id)
+        OR later.kind = 'PUBLISHED' AND n.kind = 'PUBLISHED' AND later.id > n.id)
       AND (r."readAt" >= m."createdAt" OR m.kind = 'notice' AND m.failure IS NULL AND r."mailedAt" >= m."createdAt"
         OR later.id <> n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
@@ -44,6 +59,8 @@ const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId" JOIN "Event" e ON e.id = place."eventId"
   JOIN "Person" person ON person.id = place."personId" LEFT JOIN "Group" g ON g.id = place."groupId"
   LEFT JOIN "Notice" n ON m.kind IN ('notice', 'reminder') AND n.id = split_part(m.key, ':', 2)
+  LEFT JOIN LATERAL (SELECT content->>'kind' AS kind FROM "Letter" WHERE "noticeId" = n.id) paper ON true
+  LEFT JOIN LATERAL (${SUCCESSOR}) successor ON true
   LEFT JOIN LATERAL (${KNOWN}) known ON true
   WHERE e."archivedAt" IS NULL AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id) AND ${which}`
 
@@ -51,6 +68,12 @@ const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
 export async function roundsOf(tx: Tx, which: Prisma.Sql): Promise<string[]> {
   const rows = await tx.$queryRaw<{ round: string }[]>`SELECT DISTINCT m.round ${rowsWhere(which)}`
   return rows.map(({ round }) => round)
+}
+
+/** The ids of their events. Callers check permissions. */
+export async function eventsOfMessages(tx: Tx, which: Prisma.Sql): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`SELECT DISTINCT e.id ${rowsWhere(which)}`
+  return rows.map(({ id }) => id)
 }
 
 /** How many people have a message, among those that `which` selects, that has lapsed untold. Callers check permissions. */
@@ -71,8 +94,8 @@ type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: unkno
 export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promise<HandMessage[]> {
   const rows = await tx.$queryRaw<Row[]>`
     SELECT m.key, m.round, m.kind, m."participationId", m.words, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
-      CASE WHEN n.kind = 'PUBLISHED' THEN 'plan' ELSE coalesce(n.id, m.kind) END AS subject,
-      coalesce(n.kind = 'PUBLISHED' AND e.kind = 'meeting', false) AS "isWhole",
+      CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan' ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
+      coalesce(n.kind = 'PUBLISHED' AND e.kind = 'meeting' OR paper.kind IS NOT NULL, false) AS "isWhole",
       coalesce(m.due, (SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = e.id AND "endsAt" > ${now})) AS due,
       e.id AS "eventId", e.zone, place."personId", person.name, person.unit, person.phone, coalesce(g.name, '') AS "groupName",
       place.rank, place.duty, place.category::text, known.how, known.at AS "knownAt", ${LAPSES_AT} <= ${now} AS "hasLapsed"

@@ -1,13 +1,22 @@
+import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
+import { eventsOfMessages, stillWaits } from "./by-hand"
 import { REACH } from "./receipts"
+import { saidAbout } from "./said-about"
 
-/** How many people have been reached by none of their notices, in those of these events that have any. Callers check permissions. */
-export async function unreachedCounts(eventIds: readonly string[]): Promise<Map<string, number>> {
-  if (eventIds.length === 0) return new Map()
-  const rows = await db().$queryRaw<{ eventId: string; count: number }[]>`
-    SELECT "eventId", count(*)::int AS count FROM (
-      SELECT n."eventId" FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id
-      WHERE n."eventId" = ANY(${[...eventIds]}) GROUP BY n."eventId", r."participationId" HAVING bool_and(${REACH} = 'none')) people
-    GROUP BY "eventId"`
-  return new Map(rows.map(({ eventId, count }) => [eventId, count]))
+/**
+ * Those of these events in which somebody does not know what was sent: their newest call to it has not reached them, or they are on
+ * the list 待通知. Callers check permissions.
+ */
+export async function eventsWithUnreached(eventIds: readonly string[], now: Date): Promise<Set<string>> {
+  if (eventIds.length === 0) return new Set()
+  const rows = await db().$queryRaw<{ eventId: string }[]>`
+    SELECT DISTINCT "eventId" FROM (
+      SELECT DISTINCT ON (r."participationId") n."eventId", n."wantsAnswer" AND ${REACH} = 'none'
+        AND NOT EXISTS (SELECT FROM "Presence" said WHERE ${saidAbout} AND said."saidAt" > n."createdAt") AS "isUnreached"
+      FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id
+      WHERE n."eventId" = ANY(${[...eventIds]}) AND n.kind = 'PUBLISHED' ORDER BY r."participationId", n.id DESC) newest
+    WHERE "isUnreached"`
+  const waiting = await eventsOfMessages(db(), Prisma.sql`e.id = ANY(${[...eventIds]}) AND ${stillWaits(now)}`)
+  return new Set([...rows.map(({ eventId }) => eventId), ...waiting])
 }

@@ -29,8 +29,10 @@ export const handWords = z.object({
   until: z.number().optional(),
   /** The lines only add what is the reader's own, such as a seat. The body alone tells them what they must know. */
   isFirst: z.boolean().default(false),
-  /** The present facts as a first notice would give them, for a reader who has missed the message before this change. */
-  afresh: z.object({ title: z.string(), body: z.string(), lines: z.array(z.string()) }).optional(),
+  /** The present facts as a first notice would give them, for a reader who has missed the message before this change. `isCorrection`: they say themselves what they replace. */
+  afresh: z
+    .object({ title: z.string(), body: z.string(), lines: z.array(z.string()), isCorrection: z.boolean().optional() })
+    .optional(),
   /** Whom to ask, and the office's name. */
   signature: z.array(z.string()).default([]),
   /** Null: no answer is wanted. "": it has no deadline. */

@@ -34,7 +34,7 @@ function restated(words: HandWords, isChange: boolean, t: Say): HandWords {
   const { afresh } = words
   if (!afresh) return words
   const lines = afresh.lines.map((text) => ({ text }))
-  const body = isChange ? joined([t("text.restated"), afresh.body]) : afresh.body
+  const body = isChange && !afresh.isCorrection ? joined([t("text.restated"), afresh.body]) : afresh.body
   return { ...words, title: isChange ? words.title : afresh.title, body, lines, isFirst: true }
 }
 

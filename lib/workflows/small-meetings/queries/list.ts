@@ -3,10 +3,14 @@ import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { knownEvents } from "@/lib/core/events/queries/list"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
-import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
+import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { differsFrom } from "../rules/unsent"
 import { heldBy, nextTitleOf } from "./start"
 
 const WITH_ROOM = { room: { select: { name: true, venue: { select: { name: true } } } } } as const
@@ -24,6 +28,13 @@ export type MeetingLine = {
   state: "cancelled" | "checking" | "sent" | "unreached" | "unsent"
   /** Set for a meeting that the reader cannot open: the colleagues who run it. */
   runBy?: string[]
+}
+
+/** Whether a meeting has changed since its notice went out. */
+async function hasUnsentChange(eventId: string): Promise<boolean> {
+  const [access, last] = await Promise.all([eventFor(THE_PROGRAM, eventId), latestPublished(db(), eventId)])
+  if (!access || !last || last.draftRevision === access.event.draftRevision) return false
+  return differsFrom(last.snapshot, await draftPlan(db(), access.event))
 }
 
 /** Without a `page`, all meetings are listed. `q` is a part of the title. */
@@ -56,13 +67,16 @@ export async function meetingListPage(
       _count: true,
     }),
     db().planVersion.findMany({ where: { eventId }, select: { eventId: true, status: true } }),
-    unreachedCounts(eventId.in),
+    eventsWithUnreached(eventId.in, now),
     runByOthers(actor, eventId.in),
   ])
+  const changed = new Set<string>()
+  for (const own of new Set(versions.map((version) => version.eventId)))
+    if (when === "upcoming" && (await hasUnsentChange(own))) changed.add(own)
   const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, cancelledAt }): MeetingLine => {
     const has = (status: string): boolean =>
       versions.some((version) => version.eventId === own && version.status === status)
-    const sent = unreached.has(own) ? "unreached" : "sent"
+    const sent = changed.has(own) ? "unsent" : unreached.has(own) ? "unreached" : "sent"
     const state = cancelledAt ? "cancelled" : has("PROPOSED") ? "checking" : has("PUBLISHED") ? sent : "unsent"
     return {
       id,

@@ -4,6 +4,7 @@ import { bookFor } from "@/lib/day/attendance/queries/book"
 import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { draftLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -12,9 +13,11 @@ import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { freshDatabase } from "@/tests/support/database"
@@ -137,4 +140,39 @@ test("an archive is behind only when a member has left before its meeting", asyn
   expect(await isBehind()).toBe(false)
   accepted(await endMember(clerk, { memberId, untilDay: "2027-03-02" }))
   expect(await isBehind()).toBe(true)
+})
+
+test.each([
+  ["closed", []],
+  ["called off", [expect.stringMatching(/^会议取消通知/)]],
+  ["cancelled by letter", [expect.stringMatching(/取消.*号）$/), expect.stringMatching(/^会议通知/)]],
+])("the official notice of a meeting that is %s is no longer to be passed on", async (fate, left) => {
+  const { eventId, meetingId, day, turn } = await held()
+  const signer = await makeUser(`签发人${day}`, "ADMINISTRATOR")
+  const send = async (kind: "meeting" | "cancelled") => {
+    const { letterId } = accepted(await draftLetter(clerk, { eventId, kind, meetingId }))
+    const head = JSON.stringify({ issuer: "云溪县人大常委会办公室", series: "云人常办", reason: "另有安排" })
+    await db().$executeRaw`UPDATE "Letter" SET content = content || ${head}::jsonb WHERE id = ${letterId}`
+    accepted(await signLetter(signer, { eventId, letterId, revision: 0 }, NOW))
+    accepted(await sendLetter(clerk, { eventId, letterId, revision: 0 }, NOW))
+  }
+  const untold = async () => (await untoldFor(clerk, at(day, "11:40"), eventId)).matters.map(({ title }) => title)
+  await send("meeting")
+  expect(await untold()).toHaveLength(2)
+  const { revision } = (await smallMeetingFor(clerk, meetingId)).meeting
+  if (fate === "closed") await turn("closed", "11:35")
+  else if (fate === "called off") accepted(await callOffMeeting(clerk, { meetingId, revision }, NOW))
+  else await send("cancelled")
+  const titles = await untold()
+  expect([titles.length, titles]).toEqual([left.length, expect.arrayContaining(left)])
+})
+
+test("whoever has been given leave is told so without urgency", async () => {
+  const { eventId, day, absent, leave } = await held()
+  await leave("event", "08:00")
+  const lines = (await untoldFor(clerk, at(day, "08:05"), eventId)).matters.flatMap(({ open }) => open)
+  expect(lines.find(({ participationId }) => participationId === absent.id)).toMatchObject({
+    urgent: false,
+    words: { title: expect.stringMatching(/^无需到会通知/) },
+  })
 })

@@ -23,7 +23,7 @@ import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
-import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { enterPerson } from "@/lib/workflows/small-meetings/store/write-people"
@@ -152,10 +152,72 @@ it("a text in the group is a message, and no acknowledgement", async () => {
 it("a change is urgent only shortly before its meeting, and waits for no check after it", async () => {
   const { eventId } = await sent("2027-04-14", "秦建华")
   const colleague = await makeUser("裴文静", "ADMINISTRATOR")
-  await db().planVersion.updateMany({ where: { eventId }, data: { urgent: true, checkedAt: null } })
   const waits = async (now: Date) => (await waitingFor(colleague, now)).filter(({ code }) => code === "change_to_check")
+  await db().planVersion.updateMany({ where: { eventId }, data: { urgent: true, checkedAt: null } })
+  // Without a reason for going ahead of a check, it went out where nobody checks.
+  expect.soft(await waits(NOW)).toEqual([])
+  await db().planVersion.updateMany({ where: { eventId }, data: { note: "来不及核对" } })
   const early = { sentence: "丁小满提出的变动待核对", due: new Date("2027-04-14T02:00:00Z") }
   expect.soft(await waits(NOW)).toMatchObject([early])
   expect.soft(await waits(new Date("2027-04-14T00:00:00Z"))).toMatchObject([{ sentence: "丁小满提出的紧急变动待核对" }])
   expect(await waits(new Date("2027-04-14T05:00:00Z"))).toEqual([])
+})
+
+it("a meeting has no tick while somebody does not know of its change", async () => {
+  const { meetingId, eventId } = await sent("2027-04-15", "阮文清、骆家明")
+  const state = async (now = NOW) => (await listed(now === NOW ? "upcoming" : "past", meetingId, now))?.state
+  const tell = async () => {
+    const [{ round }] = (await untoldFor(clerk, NOW, eventId)).matters
+    accepted(await tickLines(clerk, { round, how: "group", via: "" }, NOW))
+  }
+  const move = async (day: string) => {
+    const small = await smallMeetingFor(clerk, meetingId)
+    const form = { ...(await formOfMeeting(clerk, small)), day, meetingId, revision: small.meeting.revision }
+    accepted(await correctMeeting(clerk, form, NOW))
+  }
+  await tell()
+  expect(await state()).toBe("sent")
+  await move("2027-04-16")
+  expect.soft([await state(), await state(LATER)]).toEqual(["unreached", "unreached"])
+  await tell()
+  expect(await state()).toBe("sent")
+  // As when a change is kept because its room waits for approval.
+  await db().meeting.update({ where: { id: meetingId }, data: { startsAt: new Date("2027-04-16T01:00:00Z") } })
+  await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  expect(await state()).toBe("unsent")
+})
+
+it("meetings whose notice has not gone out close up after a cancelled one, and make room for an earlier one", async () => {
+  const members = { create: { person: { create: { name: "罗建明" } } } }
+  const { id: bodyId } = await db().body.create({ data: { name: "常委会", kind: "standing", members } })
+  const hold = (day: string, number: number) => {
+    const form = { title: `常委会第${number}次会议`, day: `2027-${day}`, from: "10:00", to: "11:30", roomId, bodyId }
+    return holdMeeting(clerk, holdInput.parse(form), NOW)
+  }
+  const callOff = async ({ meetingId }: { meetingId: string }) => {
+    const { revision } = (await smallMeetingFor(clerk, meetingId)).meeting
+    accepted(await callOffMeeting(clerk, { meetingId, revision }, NOW))
+  }
+  const series = async () => {
+    const where = { cancelledAt: null, event: { bodyId } }
+    const held = await db().meeting.findMany({ where, include: { event: true }, orderBy: { startsAt: "asc" } })
+    for (const { title, event } of held)
+      expect([title, event.title]).toEqual(Array(2).fill(`常委会第${event.number}次会议`))
+    return held.map(({ event }) => `${event.startsOn.slice(5)} ${event.number}`).join()
+  }
+  const may = accepted(await hold("05-10", 40))
+  accepted(await hold("07-12", 41))
+  const september = accepted(await hold("09-13", 42))
+  await callOff(may)
+  expect(await series()).toBe("07-12 40,09-13 41")
+  accepted(await hold("05-11", 40))
+  expect(await series()).toBe("05-11 40,07-12 41,09-13 42")
+  const june = accepted(await hold("06-15", 43))
+  expect(await series()).toBe("05-11 40,06-15 41,07-12 42,09-13 43")
+  accepted(await sendMeetingNotice(clerk, september, NOW))
+  expect(await hold("05-20", 41)).toMatchObject({ refusal: { code: "number_taken" } })
+  await callOff(june)
+  expect(await series()).toBe("05-11 40,07-12 41,09-13 43")
+  accepted(await hold("05-20", 41))
+  expect(await series()).toBe("05-11 40,05-20 41,07-12 42,09-13 43")
 })
