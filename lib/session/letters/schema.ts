@@ -80,6 +80,8 @@ export const letterContent = letterFields.extend({
   schedule: z.string().max(40).optional(),
   /** Of corrected minutes: who corrects them and why, and whether all readers are told. */
   correction: z.object({ by: z.string(), reason: z.string(), toAll: z.boolean() }).optional(),
+  /** Of issued minutes: a fingerprint of what stood typed when they were last opened for a correction. */
+  typedMark: z.string().max(40).optional(),
   /** Of minutes: they have the results of polls. A signature without this is not outdated by a poll. */
   tellsPolls: z.boolean().optional(),
   /** Of a 审议意见, which has the kind "minutes" too: the item that it is about, the months for the answer, the signer's text, and a fingerprint of the proposed one. */

@@ -35,7 +35,7 @@ async function changeHelpers(books: Books, item: Item, { were, are }: NonNullabl
 /**
  * Carries the correction of a source into its items, in the caller's transaction, and tells those who work on them or supervise them.
  * A deadline is corrected only where the actor could correct it in the ledger.
- * An item that was struck out stays for its supervisor to withdraw. Returns the persons who were told.
+ * An item that was struck out stays for its supervisor to withdraw.
  */
 export async function rewordItems(
   tx: Tx,
@@ -43,8 +43,8 @@ export async function rewordItems(
   changes: readonly Reworded[],
   reason: string,
   now: Date,
-): Promise<Set<string>> {
-  if (changes.length === 0) return new Set()
+): Promise<void> {
+  if (changes.length === 0) return
   const books = await openBooks(tx, actor, now)
   const items = await wholeItemsWhere(tx, { id: { in: changes.map(({ itemId }) => itemId) } })
   const audienceOf = await audiencesOf(books, items)
@@ -76,5 +76,4 @@ export async function rewordItems(
     notices.push(...hearers.map((to) => noticeAbout({ ...item, ...words, due }, to, ({ t }) => [t(news, { reason })])))
   }
   await tellAboutItems(books, notices)
-  return new Set(notices.map(({ to }) => to))
 }

@@ -1,15 +1,17 @@
 import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadMinutes, mayWriteMinutes } from "../policy"
 import { minutesPath } from "../schema/minutes"
-import { stageOf } from "./minutes"
+import { minutesPageData, stageOf } from "./minutes"
 import { openDecisionsBefore } from "./open-decisions"
 
 /** Before the meeting the open decisions of its series, during it the record, and after it the minutes. */
 export async function meetingLines({
   actor,
+  event,
   membership,
   meeting,
   phase,
@@ -30,6 +32,7 @@ export async function meetingLines({
     openDecisionsBefore(meeting.id),
   ])
   const stage = stageOf(row)
+  const issued = stage === "issued" ? await minutesPageData(db(), { event, membership }, meeting.id, clock.now()) : null
   const isSigned = stage === "signed" || stage === "issued"
   const carried: MeetingLine = {
     stage: "during",
@@ -56,10 +59,22 @@ export async function meetingLines({
     order: 20,
     area: "materials",
     label: t("onPage.minutes"),
-    text: [t(row?.returnedFor ? "stages.returned" : `stages.${stage}`), isSigned && row?.letter?.number]
+    text: [
+      t(row?.returnedFor ? "stages.returned" : `stages.${stage}`),
+      isSigned && row?.letter?.number,
+      issued?.needsCorrection && t("onPage.differs"),
+    ]
       .filter(Boolean)
       .join(" · "),
-    state: stage === "issued" ? "done" : row ? (phase === "closed" ? "attention" : "open") : "none",
+    state: issued
+      ? issued.needsCorrection
+        ? "attention"
+        : "done"
+      : row
+        ? phase === "closed"
+          ? "attention"
+          : "open"
+        : "none",
     action: row ? { label: t("onPage.open"), href: `${href}/issue` } : null,
   }
   return [...(open.length > 0 ? [carried] : []), record, minutes]

@@ -3,6 +3,7 @@ import { itemAlike, itemOfVote } from "@/lib/day/votes/rules/agenda-item"
 import { SUPERVISOR_ROLES } from "@/lib/follow-up/follow-up/policy"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { db, type Tx } from "@/lib/platform/db"
 import { letterContent } from "@/lib/session/letters/schema"
 import { anyPaper, type LetterPaper } from "@/lib/session/letters/schema/paper"
@@ -148,6 +149,18 @@ export async function minutesPageData(tx: Tx, access: EventAccess, meetingId: st
     items: items.map((item) => ({ ...item, votes: votesOf(item, onPaper) })),
     votes: votesOf(undefined, onPaper),
   }
+  const differsFrom = (known: LetterPaper): boolean =>
+    differencesOf(known, minutesPaper(asOnPaper, UNSIGNED)).length > 0
+  const typedMark = fingerprint(
+    JSON.stringify([
+      own,
+      items.map(({ title, blocks, decisions }) => [
+        title,
+        blocks,
+        decisions.map(({ unit, owner, due }) => [unit, owner, due]),
+      ]),
+    ]),
+  )
   return {
     ...access,
     ...inPlan,
@@ -168,8 +181,13 @@ export async function minutesPageData(tx: Tx, access: EventAccess, meetingId: st
     differences: issued
       ? differencesOf(issued, stage === "issued" && paper ? paper : minutesPaper(written, UNSIGNED))
       : [],
-    /** The correction has changed nothing, so it can be dropped. */
-    isAsIssued: issued !== null && differencesOf(issued, minutesPaper(asOnPaper, UNSIGNED)).length === 0,
+    /** A fingerprint of what is typed, without what the register, the votes and the plan fill in. */
+    typedMark,
+    /** The correction has changed no text, so it can be dropped. */
+    isAsIssued:
+      issued !== null && (!differsFrom(issued) || letterContent.parse(row?.corrects?.content).typedMark === typedMark),
+    /** The register, a vote or the plan no longer agrees with the issued paper. */
+    needsCorrection: stage === "issued" && paper !== null && differsFrom(paper),
     /** The register or a vote has changed since the signature. */
     isStale: stage === "signed" && paper !== null && !saysTheSame(paper, asOnPaper),
     removed: stored.filter(({ removed }) => removed).map(({ id, title }) => ({ id, title })),

@@ -36,18 +36,9 @@ const listEntries = (paper: LetterPaper): Map<string, string> =>
       : [],
   )
 
-/** Whom a correction concerns: the `readers` whom a changed paragraph names, and whoever has come onto a list of names or off it. */
-export function concernedBy(
-  issued: LetterPaper,
-  corrected: LetterPaper,
-  people: readonly Speaker[],
-  readers: ReadonlySet<string>,
-): string[] {
-  const changed = changedLines(textLines(issued), textLines(corrected)).flatMap(({ was, is }) => [was, is])
+/** Whoever has come onto a list of names by a correction, or off it. */
+export function relistedBy(issued: LetterPaper, corrected: LetterPaper, people: readonly Speaker[]): string[] {
   const before = listEntries(issued)
   const after = listEntries(corrected)
-  const isNamed = (name: string): boolean => changed.some((text) => text.includes(name.split("（")[0] ?? name))
-  return people
-    .filter(({ id, name }) => before.get(name) !== after.get(name) || (readers.has(id) && isNamed(name)))
-    .map(({ id }) => id)
+  return people.filter(({ name }) => before.get(name) !== after.get(name)).map(({ id }) => id)
 }

@@ -89,8 +89,7 @@ export const opinionSignInput = ofItem.extend({
   /** Without it, the proposed text is signed. */
   text: z.string().max(LONGEST.opinion).optional(),
 })
-/** `toAll`: all readers are told, and not only those whom it concerns. */
-const ofCorrection = { reason: z.string().trim().max(LONGEST.item).optional(), toAll: z.boolean().optional() }
+const ofCorrection = { reason: z.string().trim().max(LONGEST.item).optional() }
 export const stepInput = z.discriminatedUnion("step", [
   minutesInput.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
   minutesInput.extend({ step: z.literal("submit"), signerId: idInput, ...ofCorrection }),

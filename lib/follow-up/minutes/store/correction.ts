@@ -2,11 +2,11 @@ import { createNotice } from "@/lib/core/notices/store/create"
 import { type Reworded, rewordItems } from "@/lib/follow-up/follow-up/store/reword"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { LetterContent } from "@/lib/session/letters/schema"
+import { type LetterContent, letterContent } from "@/lib/session/letters/schema"
 import type { LetterPaper } from "@/lib/session/letters/schema/paper"
 import { decisionContextFor } from "../queries/decision-context"
 import { itemsOfDecisions } from "../queries/decision-items"
-import { concernedBy } from "../rules/correction"
+import { relistedBy } from "../rules/correction"
 import { saysDecision } from "../rules/paper"
 import { decisionFor, readDecision } from "../rules/read-decision"
 import { itemWords } from "./decisions"
@@ -25,6 +25,13 @@ export async function noteCorrection({ tx, row, event }: InMinutes, content: Let
     ? await tx.letter.update({ where: { id: row.letter.id }, data, select: { id: true } })
     : await tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } })
   return id
+}
+
+/** Keeps with the issued paper what stood typed when it was opened for a correction. */
+export async function noteOpening({ tx, row, typedMark }: InMinutes): Promise<void> {
+  if (!row.letter) return
+  const content = { ...letterContent.parse(row.letter.content), typedMark }
+  await tx.letter.update({ where: { id: row.letter.id }, data: { content }, select: { id: true } })
 }
 
 /** The items of the decisions that read differently now, or are gone. One that is gone loses its item. */
@@ -63,8 +70,8 @@ type Sending = {
 }
 
 /**
- * Carries a signed correction into the follow-up, and sends its differences to those whom it concerns and who do not hear of it
- * through their item. Returns the id of its notice, which may be for nobody.
+ * Carries a signed correction into the follow-up, and sends its differences to all readers. Whoever is still to be told the minutes
+ * by hand gets their whole text as corrected. Returns the id of its notice.
  */
 export async function sendCorrection(
   pageData: InMinutes,
@@ -72,16 +79,10 @@ export async function sendCorrection(
   { issued, paper, readers, inMessage }: Sending,
   now: Date,
 ): Promise<string> {
-  const { tx, row, event, meeting, ground, speakers, differences, correction } = pageData
-  const itemHearers = await rewordItems(
-    tx,
-    actor,
-    await rewordedDecisions(pageData, actor, issued),
-    correction?.reason ?? "",
-    now,
-  )
-  const toldIds = ground.plan.participants.filter(({ personId }) => itemHearers.has(personId)).map(({ id }) => id)
-  const concerned = concernedBy(issued, paper, speakers, new Set(readers)).filter((id) => !toldIds.includes(id))
+  const { tx, row, event, meeting, speakers, differences, correction } = pageData
+  await rewordItems(tx, actor, await rewordedDecisions(pageData, actor, issued), correction?.reason ?? "", now)
+  const earlier = await tx.noticeRecipient.findMany({ where: { noticeId: row.corrects?.noticeId ?? "" } })
+  const to = [...readers, ...earlier.map((copy) => copy.participationId), ...relistedBy(issued, paper, speakers)]
   const title = `${paper.title.join("")}（${paper.number}）更正`
   const lines = differences.flatMap(({ was, is }) => [
     was && `${is ? "原文" : "删除"}：${was}`,
@@ -100,8 +101,10 @@ export async function sendCorrection(
     letterId: row.letter?.id,
     now,
   } as const
-  const copies = [...new Set([...concerned, ...(correction?.toAll ? readers : [])])].map((participationId) => ({
+  const whole = inMessage(paper.body.map(({ text }) => text).join("\n"))
+  const copies = [...new Set(to)].map((participationId) => ({
     participationId,
+    afresh: { title, body: whole, lines: [], isCorrection: true },
     changes: [],
     lines: () => [],
     short: () => ({ kind: "notice" as const, gist: title }),

@@ -21,7 +21,7 @@ import type { MinutesPageData } from "../queries/minutes"
 import { gapsOf } from "../rules/gaps"
 import { minutesPaper } from "../rules/paper"
 import type { issueInput, signInput, stepInput } from "../schema/minutes"
-import { checkCorrection, noteCorrection, sendCorrection } from "./correction"
+import { checkCorrection, noteCorrection, noteOpening, sendCorrection } from "./correction"
 import { handOverDecisions } from "./decisions"
 import { type InMinutes, inMinutes, unsign } from "./open"
 import { writeSpeeches } from "./speeches"
@@ -170,11 +170,11 @@ function stageAfter(
 async function submitCorrection(
   pageData: InMinutes,
   { name: by }: Actor,
-  { reason = "", toAll = false }: { reason?: string; toAll?: boolean },
+  { reason = "" }: { reason?: string },
 ): Promise<Outcome<null>> {
   const explained = checkCorrection(pageData, reason)
   if (!explained.ok) return explained
-  const letterId = await noteCorrection(pageData, contentOf({ ...pageData, correction: { by, reason, toAll } }))
+  const letterId = await noteCorrection(pageData, contentOf({ ...pageData, correction: { by, reason, toAll: true } }))
   await writeStage(pageData, { letterId, submitted: true, returnedFor: "" })
   await pageData.audit("submit", { after: { reason } })
   return accept(null)
@@ -182,7 +182,7 @@ async function submitCorrection(
 
 /**
  * `submit` puts minutes before those who sign, who may `return` them. `reopen` takes them back, with their signature. `correct` opens
- * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while nothing has changed. `remove` deletes
+ * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while the text is as it was. `remove` deletes
  * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, `gapsOf` and `checkCorrection`.
  */
 export const stepMinutes = (actor: Actor, input: z.output<typeof stepInput>, now: Date) =>
@@ -204,6 +204,7 @@ export const stepMinutes = (actor: Actor, input: z.output<typeof stepInput>, now
     if (admitted && !admitted.ok) return refuse({ code: "minutes_no_signer" })
     if (input.step === "submit" && pageData.issued) return submitCorrection(pageData, actor, input)
     if (input.step === "return" || input.step === "reopen") await unsign(tx, row)
+    if (input.step === "correct") await noteOpening(pageData)
     if (input.step === "dropCorrection") await dropUnsent()
     await writeStage(pageData, next.value)
     await pageData.audit(input.step === "dropCorrection" ? "drop_correction" : input.step)

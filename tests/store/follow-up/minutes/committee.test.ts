@@ -1,6 +1,8 @@
 import mammoth from "mammoth"
 import { expect, test } from "vitest"
 import { enterAttendance } from "@/lib/day/attendance/store/enter"
+import { voteInput } from "@/lib/day/votes/schema/vote"
+import { annulVote, recordVote } from "@/lib/day/votes/store/vote"
 import { savePollInput } from "@/lib/deputies/polls/schema/inputs"
 import { announcePoll, issuePollBallots, typePollSheet } from "@/lib/deputies/polls/store/count"
 import { approvePoll, savePoll } from "@/lib/deputies/polls/store/poll"
@@ -13,10 +15,14 @@ import { issueMinutes, signMinutes, stepMinutes } from "@/lib/follow-up/minutes/
 import { startMinutes } from "@/lib/follow-up/minutes/store/start"
 import { gapsKey } from "@/lib/kernel/official/gaps"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { agendaInput } from "@/lib/session/documents/schema/agenda"
 import { printAgenda } from "@/lib/session/documents/store/agenda"
 import { draftLetter } from "@/lib/session/letters/store/letters"
 import { submitLetter } from "@/lib/session/letters/store/submit"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { groupText, sayTo } from "@/lib/workflows/by-hand/rules/texts"
+import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { meetingPapers } from "@/lib/workflows/meeting-page/queries/papers"
 import { accepted, published } from "@/tests/store/workflows/publishing/flow"
@@ -168,4 +174,63 @@ test("a letter without its 代字 is not submitted", async () => {
   expect(
     JSON.stringify(await submitLetter(organiser, { eventId, letterId, revision, signerId: checker.id }, NOW)),
   ).toMatch(/letter_lacks.*series/)
+})
+
+/** Issued minutes with a vote of 3 to 0, which `recount` voids and enters as 2 to 1. */
+async function issuedWithVote(name: string) {
+  const minutes = await begun(name, ["会议认为，成效明显。"])
+  const { organiser, checker, eventId, meetingId, read, sign } = minutes
+  const vote = async (yes: number) => {
+    const terms = { title: "关于调整预算的决定", method: "hands", share: "moreThanHalf", abstain: 0 }
+    accepted(await recordVote(organiser, voteInput.parse({ eventId, meetingId, ...terms, yes, no: 3 - yes }), NOW))
+  }
+  await vote(3)
+  await sign()
+  const acceptedGaps = gapsKey(paperGapsOf(await read()).toSend)
+  accepted(await issueMinutes(organiser, { meetingId, revision: (await read()).row?.revision ?? 0, acceptedGaps }, NOW))
+  const recount = async () => {
+    const { id: voteId } = await db().vote.findFirstOrThrow({ where: { headCount: { meetingId } } })
+    accepted(await annulVote(organiser, { eventId, meetingId, voteId, reason: "计票有误" }, NOW))
+    await vote(2)
+  }
+  const step = (to: "correct" | "dropCorrection" | "submit") =>
+    stepMinutes(organiser, { meetingId, step: to, signerId: checker.id, reason: "计票有误" }, NOW)
+  const line = async (words: RegExp) =>
+    (await meetingPageFor(organiser, meetingId, "zh-CN", NOW))?.lines.find(({ text }) => words.test(text))
+  return { ...minutes, recount, step, line }
+}
+
+test("corrected minutes replace the text that waits, and whoever was told hears the difference", async () => {
+  const { organiser, eventId, people, recount, step, sign } = await issuedWithVote("untold")
+  const t = wordsFor("zh-CN", "byHand")
+  const matters = async () =>
+    (await untoldFor(organiser, NOW, eventId)).matters.filter(({ title }) => title.includes("纪要"))
+  const [first] = await matters()
+  const told = { round: first.round, participationId: people.王伟, how: "direct", via: "" } as const
+  accepted(await tickLines(organiser, told, NOW))
+  await recount()
+  accepted(await step("correct"))
+  accepted(await step("submit"))
+  await sign()
+  const [matter, ...others] = await matters()
+  expect([matter.title.slice(-2), matter.open.length, others]).toEqual(["更正", first.open.length, []])
+  const textTo = (name: string) => sayTo(matter.open.find((line) => line.name === name) ?? expect.unreachable(), t)
+  expect(textTo("王伟")).toMatch(/原文：.*赞成3票.*\n更正为：.*赞成2票/)
+  for (const text of [textTo("张三"), groupText(matter, t)?.text]) {
+    expect(text).toMatch(/本件为更正件.*成效明显.*赞成2票/s)
+    expect(text).not.toMatch(/赞成3票|安排有调整/)
+  }
+  accepted(await tickLines(organiser, { round: matter.round, how: "group", via: "" }, NOW))
+  expect(await matters()).toEqual([])
+})
+
+test("a voided vote is not counted, issued minutes say that they differ, and their correction can be dropped", async () => {
+  const { recount, step, line, read } = await issuedWithVote("voided")
+  expect(await line(/已印发/)).toMatchObject({ state: "done" })
+  await recount()
+  expect.soft((await line(/^表决/))?.text).toMatch(/^表决 1 项/)
+  expect.soft(await line(/已印发/)).toMatchObject({ state: "attention", text: expect.stringContaining("不一致") })
+  accepted(await step("correct"))
+  accepted(await step("dropCorrection"))
+  expect((await read()).stage).toBe("issued")
 })

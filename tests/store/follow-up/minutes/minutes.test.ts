@@ -216,19 +216,20 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
     where: { id: corrected.row.letter?.noticeId ?? "" },
     include: { recipients: true },
   })
-  // 周海燕 is newly listed, and 赵四 answers for the decision.
-  expect(told.recipients.map(({ participationId }) => participationId)).toEqual([session.people.周海燕])
+  // All four readers, and 周海燕, who is newly listed. 赵四 hears of his item too.
+  expect(told.recipients).toHaveLength(5)
+  expect(told.recipients.map(({ participationId }) => participationId)).toContain(session.people.周海燕)
   expect(told.body).toMatch(/原文：.*南坪.*\n更正为：.*南平/)
   expect(told.body).not.toContain("建议四月修路")
   const mails = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
-  expect(mails).toHaveLength(2)
+  expect(mails).toHaveLength(6)
   expect(mails.filter((mail) => /请交通局修通南平公路 · .*地名有误/.test(mail))).toHaveLength(1)
   const participationId = session.people.王伟 ?? ""
   const copy = await db().noticeRecipient.findFirstOrThrow({ where: { participationId } })
   const read = await ownLetter({ kind: "delegate", eventId, participationId, name: "王伟" }, copy.id)
   expect(read?.id).toBe(corrected.row.letterId)
 
-  // A second correction that concerns nobody is issued all the same.
+  // A second correction reaches all who have had the first.
   accepted(await step("correct"))
   accepted(await step("dropCorrection"))
   accepted(await step("correct"))
@@ -236,7 +237,7 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
   accepted(await type(organiser, "ten", [paragraph("f", "迟到的一段。")], [paragraph("f", "补记的一段。")]))
   accepted(await explain("用词不当"))
   accepted(await sign())
-  expect([(await desk()).stage, await db().outboxMessage.count()]).toEqual(["issued", 2])
+  expect([(await desk()).stage, await db().outboxMessage.count()]).toEqual(["issued", 11])
   const { papers } = await archivePart({ ...(await desk()), actor: organiser, ...WHEN })
   expect(papers.map(({ number }) => number)).toEqual([undefined, "云人常纪〔2027〕1号", "云人常纪〔2027〕1号"])
   expect(new Set(papers.map(({ key }) => key)).size).toBe(3)
@@ -253,12 +254,12 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
   // A decision is struck out, and all readers are told: 赵四 of his item too.
   accepted(await step("correct"))
   accepted(await type(organiser, "eleven", [{ ...decided, text: "请交通局修通南平公路" }], []))
-  const struck = { meetingId, step: "submit", signerId: checker.id, reason: "未作决定", toAll: true } as const
+  const struck = { meetingId, step: "submit", signerId: checker.id, reason: "未作决定" } as const
   accepted(await stepMinutes(organiser, struck, NOW))
   accepted(await sign())
   const all = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
   expect([/删除：请交通局/, /已从纪要中删除/].map((words) => all.filter((mail) => words.test(mail)).length)).toEqual([
-    4, 1,
+    5, 1,
   ])
   await db().person.updateMany({ where: { name: { notIn: ["李龚", "张三"] } }, data: { email: "" } })
 })

@@ -143,6 +143,7 @@ export default async function IssuePage(props: MinutesPageProps) {
       ))}
       <PaperGaps gaps={paperGaps.toSign} />
       {isStale ? <Callout tone="amber" title={refusals("minutes_stale")} /> : null}
+      {pageData.needsCorrection ? <Callout tone="amber" title={t("correction.needed")} /> : null}
       <Panel padded title={t("issue.title")} aside={signed}>
         <p className="mt-0 mb-3 text-ink-2">{issued ? t("correction.next", { stage }) : t(`issue.next.${stage}`)}</p>
         <Steps

@@ -3,7 +3,7 @@ import { PaperGaps } from "@/components/session/documents/paper-gaps"
 import { SubmitToSign } from "@/components/session/documents/submit-to-sign"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField, TextField } from "@/components/ui/field"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import type { CheckerChoice } from "@/lib/core/events/schema/checker"
 import { maySendNotices } from "@/lib/core/notices/policy"
@@ -79,16 +79,13 @@ export function Steps({ actor, pageData, isComplete, gaps, signers }: Props) {
       {mayWrite && !maySign && isComplete && stage === "draft" ? (
         <SubmitToSign signers={signers} action={stepMinutesAction} fixed={{ meetingId, step: "submit" }}>
           {issued ? (
-            <>
-              <TextField
-                name="reason"
-                label={t("correction.reason")}
-                defaultValue={correction?.reason}
-                maxLength={LONGEST.item}
-                required
-              />
-              <CheckField name="toAll" label={t("correction.toAll")} defaultChecked={correction?.toAll} />
-            </>
+            <TextField
+              name="reason"
+              label={t("correction.reason")}
+              defaultValue={correction?.reason}
+              maxLength={LONGEST.item}
+              required
+            />
           ) : null}
         </SubmitToSign>
       ) : null}
