@@ -73,7 +73,7 @@ export const signOpinion = (
     await pageData.audit("sign_opinion", { after: { number: number.value } })
     if (!supervisorId || (await itemsOfOpinions([proposed], tx)).length > 0) return accept(null)
     const units = new Set<string>()
-    for (const name of addressees.split(/[、，,；;]/).flatMap((one) => one.trim() || []))
+    for (const name of addressees.split(/[、，,；;]/).flatMap((part) => part.trim() || []))
       units.add(await unitOfAddressee(tx, name, placeIn(issuer)))
     for (const unit of units) {
       const draft = {
