@@ -11,9 +11,11 @@ import { db } from "@/lib/platform/db"
 import { mayKeepAccounts } from "../policy"
 import { type Allowance, allowanceOf } from "../rules/allowance"
 import { driverTripOf } from "../rules/driver"
+import { isLateOut } from "../rules/late-taps"
 import { DAYS_BACK, type DriverView } from "../schema/driver"
 import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
+import { mileagesOf } from "./readings"
 import { sheetsOf } from "./sheets"
 
 /** A link opens a driver's trips and its holder's allowance, which only those who keep the accounts read. */
@@ -40,7 +42,14 @@ export async function driverOfLink(link: OpenedLink | null): Promise<(LinkedDriv
 export async function driverView({ id: driverId, name }: LinkedDriver, now: Date): Promise<DriverView> {
   const near = { endsAt: { gte: fromMinutes(toMinutes(now) - DAYS_BACK * DAY) } }
   const trips = await sheetsOf(db(), { driverId, number: { not: null }, OR: [near, { state: "UNDER_WAY" }] })
-  return { name, zone: (await officeSettingsOf()).zone, trips: trips.map(driverTripOf) }
+  const mileages = await mileagesOf(db())
+  // A trip that would leave now follows all that have left, whenever it was planned.
+  const shown = trips.map((trip) =>
+    trip.state === "PLANNED" && !isLateOut(trip, now)
+      ? { ...trip, lastKm: mileages.get(trip.vehicle.id) ?? null }
+      : trip,
+  )
+  return { name, zone: (await officeSettingsOf()).zone, trips: shown.map(driverTripOf) }
 }
 
 /** The allowance of a link's holder in the year of `month`, by default in this one. */

@@ -106,8 +106,10 @@ export function withDeeds(trips: readonly DriverTrip[], deeds: readonly DriverDe
     const after = afterDeed(before, deed)
     const reading = after.inKm ?? after.outKm ?? after.lastKm
     const replaced = before.inKm ?? before.outKm
-    const follows = ({ vehicleId, from, lastKm }: DriverTrip): boolean =>
-      vehicleId === after.vehicleId && from > after.from && (lastKm === replaced || (lastKm ?? 0) < (reading ?? 0))
+    const isCorrected = deed.kind === "correct"
+    const follows = ({ vehicleId, state, lastKm }: DriverTrip): boolean =>
+      vehicleId === after.vehicleId &&
+      (state === "PLANNED" ? lastKm === replaced || (lastKm ?? 0) < (reading ?? 0) : isCorrected && lastKm === replaced)
     return all.map((trip) => (trip === before ? after : follows(trip) ? { ...trip, lastKm: reading } : trip))
   }, trips)
 }

@@ -41,6 +41,18 @@ it("shows unsent readings, and proposes the last of them for the vehicle's next 
   expect(nextTrip(shown, 0)?.id).toBe("b")
 })
 
+it("proposes an unsent reading for a trip that was planned earlier, and not for one that was driven before", () => {
+  const done = trip("c", 900, { state: "DONE", lastKm: 950, outKm: 950, inKm: 1000 })
+  const shown = withDeeds(
+    [trip("a", 600), trip("b", 800), done],
+    [
+      { kind: "out", tripId: "b", km: 1000 },
+      { kind: "in", tripId: "b", km: 1052, extraFen: 0 },
+    ],
+  )
+  expect(shown.map(({ lastKm }) => lastKm)).toEqual([1052, 1000, 950])
+})
+
 it("goes from door to door by unsent ticks, and names whom the car has passed by", () => {
   const rideOf = (requestId: string) => ({ requestId, leg: "OUT" }) as const
   const stops = [true, false].flatMap((boards) =>

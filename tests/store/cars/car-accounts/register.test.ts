@@ -542,3 +542,22 @@ test("a statement names the month's trips without mileage, in its summary and on
   accepted(await record(tripId, { outKm: "1000", inKm: "1048" }))
   expect(await notes({})).toBeNull()
 })
+
+test("readings follow each other as the trips were driven, not as they were planned", async () => {
+  const { admin, vehicle, gao, dispatch, linkOf } = await office()
+  const trips = [await dispatch(at("11:00"), gao), await dispatch(at("08:00"), gao), await dispatch(at("16:00"), gao)]
+  accepted(await setDriverLink(admin, { personId: vehicle.driver.personId, wanted: true }, EVENING))
+  const driver = await driverOfLink(await linkOf(vehicle.driver.personId))
+  const proposed: (number | null)[] = []
+  for (const [nth, tripId] of trips.entries()) {
+    const out = at(`${10 + nth}:00`)
+    const back = at(`${10 + nth}:50`)
+    const km = 1000 + nth * 48
+    proposed.push((await driverView(driver, out)).trips.find(({ id }) => id === tripId).lastKm)
+    accepted(await takeDriverEntry(driver, { nonce: `out${nth}`, at: out, deed: { kind: "out", tripId, km } }, out))
+    const deed = { kind: "in", tripId, km: km + 48, extraFen: 0 } as const
+    accepted(await takeDriverEntry(driver, { nonce: `in${nth}`, at: back, deed }, back))
+  }
+  expect.soft(proposed).toEqual([null, 1048, 1096])
+  for (const tripId of trips) expect((await sheetOf(db(), tripId)).doubts).toEqual([])
+})
