@@ -115,7 +115,9 @@ export function meetingNoticeWords(
   const { address = "" } = plan.rooms.find(({ id }) => id === meeting.roomId) ?? {}
   const place = placeIn(plan, meeting) || t("meeting.placeOpen")
   const chairs = plan.people.filter(({ id }) => meeting.chair.includes(id)).map(({ name }) => name)
-  const agenda = meeting.agenda.map(({ title }, index) => `${index + 1}. ${title}`)
+  const agenda = meeting.agenda.map(
+    ({ title, speaker }, index) => `${index + 1}. ${speaker ? t("meeting.reported", { title, speaker }) : title}`,
+  )
   const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
   const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const details = [

@@ -236,3 +236,9 @@ test.each([
   const asked = await askLeave(delegate, leaveFields.parse({ scope: "event", reason: "出差" }), 1, clock.now())
   expect(codeOf(asked)).toBe("replies_closed")
 })
+
+test("the unit reads who reports on an item", async () => {
+  const { page, move } = await meetingWith("水利局", "2027-04-20")
+  await move({ from: "09:30", agenda: "听取情况汇报（报告人：王甲）\n座谈" })
+  expect(await textOf(await page())).toContain("1. 听取情况汇报（报告人：王甲）\n2. 座谈\n")
+})
