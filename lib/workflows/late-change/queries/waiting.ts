@@ -42,12 +42,16 @@ const lapsedIn = (eventIds: readonly string[]): Promise<Lapsed[]> => db().$query
 const comesTo = (presence: Presence, who: string, meetingId: string, startsAt: string | null): boolean =>
   absentOf([who], presence, { meetingId, startsAt: startsAt === null ? null : new Date(startsAt) }).length === 0
 
-/** The late changes whose ground has gone. Their undo gives seats and roles back, and sends that for publication. */
+/** The late changes whose ground has gone, unless their meetings are cancelled. Their undo gives seats and roles back, and sends that for publication. */
 async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presence: Presence): Promise<Lapsed[]> {
   const changes = lapsed.filter(({ changeId }) => changeId !== null)
   const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
+  if (changes.length === 0) return []
+  const held = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
   return changes.filter(({ id, who, stands, record }) => {
     const { bar, meetings } = recordFormat.open(record)
+    if (!held.some((meeting) => meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)))
+      return false
     if (stands) return bar !== null && !barred.has(id)
     if (meetings.length === 0) return (presence.get(who) ?? []).every(({ decision }) => decision !== "APPROVED")
     return meetings.every(({ meetingId, startsAt }) => comesTo(presence, who, meetingId, startsAt))

@@ -183,6 +183,11 @@ it("lists somebody who comes after all for the organiser, and their page no long
   await db().presence.updateMany({ where: { participationId: idOf("赵四") }, data: { endedAt: later(11) } })
   expect(await waits()).toMatchObject([{ id: changeId, sentence: "赵四请假后改为出席" }])
   expect((await pageOf(idOf("赵四"))).news).not.toContain("您的请假已登记：全程")
+  const cancel = (cancelledAt: Date | null) =>
+    db().meeting.updateMany({ where: { eventId: session.eventId }, data: { cancelledAt } })
+  await cancel(later(11))
+  expect(await waits(), "nobody comes to cancelled meetings").toEqual([])
+  await cancel(null)
   await undo(changeId)
   expect([await waits(), (await late.seats()).赵四]).toEqual([[], "0/1/2"])
 })
