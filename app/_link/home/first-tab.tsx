@@ -118,7 +118,7 @@ async function meetingCard({ event, entry }: Meeting, words: OwnWords, now: Date
   )
 }
 
-/** The requests for leave from meetings to come, except those that stand on the card of `next` or in the rows of `rest`. */
+/** The requests for leave from meetings to come, except those that stand on the card of `next` or in the rows of `rest`. A refusal is among the things to do. */
 function leaveRows(
   events: readonly OwnEvent[],
   next: Item | null | undefined,
@@ -129,6 +129,7 @@ function leaveRows(
   const onCard = next && "entry" in next ? leaveAt(next.event.leave, next.entry) : undefined
   return events.flatMap(({ link, leave, ahead, part }) =>
     leave
+      .filter(({ decision }) => decision !== "REFUSED")
       .filter((request) => request !== onCard && !listed.includes(request.scope.meetingId ?? ""))
       .filter(({ scope }) =>
         ahead.some(

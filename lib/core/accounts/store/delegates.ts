@@ -1,7 +1,7 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
-import { db, PREPARED } from "@/lib/platform/db"
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
 import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
@@ -54,8 +54,8 @@ export async function delegateByToken(token: string, { polled = false } = {}): P
 }
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */
-export async function acknowledgeVersion(delegate: LinkedDelegate, version: number): Promise<void> {
-  await db().personalLink.updateMany({
+export async function acknowledgeVersion(delegate: DelegateActor, version: number, tx: Tx = db()): Promise<void> {
+  await tx.personalLink.updateMany({
     where: { participationId: delegate.participationId, revokedAt: null, seenVersion: { lt: version } },
     data: { seenVersion: version },
   })

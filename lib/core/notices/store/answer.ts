@@ -1,3 +1,4 @@
+import { acknowledgeVersion } from "@/lib/core/accounts/store/delegates"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
@@ -25,7 +26,12 @@ export const answerNotice = (
   inTransaction(async (tx) => {
     const copy = await noticeCopy(tx, recipientId)
     if (!copy || copy.participationId !== delegate.participationId) return refuse({ code: "no_such_notice" })
-    return answer(tx, delegate, copy, fields, version, now)
+    const answered = await answer(tx, delegate, copy, fields, version, now)
+    // The notice of a small meeting says all that has changed, so whoever answers it knows that.
+    const told = { event: { kind: "meeting" }, notices: { some: { id: copy.notice.id } } }
+    const known = answered.ok ? await tx.planVersion.findFirst({ where: told, select: { number: true } }) : null
+    if (known?.number) await acknowledgeVersion(delegate, known.number, tx)
+    return answered
   })
 
 /** Stores an answer given by telephone, with the name of the user who entered it. */

@@ -200,7 +200,7 @@ test("leave for a later time stays on the home, and a day of approved leave has 
   const decide = (participationId: string, decision: "APPROVED" | "REFUSED") =>
     db().presence.updateMany({ where: { participationId, answer: "LEAVE" }, data: { decision, decidedAt: MORNING } })
   await decide(busy.people.王伟, "REFUSED")
-  expect(await textAt(address)).toContain("请假未获批准")
+  expect(await textAt(address)).toContain("请假申请未获批准")
 
   const meals = async () => (await textAt(`${home}?tab=schedule`)).match(/[午晚]餐/g)
   expect(await meals()).toEqual(["午餐", "晚餐", "午餐"])
