@@ -112,13 +112,13 @@ async function replyPage(
       {handling.replies.toReversed().map((reply) => (
         <Card key={reply.id} title={replyTitle(reply, false, t)}>
           <Shown facts={replyFacts(reply, false, words)} />
+          {reply.promise ? <Shown facts={promiseFacts(reply.promise, today, words)} /> : null}
           {reply.text ? (
             <a href={`${back}?reply=${reply.id}`} className={LINK}>
               {t(scanned.includes(reply) ? "letter.scanned" : "letter.pdf")}
             </a>
           ) : null}
           {formOf(reply)}
-          {reply.promise ? <Shown facts={promiseFacts(reply.promise, today, words)} /> : null}
           {reply.promise?.reports.map((report) => (
             <div key={report.id} className="mb-2 border-line border-l-2 pl-3">
               <Shown facts={reportFacts(report, words)} />

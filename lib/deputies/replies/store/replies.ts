@@ -133,7 +133,8 @@ async function writeReply(
   if (!followed.ok) return followed
   if (!known) await noteAnswered(open)
   await auditHandling(open, known ? "replies.correct" : "replies.reply", { after: { unit: handling.unitName } })
-  if (handling.part !== "assisting" && input.text !== "") await tellAbout(open, known ? "corrected" : "replied")
+  if (handling.part !== "assisting" && input.text !== "")
+    await tellAbout(open, known ? "corrected" : round > 1 ? "repliedAgain" : "replied")
   return accept(null)
 }
 

@@ -2,7 +2,7 @@ import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
-import { tellSigners } from "@/lib/deputies/suggestions/store/tell"
+import { aboutState, tellSigners } from "@/lib/deputies/suggestions/store/tell"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
@@ -12,11 +12,21 @@ import { isLateOpinion } from "../rules/state"
 import { itemText } from "../rules/words"
 import type { OpenHandling } from "./open"
 
-type News = "replied" | "corrected" | "removed" | "reported" | "hard" | "moved" | "key"
+type News = "replied" | "repliedAgain" | "corrected" | "removed" | "reported" | "hard" | "moved" | "key"
 
 /** News of one sort about a part replaces the earlier. */
 const aboutOf = ({ handling }: OpenHandling, news: News): string =>
-  `${news === "corrected" || news === "removed" ? "replied" : news} ${handling.id}`
+  `${news === "repliedAgain" || news === "corrected" || news === "removed" ? "replied" : news} ${handling.id}`
+
+/** What a new state of a part outdates: the hand-over, and the steps that have led to it. */
+async function outdatedBy(open: OpenHandling, news: News): Promise<string[]> {
+  if (news === "key" || news === "removed") return []
+  const { item } = open.handling
+  if (news === "hard") return [aboutState(item)]
+  if (news === "reported") return [aboutOf(open, "replied")]
+  const ended = await open.tx.suggestionAssignment.findMany({ where: { suggestionId: item.id, endedOn: { not: "" } } })
+  return [aboutState(item), aboutOf(open, "hard"), ...ended.map(({ id }) => `moved ${id}`)]
+}
 
 /** The first signer who has rated is not asked to any more. */
 export async function noteRated(open: OpenHandling, news: "replied" | "reported"): Promise<void> {
@@ -34,6 +44,10 @@ export async function tellAbout(
   }: { to?: readonly { personId: string | null }[]; unit?: string } = {},
 ): Promise<void> {
   const { item, dueOn } = open.handling
+  await withdrawAbout(
+    open.tx,
+    (await outdatedBy(open, news)).map((about) => ({ about })),
+  )
   for (const whole of await readItems(open.tx, { id: item.id }))
     await tellSigners(
       open,

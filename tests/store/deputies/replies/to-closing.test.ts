@@ -14,14 +14,17 @@ import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
 import { ledgerPaper, promisesPaper } from "@/lib/deputies/replies/templates/ledgers"
 import { replyLetter } from "@/lib/deputies/replies/templates/letter"
 import { reportSections } from "@/lib/deputies/replies/templates/report"
+import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
 import { deskView } from "@/lib/deputies/suggestions/schema/inputs"
+import { tellFirstSigners } from "@/lib/deputies/suggestions/store/tell"
 import type { UserActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { newsOnHome } from "@/tests/support/home-news"
 import { makeUser } from "@/tests/support/users"
 import { deputy, handed, on, partOf, rated, reply, unitLink } from "./office"
 
@@ -193,4 +196,19 @@ test("the desk's list shows an item as far as its last unit, and moves it from �
     ["办理中", ""],
     ["", "已办结"],
   ])
+})
+
+test("a reply replaces the news of the hand-over, and a second reply is announced as such", async () => {
+  const lan = await deputy(desk, "蓝秀英", "13900000077")
+  const [id] = await handed(desk, [lan], { name: "公路局", part: "alone" })
+  const items = await readItems(db(), { id: (await partOf(id)).item.id })
+  await transaction((tx) => tellFirstSigners({ tx, now: on("2026-04-01") }, items, () => "已交办。"))
+  const news = () => newsOnHome("蓝秀英", on("2026-04-01"))
+  expect(await news()).toContain("已交办")
+  accepted(await reply(desk, id, "2026-04-01"))
+  expect.soft(await news()).toMatch(/^[^\n]*\n[^\n]*公路局已作出答复[^\n]*$/)
+  accepted(await rated(lan, id, "2026-04-01", { result: "dissatisfied", reason: "未修" }))
+  expect.soft(await news()).toBe("")
+  accepted(await reply(desk, id, "2026-04-01"))
+  expect(await news()).toContain("公路局已再次答复")
 })

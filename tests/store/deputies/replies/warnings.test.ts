@@ -180,3 +180,10 @@ test("the second reply's form keeps whom to call, and each form for a rating say
   const page = await pageOf(repliesPage, { personId: wang.personId }, "2026-08-02", id)
   expect(page.match(/作出评价[^<]*/g)).toEqual(["作出评价：第 2 次答复", "作出评价：承诺落实情况"])
 })
+
+test("a promise stands above the form that rates its reply", async () => {
+  const id = await handedTo("住建局")
+  accepted(await reply(desk, id, "2026-06-20", PROMISE))
+  const page = await pageOf(repliesPage, { personId: wang.personId }, "2026-06-21", id)
+  expect(page.match(/年内修路|提交评价/g)).toEqual(["年内修路", "提交评价"])
+})
