@@ -59,6 +59,8 @@ export type Change = {
   readonly now: Date
   /** It does not come from the desk, and no version carries what its answers tell: they tell people themselves. */
   readonly atOnce?: true
+  /** A version is being published, and `before` has the hours of the last one. Its moves may have been answered when they were made. */
+  readonly isPublishing?: boolean
   /** The person, seat, meeting or room that it is about. */
   readonly subject: Named
   readonly before: EventState

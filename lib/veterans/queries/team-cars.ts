@@ -1,5 +1,6 @@
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
+import { LIVE_STATES } from "@/lib/cars/cars/schema/request"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { minuteOfDay, type Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -13,7 +14,7 @@ export async function carsOfTeam(tx: Tx, teamId: string, zone: Zone): Promise<Re
   const requests = await servedRequests(tx, {
     originKind: TEAM_ORIGIN,
     originKey: { startsWith: `${teamId} ` },
-    state: { in: ["WAITING", "APPROVED"] },
+    state: { in: LIVE_STATES },
   })
   return Object.fromEntries(
     requests.map(({ originKey, rides: [ride] }): [string, Car | null] => [

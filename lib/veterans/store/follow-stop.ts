@@ -42,7 +42,7 @@ async function requestsOfStop(following: Following) {
 }
 
 const cancel = async ({ tx, actor, now }: Following, request?: ServedRequest): Followed =>
-  request ? cancelRequest(tx, actor, { requestId: request.id }, now) : accept(null)
+  request ? cancelRequest(tx, actor, { requestId: request.id, evenIfDriven: true }, now) : accept(null)
 
 /** A stop needs no car any more. It gives up all that is not driven, or only the way home of somebody who has come, or nothing of theirs. */
 export async function releaseStop(following: Following, what: "all" | "wayHome" | "unlessFetched"): Followed {

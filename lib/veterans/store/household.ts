@@ -66,7 +66,7 @@ async function leaveRides(open: OpenRoll, late: Veteran, putOff: readonly Appoin
       riderIds.length + groupCount === 0
         ? await cancelRequest(tx, actor, { requestId }, now)
         : await changeRequest(tx, actor, { requestId, riderIds }, now)
-    if (!changed.ok) return changed
+    if (!changed.ok && changed.refusal.code !== "car_request_driven") return changed
   }
   return accept(null)
 }

@@ -79,7 +79,8 @@ async function needsOf({ tx, now }: Writing, baseId: string): Promise<Map<string
 
 /** Cancels a request and forgets what it asked, so that the same need asks anew when it comes back. */
 async function release({ tx, actor, now }: Writing, key: string, request: ServedRequest): Promise<void> {
-  if (isLive(request) && !(await cancelRequest(tx, actor, { requestId: request.id }, now)).ok) return
+  if (isLive(request) && !(await cancelRequest(tx, actor, { requestId: request.id, evenIfDriven: true }, now)).ok)
+    return
   if (request.originKey !== key) await tx.carRequest.update({ where: { id: request.id }, data: { originKey: key } })
 }
 

@@ -8,7 +8,8 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { formOfRequest } from "@/lib/cars/cars/rules/form"
 import { isShuttled } from "@/lib/cars/cars/rules/offers"
-import { isLive, legsOf, tripOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { legsDriven } from "@/lib/cars/cars/rules/progress"
+import { isLive, leftToCancel, legsOf, tripOf, whoOf } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import { RequestDialog } from "../_components/request-form"
 import { followMeetingAction, withdrawCarRequestAction } from "../actions"
@@ -71,6 +72,7 @@ function Buttons({ desk, request }: Props) {
   const about = whoOf(request)
   const isOver = legsOf(request).every((leg) => tripOf(plan.trips, { requestId: request.id, leg })?.state === "DONE")
   const mayChange = changeable.includes(request.id) && !isOver
+  const left = leftToCancel(request, legsDriven(plan, request.id))
   const onDone = desk.sayToCall
   return (
     <div className="flex flex-wrap gap-1.5">
@@ -100,14 +102,14 @@ function Buttons({ desk, request }: Props) {
           payerName={request.payerName}
         />
       ) : null}
-      {mayChange && request.state !== "CANCELLED" ? (
+      {mayChange && request.state !== "CANCELLED" && left !== "nothing" ? (
         <FormDialog
-          label={t("request.withdraw")}
+          label={t(left === "all" ? "request.withdraw" : "request.withdrawBack")}
           about={about}
           size="sm"
           lead={t("request.withdrawLead")}
-          submit={t("request.withdrawSubmit")}
-          done={t("request.withdrawn")}
+          submit={t(left === "all" ? "request.withdrawSubmit" : "request.withdrawBack")}
+          done={t(left === "all" ? "request.withdrawn" : "request.withdrawnBack")}
           action={withdrawCarRequestAction}
           fixed={seenOf(request)}
           onDone={onDone}

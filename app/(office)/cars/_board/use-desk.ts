@@ -15,7 +15,7 @@ import { judgeDraft } from "@/lib/cars/cars/rules/judge"
 import { followedBy } from "@/lib/cars/cars/rules/moves"
 import type { Posed } from "@/lib/cars/cars/rules/problem"
 import { problemAfter, proposalOf, withOwnCar } from "@/lib/cars/cars/rules/replan"
-import { tripOf } from "@/lib/cars/cars/rules/rides"
+import { isLive, tripOf } from "@/lib/cars/cars/rules/rides"
 import { type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { useDone } from "../_components/use-done"
@@ -59,9 +59,7 @@ export function useDesk(
       ? plan.trips.some(({ id }) => id === chosen.tripId)
       : plan.requests.some(
           ({ id, state, shape }) =>
-            id === chosen.requestId &&
-            ["WAITING", "APPROVED"].includes(state) &&
-            (chosen.leg === "OUT" || shape !== "ONE_WAY"),
+            id === chosen.requestId && isLive({ state }) && (chosen.leg === "OUT" || shape !== "ONE_WAY"),
         ))
   const subject = stands ? chosen : null
 

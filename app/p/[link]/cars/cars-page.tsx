@@ -7,7 +7,7 @@ import { Choice, DayOrTime, Fold, Hidden, Line, Send } from "@/components/ui/lin
 import { LinkForm } from "@/components/ui/link-form"
 import { ownCars } from "@/lib/cars/cars/queries/own"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
-import { legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
+import { headsOf, leftToCancel, legsBegun, legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
 import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { oneRequestInput, ownRequestInput, REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
 import { askOwnCar, type LinkedRider, leaveOwnRide } from "@/lib/cars/cars/store/own"
@@ -25,6 +25,9 @@ export type CarsReader = { readonly rider: LinkedRider; readonly home: string }
 function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Zone; locale: Locale }) {
   const t = wordsFor(locale, "cars")
   const when = (minute: number): string => dayAndTime(fromMinutes(minute), zone, locale)
+  const left = leftToCancel(request, legsBegun(request))
+  // Those who were driven together stay on one request.
+  const mayLeave = left === "all" || (left === "wayBack" && headsOf(request) === 1)
   return (
     <section className={CARD}>
       <h2 className="m-0 font-semibold text-[1em]">
@@ -34,9 +37,12 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
         const ride = request.rides.find((served) => served.leg === leg)
         const wanted = leg === "OUT" ? request.at : (request.backAt ?? request.at)
         const lacking = request.state === "APPROVED" ? t("states.unserved") : t(`states.${request.state}`)
+        const isDue = !ride && leg === "OUT" && request.arrive
+        const progress = ride && ride.progress !== "ahead" ? t(`own.${ride.progress}`) : ""
+        const time = isDue ? t("own.due", { when: when(wanted) }) : when(ride?.pickUpAt ?? wanted)
         return (
           <p key={leg} className="m-0 py-1">
-            {t(`legs.${leg}`)} {when(ride?.pickUpAt ?? wanted)} ·{" "}
+            {t(`legs.${leg}`)} {[time, progress].filter(Boolean).join(" · ")} ·{" "}
             {ride
               ? [vehicleTitle({ name: ride.vehicleName, plate: ride.plate }), ride.driverName].filter(Boolean).join(" ")
               : lacking}{" "}
@@ -49,8 +55,8 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
         )
       })}
       {request.returnReason ? <p className="m-0 py-1 text-ink-2">{request.returnReason}</p> : null}
-      {mayLeaveRide(request, toMinutes(clock.now())) ? (
-        <Fold title={t("own.leave")}>
+      {mayLeave && mayLeaveRide(request, toMinutes(clock.now())) ? (
+        <Fold title={t(left === "all" ? "own.leave" : "own.leaveBack")}>
           <LinkForm name={`leave ${request.id}`}>
             <Hidden values={{ requestId: request.id }} />
             <Send>{t("own.confirmLeave")}</Send>

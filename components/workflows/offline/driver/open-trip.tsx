@@ -31,6 +31,7 @@ export function OpenTrip({ trip, phone, isNext }: Props & { isNext: boolean }) {
           .join(" · ")}
       </p>
       {door ? <NextDoor trip={trip} phone={phone} stop={door} /> : null}
+      {trip.stops.length === 0 ? <h2 className="m-0 font-bold text-xl">{t("phone.turnBack")}</h2> : null}
       {brokenAt === undefined ? (
         <PassedBy trip={trip} />
       ) : (

@@ -53,7 +53,9 @@ export function TripLine({ trip, phone, isUnsent, onOpen }: Props & { isUnsent: 
         ) : null}
         <div className="min-w-0 flex-1">
           <span className={trip.state === "CANCELLED" ? "block text-ink-2 line-through" : "block"}>
-            {[`${when(trip.stops[0]?.at ?? trip.from)} ${routeOf(trip)}`, ridersOf(trip)].filter(Boolean).join(" · ")}
+            {[`${when(trip.stops[0]?.at ?? trip.from)} ${routeOf(trip) || t("register.turnedBack")}`, ridersOf(trip)]
+              .filter(Boolean)
+              .join(" · ")}
           </span>
           <span className="text-[14px] text-ink-2">{status}</span>
         </div>

@@ -1,5 +1,5 @@
 import { planOf } from "@/lib/cars/cars/queries/plan"
-import { holdVehicle } from "@/lib/cars/cars/store/holds"
+import { holdVehicle, releaseVehicle } from "@/lib/cars/cars/store/holds"
 import { noteFinished, noteSetOut } from "@/lib/cars/cars/store/tell"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
 import { renewHolds } from "@/lib/cars/cars/store/write"
@@ -79,11 +79,13 @@ export async function storeRecord({ tx, now }: Writing, trip: TripSheet, values:
 
 /**
  * Removes a trip's record. A dispatched trip is planned again, and refuses as `holdVehicle` when its time has been given to another
- * meanwhile. One that was entered afterwards is cancelled.
+ * meanwhile. One that was entered afterwards is cancelled, and so is one that is out and has lost its riders.
  */
 export async function removeRecord({ tx, now }: Writing, trip: TripSheet): Promise<Outcome<null>> {
   await tx.tripRecord.deleteMany({ where: { tripId: trip.id } })
-  if (trip.ticket === "") {
+  const isEmptied = trip.state === "UNDER_WAY" && trip.stops.length === 0
+  if (isEmptied) await releaseVehicle(tx, TRIP, [trip.id])
+  if (trip.ticket === "" || isEmptied) {
     await tx.trip.update({ where: { id: trip.id }, data: { state: "CANCELLED", revision: { increment: 1 } } })
     await tx.carRequest.updateMany({ where: { stops: { some: { tripId: trip.id } } }, data: { state: "CANCELLED" } })
     return accept(null)

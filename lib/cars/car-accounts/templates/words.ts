@@ -33,9 +33,10 @@ type SheetStop = TripSheet["stops"][number]
 export const stopText = (t: Words, { kind, who, brokenOff, resumes }: SheetStop): string =>
   t(`slip.${resumes ? "resumed" : brokenOff && kind === "DROP_OFF" ? "brokenOff" : kind}`, { who })
 
-/** Where a trip was broken off, or takes over from one that was; "" for any other. */
-export const breakText = (t: Words, { stops }: TripSheet, locale: Locale): string =>
-  phrases(
+/** Where a trip was broken off or takes over from one that was, or that it has lost its riders on the road; "" for any other. */
+export function breakText(t: Words, { stops }: TripSheet, locale: Locale): string {
+  if (stops.length === 0) return t("register.turnedBack")
+  return phrases(
     [
       ...new Set(
         stops.map(({ kind, place, brokenOff, resumes }) =>
@@ -49,6 +50,7 @@ export const breakText = (t: Words, { stops }: TripSheet, locale: Locale): strin
     ],
     locale,
   )
+}
 
 /** "崔毅 36.00、高远 36.00" */
 export const sharesText = (t: Words, trip: TripSheet, locale: Locale): string =>

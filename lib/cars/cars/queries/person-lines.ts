@@ -40,6 +40,8 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
       JOIN "Place" start ON start.id = pick."placeId" JOIN "Place" goal ON goal.id = arrival."placeId"
       LEFT JOIN "Driver" driver ON driver.id = trip."driverId" LEFT JOIN "Person" driving ON driving.id = driver."personId"
     WHERE rider."personId" = place."personId" AND trip.state IN ('PLANNED', 'UNDER_WAY') AND arrival.at > ${now}
+      AND request.state <> 'CANCELLED' AND NOT EXISTS (SELECT FROM "StopTick" tick
+        WHERE (tick."tripId", tick."requestId", tick.leg, tick.kind) = (trip.id, request.id, pick.leg, 'DROP_OFF'))
   UNION ALL SELECT CASE request.state WHEN 'WAITING' THEN 'waiting' WHEN 'RETURNED' THEN 'returned' ELSE 'unserved' END,
       ${inMinutes(Prisma.sql`request.at`)}, '', goal.name, '', request."returnReason"
     FROM "CarRider" rider JOIN "CarRequest" request ON request.id = rider."requestId" JOIN "Place" goal ON goal.id = request."toId"
@@ -49,6 +51,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   UNION ALL SELECT 'drive', ${inMinutes(Prisma.sql`trip."startsAt"`)}, ${firstPlace("PICK_UP")}, ${firstPlace("DROP_OFF")}, vehicle.name, ''
     FROM "Driver" driver JOIN "Trip" trip ON trip."driverId" = driver.id JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"
     WHERE driver."personId" = place."personId" AND trip.state IN ('PLANNED', 'UNDER_WAY') AND trip."endsAt" > ${now}
+      AND EXISTS (SELECT FROM "TripStop" halt WHERE halt."tripId" = trip.id)
   ORDER BY 2, 1, 4, 5 LIMIT 12`
 
 export const isOfPerson = true

@@ -82,7 +82,7 @@ function handoverFor(context: TripContext, trips: readonly PlannedTrip[], pickUp
 
 function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: PlannedTrip): Shared[] {
   const broken = brokenParts(context, trips, trip)
-  if (trip.to <= context.now) return broken
+  if (trip.to <= context.now || trip.stops.length === 0) return broken
   const resumed = pickUpsOf(trip).filter((stop) => strandedAt({ trips }, stop))
   const car = context.vehicles.find(({ id }) => id === trip.vehicleId)
   const vehicle = car ? vehicleTitle(car) : ""
@@ -143,6 +143,12 @@ function withRequestKept({ requests, zone }: TripContext, personId: string, diff
   return { ...difference, news: "changed", until: Math.max(until, endOfDayAt(at, zone)), sentence: kept }
 }
 
+/** A trip that stands without a stop has lost its riders on the road. Its driver is told to turn back. */
+function withTurningBack(trips: readonly PlannedTrip[], difference: Difference): Difference {
+  const isEmptied = trips.some(({ id, stops }) => id === difference.key && stops.length === 0)
+  return isEmptied ? { ...difference, sentence: { ...difference.sentence, key: "mail.turnBack" } } : difference
+}
+
 /**
  * What each person is told once the trips are these. A ride that still has its trip is over and not cancelled, although it is no longer ahead.
  * The context also has the requests that have lost their trips.
@@ -161,7 +167,7 @@ export function tripNews(
         personId,
         own
           .filter(({ news, key }) => news !== "lost" || !rides.get(key)?.includes(personId))
-          .map((difference) => withRequestKept(context, personId, difference)),
+          .map((difference) => withRequestKept(context, personId, withTurningBack(trips, difference))),
       ] as const,
   )
   return new Map(all.filter(([, own]) => own.length > 0))

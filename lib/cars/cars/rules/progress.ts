@@ -1,6 +1,6 @@
-import { PRIVATE_ORIGIN } from "../schema/request"
+import { LEGS, type Leg, PRIVATE_ORIGIN } from "../schema/request"
 import type { CarPlan, Progress, RideKey, Stop, Trip } from "../schema/trip"
-import { requestIn, stopsOf } from "./rides"
+import { requestIn, stopsOf, tripOf } from "./rides"
 
 // Where the riders of a trip are. Every rule that changes a day from its middle asks here.
 
@@ -55,6 +55,10 @@ export const isAboutToLeave = (trip: Trip, now: number): boolean =>
 /** A ride that can no longer change. Somebody who is aboard only by the clock can still be taken off: the clerk may know better. */
 export const isDriven = (trip: Trip | undefined, key: RideKey, now: number): boolean =>
   trip !== undefined && (reportedProgress(trip, key) !== "ahead" || presumedProgress(trip, key, now) === "over")
+
+/** The ways of a request that can no longer change. */
+export const legsDriven = ({ trips, now }: Pick<CarPlan, "trips" | "now">, requestId: string): Leg[] =>
+  LEGS.filter((leg) => isDriven(tripOf(trips, { requestId, leg }), { requestId, leg }, now))
 
 /** How many stops at the head of a trip are behind it. Nothing is put before those. */
 export const stopsPassed = (trip: Trip, now: number): number =>

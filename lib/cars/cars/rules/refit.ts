@@ -3,7 +3,7 @@ import type { CarPlan, Draft, RideKey } from "../schema/trip"
 import { warningsOf } from "./effects"
 import { joined, placeRide, planAfter, takeOff } from "./moves"
 import { placesOf } from "./onward"
-import { isDriven } from "./progress"
+import { isDriven, legsDriven } from "./progress"
 import { dayIn, headsOf, legsOf, requestIn, seatsOf, tripOf } from "./rides"
 
 /** The plan with a request as it is going to be. */
@@ -16,9 +16,14 @@ export const withRequest = (plan: CarPlan, request: CarRequest): CarPlan => ({
 export const isSameJourney = (plan: Pick<CarPlan, "zone">, before: Wish, after: Wish): boolean =>
   `${placesOf(before)}` === `${placesOf(after)}` && dayIn(plan, before.at) === dayIn(plan, after.at)
 
-/** Whether the register and the accounts would name somebody else. */
-export const changesBooks = (before: Wish, after: Wish): boolean =>
-  before.payer?.id !== after.payer?.id || `${before.riderIds.toSorted()}` !== `${after.riderIds.toSorted()}`
+/** Whether the register would name other riders for a ride that is driven, or the accounts another payer for a finished trip. */
+export function changesBooks(plan: CarPlan, before: CarRequest, after: Wish): boolean {
+  const isBooked = LEGS.some((leg) => tripOf(plan.trips, { requestId: before.id, leg })?.state === "DONE")
+  const hasOtherRiders = `${before.riderIds.toSorted()}` !== `${after.riderIds.toSorted()}`
+  return (
+    (isBooked && before.payer?.id !== after.payer?.id) || (hasOtherRiders && legsDriven(plan, before.id).length > 0)
+  )
+}
 
 /** The rides that a changed wish makes other than they were. */
 export function changedLegs(before: Wish, after: Wish): Leg[] {

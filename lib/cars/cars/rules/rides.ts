@@ -2,8 +2,8 @@ import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
-import { type CarRequest, type Leg, OWN_ORIGINS, PRIVATE_ORIGIN, type Wish } from "../schema/request"
-import type { CarPlan, Draft, PlannedTrip, RideKey, Stop, Trip } from "../schema/trip"
+import { type CarRequest, type Leg, LIVE_STATES, OWN_ORIGINS, PRIVATE_ORIGIN, type Wish } from "../schema/request"
+import type { CarPlan, Draft, PlannedTrip, Progress, RideKey, Stop, Trip } from "../schema/trip"
 import { extraSeats, minutesAt, onlyLeaves } from "./needs"
 import { lastPlaceOf } from "./onward"
 import { driveIn } from "./roads"
@@ -30,7 +30,7 @@ export const isRide = (key: RideKey) => (other: RideKey) =>
 export const headsOf = (wish: Pick<Wish, "riderIds" | "groupCount">): number => wish.riderIds.length + wish.groupCount
 export const seatsOf = (wish: Wish): number => headsOf(wish) + extraSeats(wish)
 export const legsOf = ({ shape }: Pick<Wish, "shape">): Leg[] => (shape === "ONE_WAY" ? ["OUT"] : ["OUT", "BACK"])
-export const isLive = ({ state }: Pick<CarRequest, "state">): boolean => state === "WAITING" || state === "APPROVED"
+export const isLive = ({ state }: Pick<CarRequest, "state">): boolean => LIVE_STATES.includes(state)
 export const dayIn = ({ zone }: Pick<CarPlan, "zone">, minute: number): string => dayOf(fromMinutes(minute), zone)
 
 /** "崔毅、高远", "调研组". */
@@ -123,6 +123,16 @@ export function isWayHome(request: Journey, kin: readonly Journey[]): boolean {
 /** Riders may themselves give up a ride to come, unless another noun has arranged it. */
 export const mayLeaveRide = (request: CarRequest, now: number): boolean =>
   isLive(request) && OWN_ORIGINS.includes(request.originKind) && (request.backAt ?? request.at) > now
+
+/** The ways whose riders are reported to have got in or out. */
+export const legsBegun = ({ rides }: { rides: readonly { leg: Leg; progress: Progress }[] }): Leg[] =>
+  rides.filter(({ progress }) => progress !== "ahead").map(({ leg }) => leg)
+
+/** What cancelling a request gives up, once the ways `begun` are driven: those stay. */
+export function leftToCancel(request: Pick<Wish, "shape">, begun: readonly Leg[]): "all" | "wayBack" | "nothing" {
+  if (begun.length === 0) return "all"
+  return request.shape === "ONE_WAY" || begun.includes("BACK") ? "nothing" : "wayBack"
+}
 
 /** Where a ride gets in and out on a trip. */
 export function stopsOf({ stops }: Pick<PlannedTrip, "stops">, key: RideKey): { pickUp: Stop; dropOff: Stop } | null {

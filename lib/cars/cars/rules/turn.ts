@@ -4,6 +4,7 @@ import { type CarPlan, NO_CHANGE } from "../schema/trip"
 import { ruleWantsApproval } from "./approval"
 import { loadRefusal } from "./judge"
 import { placesOf } from "./onward"
+import { legsDriven } from "./progress"
 import { changedLegs, changesBooks, isSameJourney } from "./refit"
 import { isLive, seatsOf, tripOf, tripsWith, whoOf } from "./rides"
 
@@ -29,8 +30,9 @@ export function turnRefusal(
   const moved = changedLegs({ ...before, riderIds: after.riderIds, groupCount: after.groupCount }, after)
     .map((leg) => tripOf(others, { requestId: after.id, leg })?.state)
     .filter(Boolean)
-  const isBooked = others.some(({ state }) => state === "DONE")
-  if (moved.some((state) => state !== "PLANNED") || (isBooked && changesBooks(before, after)))
+  const staying = { ...plan, trips: others }
+  const endsDriven = isLive(before) && !isLive(after) && legsDriven(staying, after.id).length > 0
+  if (moved.some((state) => state !== "PLANNED") || endsDriven || changesBooks(staying, before, after))
     return { code: "car_request_driven" }
   const losesGround = !isLive(after) || (before.approvedByName !== "" && after.approvedByName === "")
   if (moved.length > 0 || (losesGround && others.some(({ state }) => state === "PLANNED")))

@@ -8,6 +8,8 @@ export type RequestShape = (typeof REQUEST_SHAPES)[number]
 /** WAITING: for the approver. APPROVED: also when it needs no approval. RETURNED: sent back with a reason. */
 export const REQUEST_STATES = ["WAITING", "APPROVED", "RETURNED", "CANCELLED"] as const
 type RequestState = (typeof REQUEST_STATES)[number]
+/** The states of a request that is still wanted. */
+export const LIVE_STATES: RequestState[] = ["WAITING", "APPROVED"]
 export const LEGS = ["OUT", "BACK"] as const
 export type Leg = (typeof LEGS)[number]
 

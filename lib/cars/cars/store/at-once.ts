@@ -1,9 +1,13 @@
 import type { AtOnce } from "@/lib/core/contracts/at-once"
 import { onChange } from "./on-change"
+import { UNTIED } from "./on-change-untied"
 
 export const atOnce: AtOnce = {
   ...onChange.rides,
-  servesMeetings: async (eventId, tx) => (await tx.carRequest.count({ where: { meeting: { eventId } } })) > 0,
+  async servesMeetings(eventId, tx) {
+    const ofListed = { ...UNTIED, riders: { some: { person: { participations: { some: { eventId } } } } } }
+    return (await tx.carRequest.count({ where: { OR: [{ meeting: { eventId } }, ofListed] } })) > 0
+  },
   async servedPeople(eventId, tx) {
     const person = { OR: [{ rides: { some: {} } }, { driver: { isNot: null } }] }
     return (await tx.participation.findMany({ where: { eventId, person }, select: { id: true } })).map(({ id }) => id)

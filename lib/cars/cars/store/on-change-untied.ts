@@ -1,54 +1,80 @@
+import { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
 import type { AnswerLine, Change, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { fromMinutes } from "@/lib/kernel/interval"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { textIn } from "@/lib/kernel/worded"
 import { dayAndTime, midnightOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import { requestsOf } from "../queries/requests"
+import { servedRequests } from "../queries/requests"
 import { carRuleOf } from "../queries/rule"
-import { whoOf } from "../rules/rides"
-import type { CarRequest } from "../schema/request"
+import { legsBegun, whoOf } from "../rules/rides"
+import { type CarRequest, LIVE_STATES } from "../schema/request"
+import { requestSubject } from "./requests"
 import { tellAboutCars } from "./tell"
 
 const say = wordsOf("cars")
 
-type Untied = { readonly request: CarRequest; readonly line: AnswerLine }
+/** The action under which the log has a warning, with the moves that it was about. */
+const WARN = "car_request.warn"
+const warning = z.object({ _moves: z.array(z.string()) })
 
-/** A ride that somebody has asked for themselves may be for a meeting that moves, although nothing ties it to that. */
-export async function leftBehind({ before, moved, event, now }: Change, tx: Tx): Promise<Untied[]> {
-  const spans = before.meetings.flatMap(({ id, from, to, cancelled }) =>
-    from !== null &&
-    to !== null &&
-    !cancelled &&
-    moved.some((other) => other.id === id && (other.cancelled || other.from !== from || other.to !== to))
-      ? { at: { gte: midnightOf(fromMinutes(from), event.zone), lte: fromMinutes(to) } }
-      : [],
-  )
-  if (spans.length === 0) return []
-  const own = await requestsOf(tx, {
-    state: { in: ["WAITING", "APPROVED"] },
-    originKind: "link",
-    meetingId: null,
-    at: { gt: now },
-    OR: spans,
+/** The requests that people have made for themselves, and that nothing ties to a meeting. */
+export const UNTIED: Prisma.CarRequestWhereInput = { state: { in: LIVE_STATES }, originKind: "link", meetingId: null }
+
+type Untied = { readonly request: CarRequest; readonly line: AnswerLine; readonly moves: readonly string[] }
+
+/** Each meeting that leaves its hours: a mark of where it goes, and the minutes in which a ride to it would have been. */
+const movesOf = ({ before, moved, event }: Change): { mark: string; from: number; to: number }[] =>
+  before.meetings.flatMap(({ id, from, to, cancelled }) => {
+    const after = moved.find((other) => other.id === id)
+    if (!after || from === null || to === null || cancelled) return []
+    if (!after.cancelled && after.from === from && after.to === to) return []
+    const mark = [id, after.from, after.to, after.cancelled].join()
+    return { mark, from: toMinutes(midnightOf(fromMinutes(from), event.zone)), to }
   })
-  return own
+
+/**
+ * A ride that somebody has asked for themselves may be for a meeting that moves, although nothing ties it to that. A move that was
+ * warned of when it was made is not warned of again when it is published.
+ */
+export async function leftBehind(change: Change, tx: Tx): Promise<Untied[]> {
+  const { before, event, now, isPublishing } = change
+  const all = movesOf(change)
+  if (all.length === 0) return []
+  const spans = all.map(({ from, to }) => ({ at: { gte: fromMinutes(from), lte: fromMinutes(to) } }))
+  const own = (await servedRequests(tx, { ...UNTIED, at: { gt: now }, OR: spans }))
+    .filter((request) => legsBegun(request).length === 0)
     .filter(({ riderIds }) => before.participants.some(({ personId }) => riderIds.includes(personId)))
-    .map((request) => {
-      const words = say((t, locale) =>
-        t("change.untied", { who: whoOf(request), when: dayAndTime(fromMinutes(request.at), event.zone, locale) }),
-      )
-      return { request, line: { key: request.id, tone: "warning", words } }
-    })
+  const about = { subjectKind: "car_request", subjectId: { in: own.map(({ id }) => id) }, action: WARN }
+  const earlier = isPublishing && own.length > 0 ? await tx.auditEntry.findMany({ where: about }) : []
+  return own.flatMap((request): Untied[] => {
+    const known = earlier.flatMap(({ subjectId, after }) =>
+      subjectId === request.id ? (warning.safeParse(after).data?._moves ?? []) : [],
+    )
+    const moves = all.filter(({ from, to }) => from <= request.at && request.at <= to).map(({ mark }) => mark)
+    if (moves.every((mark) => known.includes(mark))) return []
+    const pickUpAt = request.rides.find(({ leg }) => leg === "OUT")?.pickUpAt
+    const words = say((t, locale) =>
+      t("change.untied", {
+        who: whoOf(request),
+        when: dayAndTime(fromMinutes(pickUpAt ?? request.at), event.zone, locale),
+        isDue: String(pickUpAt === undefined && request.arrive),
+      }),
+    )
+    return [{ request, moves, line: { key: request.id, tone: "warning", words } }]
+  })
 }
 
 /** Warns the riders and the dispatcher. */
-export async function tellOfUntied({ tx, now }: Writing, untied: readonly Untied[]): Promise<void> {
+export async function tellOfUntied({ tx, actor, now }: Writing, untied: readonly Untied[]): Promise<void> {
   if (untied.length === 0) return
   const dispatcher = await tx.user.findUnique({ where: { id: (await carRuleOf(tx)).dispatcherId ?? "" } })
-  for (const { request, line } of untied) {
+  for (const { request, line, moves } of untied) {
     const personIds = [...request.riderIds, ...(dispatcher?.personId ? [dispatcher.personId] : [])]
     const whole = { about: request.id, until: request.at }
     await tellAboutCars(tx, { personIds, lines: (locale) => [textIn(line.words, locale)], whole }, now)
+    await writeAudit(tx, actor, { action: WARN, subject: requestSubject(request), after: { _moves: [...moves] } })
   }
 }

@@ -19,15 +19,15 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { fleetOf } from "../queries/fleet"
 import { daySpan, planOf } from "../queries/plan"
-import { requestsOf, servedRequests } from "../queries/requests"
+import { type ServedRequest, servedRequests } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
 import { judgeDraft } from "../rules/judge"
 import { fallsInLeave } from "../rules/leave"
 import { changesVenue, type MeetingSlot, timesFollowing } from "../rules/meeting"
 import { planAfter, takeOff } from "../rules/moves"
 import { refitted } from "../rules/refit"
-import { isLive, legsOf, mayLeaveRide, tripOf, tripsAfter, whoOf } from "../rules/rides"
-import type { CarRequest } from "../schema/request"
+import { isLive, legsBegun, legsOf, mayLeaveRide, tripOf, tripsAfter, whoOf } from "../rules/rides"
+import { type CarRequest, LIVE_STATES } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
 import { keptRequests, vehiclesBack } from "./on-change-trips"
@@ -40,7 +40,6 @@ import { writeDraft } from "./write"
 // Those on the event's list hear of it with the published change. Drivers and other riders are not on that list, and hear at once.
 
 const say = wordsOf("cars")
-const LIVE = { state: { in: ["WAITING", "APPROVED"] } }
 
 type Step = {
   readonly request: CarRequest
@@ -53,6 +52,11 @@ type Step = {
 const listedRiders = ({ before, atOnce }: Change, { riderIds }: CarRequest) =>
   atOnce ? [] : before.participants.filter(({ personId }) => riderIds.includes(personId))
 
+function driven(request: CarRequest): Step {
+  const words = say((t) => t("change.driven", { who: whoOf(request) }))
+  return { request, line: { key: request.id, tone: "warning", words }, told: [], run: null }
+}
+
 async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): Promise<MeetingSlot | null> {
   const meeting = moved.find(({ id }) => id === meetingId)
   if (!meeting || meeting.cancelled || meeting.from === null || meeting.to === null) return null
@@ -61,7 +65,7 @@ async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): P
 }
 
 /** A request follows its meeting, and keeps its car if that fits. The others of `all` that go to it move too, and are not in its way. */
-async function following(change: Change, request: CarRequest, all: readonly CarRequest[], tx: Tx): Promise<Step[]> {
+async function following(change: Change, request: ServedRequest, all: readonly CarRequest[], tx: Tx): Promise<Step[]> {
   const slot = await slotAfter(change, request.meetingId, tx)
   const times = slot ? timesFollowing(request, slot) : request
   const place =
@@ -75,10 +79,7 @@ async function following(change: Change, request: CarRequest, all: readonly CarR
   const trips = rides.flatMap((ride) => tripOf(plan.trips, ride) ?? [])
   const who = whoOf(request)
   const key = request.id
-  if (trips.some(({ state }) => state !== "PLANNED")) {
-    const line = { key, tone: "warning", words: say((t) => t("change.driven", { who })) } as const
-    return [{ request, line, told: [], run: null }]
-  }
+  if (trips.some(({ state }) => state !== "PLANNED") || legsBegun(request).length > 0) return [driven(request)]
   const fellows = all
     .filter(({ id, meetingId }) => id !== request.id && meetingId === request.meetingId)
     .flatMap((other) => legsOf(other).map((leg) => ({ requestId: other.id, leg })))
@@ -103,20 +104,22 @@ async function following(change: Change, request: CarRequest, all: readonly CarR
 }
 
 /** Who does not come to a meeting needs no car to it. Their substitute gets the seat. */
-function leaving(change: Change, request: CarRequest): Step[] {
+function leaving(change: Change, request: ServedRequest): Step[] {
   const { absence } = change
   const meeting = change.before.meetings.find(({ id }) => id === request.meetingId)
   if (absence && !meeting) return otherRide(change, absence, request)
-  return absence && meeting && absence.covers(meeting) ? [withoutAbsent(change, absence, request)] : []
+  if (!absence || !meeting || !absence.covers(meeting)) return []
+  return [legsBegun(request).length > 0 ? driven(request) : withoutAbsent(change, absence, request)]
 }
 
 /**
  * A ride for something else during the absence is asked about. It goes unless the user keeps it, when the leave names its day.
  * Leave from a whole event may be for the very errand, so then it stays unless the user ticks it. A ride that stays says so.
  */
-function otherRide(change: Change, absence: Absence, request: CarRequest): Step[] {
+function otherRide(change: Change, absence: Absence, request: ServedRequest): Step[] {
   const { event, now, chosen } = change
   if (absence.goes || !fallsInLeave(absence.scope, event, request.at)) return []
+  if (legsBegun(request).length > 0) return [driven(request)]
   const stays = (why: "arranged" | "wholeEvent" | "chosen"): Step => {
     const words = say((t, locale) => {
       const when = dayAndTime(fromMinutes(request.at), event.zone, locale)
@@ -204,7 +207,7 @@ const rides: Responder = {
       : { meetingId: { in: moved.map(({ id }) => id) } }
     const steps: Step[] = []
     const untied = await leftBehind(change, tx)
-    const requests = await requestsOf(tx, { ...LIVE, ...concerned })
+    const requests = await servedRequests(tx, { state: { in: LIVE_STATES }, ...concerned })
     for (const request of requests)
       steps.push(...(absence ? leaving(change, request) : await following(change, request, requests, tx)))
     return {

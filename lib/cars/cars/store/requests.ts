@@ -15,8 +15,9 @@ import { carRuleOf } from "../queries/rule"
 import { ruleWantsApproval } from "../rules/approval"
 import { planAfter, takeOff } from "../rules/moves"
 import { placesOf } from "../rules/onward"
+import { legsDriven } from "../rules/progress"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
-import { dayIn, isLive, keyOf, tripOf, whoOf } from "../rules/rides"
+import { dayIn, isLive, keyOf, leftToCancel, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
@@ -200,8 +201,7 @@ async function rewriteRequest(
   const check = await checked(tx, wish, now, isLive(before) ? before.riderIds : [])
   if (!check.ok) return check
   const plan = await planAround(tx, [before, wish], now)
-  const isBooked = LEGS.some((leg) => tripOf(plan.trips, { requestId, leg })?.state === "DONE")
-  if (altersDriven(plan, before, wish) || (isBooked && changesBooks(before, wish)))
+  if (altersDriven(plan, before, wish) || changesBooks(plan, before, wish))
     return refuse({ code: "car_request_driven" })
   const stands =
     isLive(before) && isSameJourney(plan, before, wish) && before.holidayReason === check.value.holidayReason
@@ -235,14 +235,21 @@ async function rewriteRequest(
   return written
 }
 
+type Cancelling = Quietly & {
+  readonly requestId: string
+  readonly reason?: string
+  /** The caller keeps its own record of who was driven, and asks anew for what is needed later: the request ends in any case. */
+  readonly evenIfDriven?: boolean
+}
+
 /**
- * Cancels a request, or with a `reason` sends it back. Its rides that are not over leave their trips; a trip that is left empty is
- * cancelled, and keeps its number. Refuses no_such_car_request.
+ * Cancels a request, or with a `reason` sends it back. Its rides leave their trips; a trip that is left empty is cancelled, and keeps
+ * its number. Once its way there is driven it only loses the way back. Refuses no_such_car_request and car_request_driven.
  */
 export async function cancelRequest(
   tx: Tx,
   actor: Actor,
-  { requestId, reason, untold = [] }: Quietly & { requestId: string; reason?: string },
+  { requestId, reason, untold = [], evenIfDriven }: Cancelling,
   now: Date,
 ): Promise<Changed> {
   await lockCars(tx)
@@ -250,21 +257,25 @@ export async function cancelRequest(
   if (!request) return refuse({ code: "no_such_car_request" })
   if (request.state === "CANCELLED") return accept({ toCall: [] })
   const plan = await planAround(tx, [request], now)
+  const left = evenIfDriven ? "all" : leftToCancel(request, legsDriven(plan, requestId))
+  if (left === "nothing" || (reason && left !== "all")) return refuse({ code: "car_request_driven" })
   const ways = LEGS.map((leg) => ({ requestId, leg }))
   // Riders are told once the request is cancelled too, or they would hear that it is kept.
   return withTripsTold({ tx, actor, now }, async (): Promise<Changed> => {
     const written = await writeDraft(tx, actor, plan, takeOff(plan, ways), untold)
     if (!written.ok) return written
+    const ended = { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "" }
     await tx.carRequest.update({
       where: { id: requestId },
-      data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
+      data: { ...(left === "all" ? ended : { shape: "ONE_WAY", backAt: null }), revision: { increment: 1 } },
     })
     await withdrawAbout(tx, [{ about: requestId }])
-    const action = reason ? "car_request.return" : "car_request.cancel"
+    const action = left === "wayBack" ? "car_request.cancel_back" : reason ? "car_request.return" : "car_request.cancel"
     await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
     const rides = ways.filter((ride) => !tripOf(plan.trips, ride))
+    const given = left === "all" ? request : { ...request, at: request.backAt ?? request.at }
     // A request that is sent back has its own message.
-    const toCall = await noteGivenUp(tx, request, { rides, untold: reason ? request.riderIds : untold }, now)
+    const toCall = await noteGivenUp(tx, given, { rides, untold: reason ? request.riderIds : untold }, now)
     return accept({ toCall: [...written.value.toCall, ...toCall] })
   })
 }

@@ -23,7 +23,8 @@ const USUAL_SEATS = 4
 
 type Syncing = Omit<Writing, "actor"> & { readonly actor: Actor }
 
-const hasLeft = (request?: ServedRequest): boolean => request?.rides.some(({ state }) => state !== "PLANNED") ?? false
+const hasLeft = (request?: ServedRequest): boolean =>
+  request?.rides.some(({ state, progress }) => state !== "PLANNED" || progress !== "ahead") ?? false
 
 /** Makes or changes the request of one pick-up. Its purpose is read by the office's dispatcher, in the office's language. */
 async function writeRequest(

@@ -117,7 +117,9 @@ export async function refitRides(
   const { tx, actor, now, visit } = open
   const coming = (await ridesOf(open)).filter(
     ({ at, state, rides }) =>
-      at >= toMinutes(now) && state !== "RETURNED" && rides.every((ride) => ride.state === "PLANNED"),
+      at >= toMinutes(now) &&
+      state !== "RETURNED" &&
+      rides.every((ride) => ride.state === "PLANNED" && ride.progress === "ahead"),
   )
   for (const cars of groupedBy(coming, wayOf).values()) {
     // The car with the most guests takes the change. A way for only some of the guests keeps their number.
@@ -143,10 +145,9 @@ export async function refitRides(
 /** Gives up the beds, and the cars that have not been driven. */
 export async function releaseAll(open: OpenVisit): Promise<Outcome<null>> {
   for (const { participationId } of open.visit.stays) await unlodgeGuest(open, participationId)
-  for (const { id: requestId, rides, served } of await ridesOf(open)) {
-    if (served && rides.every(({ state }) => state === "DONE")) continue
+  for (const { id: requestId } of await ridesOf(open)) {
     const cancelled = await cancelRequest(open.tx, open.actor, { requestId }, open.now)
-    if (!cancelled.ok) return cancelled
+    if (!cancelled.ok && cancelled.refusal.code !== "car_request_driven") return cancelled
   }
   return accept(null)
 }

@@ -33,12 +33,12 @@ const keptWithStep = z.object({
 
 type Hours = Pick<MeetingPlan, "from" | "to">
 
-/** Asks what follows from these meetings, as they will be. `were`: their hours, where the draft has the new ones already. Writes nothing. */
+/** Asks what follows from these meetings, as they will be. `were`: their hours by their ids, where the draft has the new ones already. Writes nothing. */
 async function answersTo(
   writing: Writing,
   read: KnownPlan,
   moved: readonly MeetingPlan[],
-  were?: Hours,
+  { were, isPublishing }: { were: ReadonlyMap<string, Hours | undefined>; isPublishing?: boolean },
 ): Promise<Given> {
   const { tx, event, now } = writing
   const [first] = moved
@@ -46,7 +46,7 @@ async function answersTo(
   const { meetings } = read
   const before = {
     meetings: meetings.map((meeting) =>
-      moved.some(({ id }) => id === meeting.id) ? { ...meeting, ...were } : meeting,
+      moved.some(({ id }) => id === meeting.id) ? { ...meeting, ...were.get(meeting.id) } : meeting,
     ),
     participants: (await read.roster()).participants,
     presence: await presenceOf(event.id, tx),
@@ -54,6 +54,7 @@ async function answersTo(
   const change: Change = {
     what: "time",
     atOnce: true,
+    isPublishing,
     event,
     now,
     subject: { id: first.id, name: first.title },
@@ -83,7 +84,8 @@ async function ask(
   if (!opened.ok) return opened
   const meeting = opened.value.find(meetingId)
   const writing = { tx, actor, event: opened.value.event, now }
-  return accept(await answersTo(writing, opened.value, meeting ? [{ ...meeting, ...supposed }] : [], were))
+  const moved = meeting ? [{ ...meeting, ...supposed }] : []
+  return accept(await answersTo(writing, opened.value, moved, { were: new Map([[meetingId, were]]) }))
 }
 
 /** Returns what each answer keeps. */
@@ -101,9 +103,9 @@ export async function followAtOnce(changing: OfMeeting, were: Hours): Promise<Ou
 
 /**
  * Lets them follow the meetings to come of a version that is being published, however these were moved. A meeting that the draft has
- * elsewhere by now waits for the version that says so.
+ * elsewhere by now waits for the version that says so. `last`: the version before it.
  */
-export async function followVersion(writing: Writing, plan: PlanSnapshot): Promise<void> {
+export async function followVersion(writing: Writing, plan: PlanSnapshot, last?: PlanSnapshot): Promise<void> {
   let isServed = false
   for (const { servesMeetings } of Object.values(AT_ONCE))
     isServed ||= await servesMeetings(writing.event.id, writing.tx)
@@ -119,7 +121,10 @@ export async function followVersion(writing: Writing, plan: PlanSnapshot): Promi
     ({ id, from, to, roomId, cancelled, closed }) =>
       !closed && (to ?? Infinity) > toMinutes(writing.now) && published.has([id, from, to, roomId, cancelled].join()),
   )
-  await applyAgreed(await answersTo(writing, read, settled))
+  const were = new Map(
+    last?.meetings.map(({ id, startsAt, endsAt }) => [id, { from: minuteOf(startsAt), to: minuteOf(endsAt) }]),
+  )
+  await applyAgreed(await answersTo(writing, read, settled, { were, isPublishing: true }))
 }
 
 const keep = (tx: Tx, stepId: bigint, meetingId: string, kept: object): Promise<number> => tx.$executeRaw`

@@ -107,7 +107,7 @@ export async function publish(
     now,
   )
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
-  await followVersion(writing, plan)
+  await followVersion(writing, plan, last?.snapshot)
   await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {

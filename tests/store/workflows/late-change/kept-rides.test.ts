@@ -13,8 +13,9 @@ import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
-import { accepted, NOW } from "../publishing/flow"
+import { accepted, checked, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { atForm, busySession } from "./busy-session"
 import { saidBy } from "./desk"
@@ -121,4 +122,47 @@ test("a ride that an absence from the office cannot cancel is named too", async 
   expect(asked).toContain("李龚 1月15日 周五 15:00 的用车保留")
   await agree()
   expect(await undecided()).toHaveLength(1)
+})
+
+test.each(["board", "desk"])("an own ride is warned of once when its meeting is moved at the %s", async (way) => {
+  const busy = await busySession()
+  const early = { meetingId: "", day: "2027-01-13", time: "07:00", shape: "ONE_WAY", backTime: "" }
+  const { requestId } = accepted(await busy.askCar(early))
+  await db().carRequest.update({ where: { id: requestId }, data: { originKind: "link" } })
+  await db().carRequest.updateMany({ where: { meetingId: busy.opening }, data: { meetingId: null, originKey: "" } })
+  const warnings = async () => {
+    const places = await db().participation.findMany({ where: { personId: busy.personId } })
+    const stored = await db().handMessage.findMany({ where: { participationId: { in: places.map(({ id }) => id) } } })
+    return stored.filter(({ words }) => JSON.stringify(words).includes("未随会议调整")).map(({ key }) => key)
+  }
+  const hours = { startsAt: at("2027-01-13", "09:30"), endsAt: at("2027-01-13", "11:30") }
+  if (way === "board") await db().meeting.update({ where: { id: busy.opening }, data: hours })
+  else {
+    const moved = busy.asked({ what: "time", meetingId: busy.opening, day: "2027-01-13", from: "09:30" })
+    accepted(await busy.confirm(moved, { publish: false }))
+  }
+  const before = await warnings()
+  const versionId = await checked(busy.session)
+  const { asked, agree } = await atForm(() => publishVersion(busy.organiser, versionId, NOW))
+  await agree()
+  const after = await warnings()
+  expect([before.length, after.length, asked.includes("未随会议调整")]).toEqual(
+    way === "board" ? [0, 1, true] : [1, 1, false],
+  )
+  await db().meeting.update({ where: { id: busy.debate }, data: { note: "请带文件" } })
+  await published(busy.session)
+  expect(await warnings()).toEqual(after)
+})
+
+test("leave does not cancel a ride whose rider has got in", async () => {
+  const { request, asked, desk, confirm, id, chairedBy } = await busySession()
+  const { id: requestId, rides } = await request()
+  await db().stopTick.create({ data: { tripId: rides[0].tripId, requestId, leg: "OUT", kind: "PICK_UP", at: NOW } })
+  const leave = asked(
+    { what: "leave", who: id, scope: "event", reason: "因病", approvedBy: "主任" },
+    { answers: chairedBy("王伟") },
+  )
+  expect.soft(JSON.stringify((await desk(leave)).lines.answers)).toContain("李龚已经出车")
+  accepted(await confirm(leave))
+  expect(await request()).toMatchObject({ state: "APPROVED", served: true })
 })
