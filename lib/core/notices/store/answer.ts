@@ -28,8 +28,8 @@ export const answerNotice = (
     if (!copy || copy.participationId !== delegate.participationId) return refuse({ code: "no_such_notice" })
     const answered = await answer(tx, delegate, copy, fields, version, now)
     // The notice of a small meeting says all that has changed, so whoever answers it knows that.
-    const told = { event: { kind: "meeting" }, notices: { some: { id: copy.notice.id } } }
-    const known = answered.ok ? await tx.planVersion.findFirst({ where: told, select: { number: true } }) : null
+    const ofNotice = { event: { kind: "meeting" }, notices: { some: { id: copy.notice.id } } }
+    const known = answered.ok ? await tx.planVersion.findFirst({ where: ofNotice, select: { number: true } }) : null
     if (known?.number) await acknowledgeVersion(delegate, known.number, tx)
     return answered
   })

@@ -47,10 +47,14 @@ async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presenc
   const changes = lapsed.filter(({ changeId }) => changeId !== null)
   const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
   if (changes.length === 0) return []
-  const held = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
+  const uncancelled = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
   return changes.filter(({ id, who, stands, record }) => {
     const { bar, meetings } = recordFormat.open(record)
-    if (!held.some((meeting) => meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)))
+    if (
+      !uncancelled.some(
+        (meeting) => meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id),
+      )
+    )
       return false
     if (stands) return bar !== null && !barred.has(id)
     if (meetings.length === 0) return (presence.get(who) ?? []).every(({ decision }) => decision !== "APPROVED")
