@@ -19,7 +19,10 @@ export async function printedRecords(eventId: string, meetingId?: string, tx: Tx
 }
 
 /** Whose name cards have been printed, by the id of the meeting. Callers check permissions. */
-export async function printedCards(eventId: string, tx: Tx): Promise<Map<string, { stage: boolean; hall: boolean }>> {
+export async function printedCards(
+  eventId: string,
+  tx: Tx = db(),
+): Promise<Map<string, { stage: boolean; hall: boolean }>> {
   const rows = await tx.$queryRaw<{ meetingId: string; stage: boolean; hall: boolean }[]>`
     SELECT "meetingId", bool_or(contents->>'part' IS DISTINCT FROM 'hall') AS stage,
       bool_or(contents->>'part' IS DISTINCT FROM 'stage') AS hall

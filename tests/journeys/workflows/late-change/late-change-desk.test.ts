@@ -302,6 +302,12 @@ test("a new rank moves the cards between the old place and the new one, in every
     (await page.getByRole("link", { name: "打印全部材料" }).getAttribute("href")) ?? "",
   )
   expect(papers.status()).toBe(200)
+  // Only cards that were printed can be changed.
+  await page.getByRole("link", { name: "换牌单" }).first().waitFor()
+  await rows(`delete from "PrintRecord" where "eventId" = $1`, [eventId])
+  await page.reload()
+  await page.getByRole("link", { name: "签到表" }).first().waitFor()
+  expect(await page.getByRole("link", { name: "换牌单" }).count()).toBe(0)
   expect(papers.headers()["content-type"]).toBe("application/pdf")
 })
 

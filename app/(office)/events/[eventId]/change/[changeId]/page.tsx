@@ -8,6 +8,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
+import { printedCards } from "@/lib/session/documents/queries/prints"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
@@ -37,6 +38,8 @@ export default async function ChangeRecordPage({ params }: Props) {
   const { zone } = found.event
   const { record, at, byName, undoneAt, undoneByName, version } = change
   const lines = await progressOf(found.event, change)
+  // The list of cards to change is made by comparing with the printed ones.
+  const printed = await printedCards(eventId)
   const paper = (meeting: string, kind: "card-changes" | "sign-in") =>
     `/api/events/${eventId}/documents/${kind}?${new URLSearchParams({ version: `${version?.number ?? "draft"}`, meeting })}`
   return (
@@ -86,9 +89,11 @@ export default async function ChangeRecordPage({ params }: Props) {
               ? undefined
               : (meetingId) => (
                   <span className="no-print mt-1 flex gap-2">
-                    <a className={buttonClass("plain", "sm")} href={paper(meetingId, "card-changes")}>
-                      {t("record.cardSheet")}
-                    </a>
+                    {printed.has(meetingId) ? (
+                      <a className={buttonClass("plain", "sm")} href={paper(meetingId, "card-changes")}>
+                        {t("record.cardSheet")}
+                      </a>
+                    ) : null}
                     <a className={buttonClass("plain", "sm")} href={paper(meetingId, "sign-in")}>
                       {t("record.signIn")}
                     </a>
