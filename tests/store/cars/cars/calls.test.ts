@@ -55,7 +55,7 @@ test("news of what is over is not told, and a request that is given up promises 
   const { id, requestId } = await ride(1, "11:00")
   await ride(0, "15:00")
   accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
-  expect(await toSay("崔毅", "07:00")).toMatch(/15:00.*08:00/s)
+  expect(await toSay("崔毅", "07:00")).toMatch(/08:00.*15:00/s)
   expect(await toSay("徐兰毅", "11:05")).toContain("已取消")
   const now = at("2027-03-09", "07:00")
   accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
