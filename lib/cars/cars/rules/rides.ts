@@ -128,6 +128,10 @@ export const mayLeaveRide = (request: CarRequest, now: number): boolean =>
 export const legsBegun = ({ rides }: { rides: readonly { leg: Leg; progress: Progress }[] }): Leg[] =>
   rides.filter(({ progress }) => progress !== "ahead").map(({ leg }) => leg)
 
+/** A car of the request has set out, or one of its riders has got in. */
+export const hasLeft = (request?: { rides: readonly { state: string; progress: Progress }[] }): boolean =>
+  request?.rides.some(({ state, progress }) => state !== "PLANNED" || progress !== "ahead") ?? false
+
 /** What cancelling a request gives up, once the ways `begun` are driven: those stay. */
 export function leftToCancel(request: Pick<Wish, "shape">, begun: readonly Leg[]): "all" | "wayBack" | "nothing" {
   if (begun.length === 0) return "all"

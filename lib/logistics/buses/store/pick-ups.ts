@@ -1,4 +1,5 @@
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
+import { hasLeft } from "@/lib/cars/cars/rules/rides"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store/requests"
 import { writeAudit } from "@/lib/core/audit/store"
@@ -22,9 +23,6 @@ import type { ToCall } from "./write"
 const USUAL_SEATS = 4
 
 type Syncing = Omit<Writing, "actor"> & { readonly actor: Actor }
-
-const hasLeft = (request?: ServedRequest): boolean =>
-  request?.rides.some(({ state, progress }) => state !== "PLANNED" || progress !== "ahead") ?? false
 
 /** Makes or changes the request of one pick-up. Its purpose is read by the office's dispatcher, in the office's language. */
 async function writeRequest(

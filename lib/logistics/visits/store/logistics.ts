@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
+import { hasLeft } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { absentRider, cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store/requests"
@@ -116,10 +117,7 @@ export async function refitRides(
 ): Promise<Outcome<null>> {
   const { tx, actor, now, visit } = open
   const coming = (await ridesOf(open)).filter(
-    ({ at, state, rides }) =>
-      at >= toMinutes(now) &&
-      state !== "RETURNED" &&
-      rides.every((ride) => ride.state === "PLANNED" && ride.progress === "ahead"),
+    (request) => request.at >= toMinutes(now) && request.state !== "RETURNED" && !hasLeft(request),
   )
   for (const cars of groupedBy(coming, wayOf).values()) {
     // The car with the most guests takes the change. A way for only some of the guests keeps their number.

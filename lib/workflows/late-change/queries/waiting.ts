@@ -45,17 +45,14 @@ const comesTo = (presence: Presence, who: string, meetingId: string, startsAt: s
 /** The late changes whose ground has gone, unless their meetings are cancelled. Their undo gives seats and roles back, and sends that for publication. */
 async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presence: Presence): Promise<Lapsed[]> {
   const changes = lapsed.filter(({ changeId }) => changeId !== null)
-  const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
   if (changes.length === 0) return []
+  const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
   const uncancelled = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
   return changes.filter(({ id, who, stands, record }) => {
     const { bar, meetings } = recordFormat.open(record)
-    if (
-      !uncancelled.some(
-        (meeting) => meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id),
-      )
-    )
-      return false
+    const touches = (meeting: { id: string }): boolean =>
+      meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)
+    if (!uncancelled.some(touches)) return false
     if (stands) return bar !== null && !barred.has(id)
     if (meetings.length === 0) return (presence.get(who) ?? []).every(({ decision }) => decision !== "APPROVED")
     return meetings.every(({ meetingId, startsAt }) => comesTo(presence, who, meetingId, startsAt))
