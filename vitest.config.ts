@@ -5,6 +5,12 @@ import { BaseSequencer, type TestSpecification } from "vitest/node"
 process.env.TZ = "Asia/Kathmandu"
 
 const alias = { "@": import.meta.dirname }
+/** The framework's modules that need a running request. A file that replaced them itself would have to load the whole product anew. */
+const framework = {
+  "next/headers": `${import.meta.dirname}/tests/support/framework/headers.ts`,
+  "next/cache": `${import.meta.dirname}/tests/support/framework/cache.ts`,
+  "next-intl/server": `${import.meta.dirname}/tests/support/framework/intl.ts`,
+}
 /** A machine may be busy with something else: only what hangs is ended (milliseconds). */
 const patient = { testTimeout: 300_000, hookTimeout: 300_000 }
 
@@ -75,7 +81,7 @@ export default defineConfig({
         },
       },
       {
-        resolve: { alias },
+        resolve: { alias: { ...alias, ...framework } },
         test: {
           ...shared,
           ...asserting,

@@ -308,7 +308,7 @@ test("a test that replaces a module loads the modules anew, before and after, be
     .filter((file) => /\.tsx?$/.test(file))
     .map((file) => ({ file, source: readFileSync(`${root}/tests/${file}`, "utf8") }))
     .filter(({ source }) => /^vi\.mock\(/m.test(source))
-  expect(replacing.length).toBeGreaterThan(10)
+  expect(replacing.length).toBeGreaterThan(2)
   expect(
     replacing.filter(({ source }) => source.split("vi.resetModules()").length < 3).map(({ file }) => file),
   ).toEqual([])

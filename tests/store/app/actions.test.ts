@@ -1,7 +1,8 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
+import { beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { WORLD } from "@/tests/support/actions/world"
+import { jar } from "@/tests/support/framework/headers"
 import { discoverActions, type FoundAction, filesWithServerActions } from "../../support/actions/discover"
 import { ACTION_INPUTS, type Trial } from "../../support/actions/inputs"
 import { FORM_INPUTS } from "../../support/actions/inputs-others"
@@ -18,29 +19,6 @@ import {
   type Visitor,
 } from "../../support/actions/world"
 import { freshDatabase } from "../../support/database"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-const jar = vi.hoisted(() => new Map<string, string>())
-vi.mock("next/headers", () => ({
-  cookies: async () => ({ get: (name: string) => (jar.has(name) ? { name, value: jar.get(name) } : undefined) }),
-  headers: async () => new Headers(),
-}))
-vi.mock("next/cache", () => ({
-  refresh: () => {},
-  revalidatePath: () => {},
-  revalidateTag: () => {},
-  updateTag: () => {},
-}))
-// The words are not what is tried here.
-vi.mock("next-intl/server", () => ({
-  getTranslations: async () => Object.assign((key: string) => key, { has: () => true }),
-  getLocale: async () => "zh-CN",
-  getRequestConfig: (config: unknown) => config,
-}))
 
 freshDatabase()
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from "vitest"
+import { beforeAll, expect, test } from "vitest"
 import { moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { moveItem } from "@/lib/follow-up/follow-up/store/items"
 import { clock } from "@/lib/platform/clock"
@@ -7,13 +7,6 @@ import { newId } from "@/lib/platform/new-id"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { LINK_KITS, stageLinkKits } from "@/tests/support/link-kits"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

@@ -1,27 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
+import { beforeAll, beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { jar } from "@/tests/support/framework/headers"
 import { ADMINISTRATOR, LINK, makeWorld, sessionOf, tokenOfLink, VISITORS, WORLD } from "../../support/actions/world"
 import { freshDatabase } from "../../support/database"
 import { discoverRoutes, type FoundRoute } from "../../support/routes/discover"
 import { ROUTES } from "../../support/routes/rows"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-const jar = vi.hoisted(() => new Map<string, string>())
-vi.mock("next/headers", () => ({
-  cookies: async () => ({ get: (name: string) => (jar.has(name) ? { name, value: jar.get(name) } : undefined) }),
-  headers: async () => new Headers(),
-}))
-// The words are not what is tried here.
-vi.mock("next-intl/server", () => ({
-  getTranslations: async () => Object.assign((key: string) => key, { has: () => true }),
-  getLocale: async () => "zh-CN",
-  getRequestConfig: (config: unknown) => config,
-}))
 
 freshDatabase()
 

@@ -5,26 +5,19 @@ import { formAction } from "@/lib/platform/action"
 import { closeDb } from "@/lib/platform/db"
 import { route } from "@/lib/platform/route"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
+import { jar } from "@/tests/support/framework/headers"
 import { freePort } from "@/tests/support/free-port"
 import { expectConsole } from "@/tests/support/quiet"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
 afterAll(async () => {
   await closeDb()
   vi.unstubAllEnvs()
-  vi.resetModules()
 })
-const jar = vi.hoisted(() => new Map<string, { value: string }>())
-vi.mock("next/headers", () => ({ cookies: async () => jar, headers: async () => new Headers() }))
-vi.mock("next-intl/server", () => ({ getRequestConfig: (config: unknown) => config }))
 
 test("while the database stays away, both doors say so, though they cannot even tell who asks", async () => {
   expectConsole(/action_failed|route_failed/)
   vi.stubEnv("DATABASE_URL", `postgresql://nobody@127.0.0.1:${await freePort()}/none`)
-  jar.set(SESSION_COOKIE, {
-    value: await makeSessionToken({ userId: "user", sessionId: "session", since: nowSeconds() }),
-  })
+  jar.set(SESSION_COOKIE, await makeSessionToken({ userId: "user", sessionId: "session", since: nowSeconds() }))
   const action = formAction("test", z.null(), async () => accept(null))
   const handler = route({ signedIn: true }, async () => new Response())
   const [outcome, answer] = await Promise.all([action(null), handler(new Request("http://localhost/"), {})])

@@ -30,11 +30,8 @@ import { compareWithBackup } from "@/tests/support/releases/stored-rows"
 import { actAs } from "@/tests/support/releases/visitor"
 import { ask } from "@/tests/support/whole-state"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
+// The observers hear only schemas that have not parsed yet, and files share their modules.
 vi.hoisted(() => vi.resetModules())
-vi.mock("next/headers", async () => (await import("@/tests/support/releases/framework")).nextHeaders)
-vi.mock("next/cache", async () => (await import("@/tests/support/releases/framework")).nextCache)
-vi.mock("next-intl/server", async () => (await import("@/tests/support/releases/framework")).nextIntl)
 
 const removeObservers = installObservers()
 const database = await makeDatabase()

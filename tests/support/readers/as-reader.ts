@@ -7,16 +7,6 @@ afterAll(() => {
   vi.resetModules()
 })
 
-const cookies = vi.hoisted(() => new Map<string, string>())
-/** The cookies with which pages and routes are asked. */
-export const jar = cookies
-
-vi.mock("next/headers", () => ({
-  cookies: async () => ({
-    get: (name: string) => (cookies.has(name) ? { name, value: cookies.get(name) } : undefined),
-  }),
-  headers: async () => new Headers(),
-}))
 // The words are not what is tried here, but the values in them are.
 const say = vi.hoisted(() => {
   const fill = (key: string, values?: object): string => [key, ...Object.values(values ?? {})].join(" ")

@@ -1,10 +1,11 @@
 import path from "node:path"
 import { vi } from "vitest"
+import { LOCALE_COOKIE } from "@/lib/platform/locale-cookie"
 import { readSources } from "../architecture/scan"
+import { jar } from "../framework/headers"
 import { expectConsole } from "../quiet"
 import { addTo, isObject, type Surface } from "./compare"
 import { calendarFactsOf, headingsOf, jsonFieldsOf, xmlNamesOf } from "./contents"
-import { cookieJar, LANGUAGE_COOKIE } from "./framework"
 import { fieldsOf, observing } from "./observe"
 import { type Access, filledIn } from "./recorded"
 import { addressOf, isAddress } from "./source-surface"
@@ -89,7 +90,7 @@ export async function fetchedSurface(addresses: readonly string[], ids: Access["
   vi.stubEnv("HUIWU_METRICS_TOKEN", METRICS_TOKEN)
   const surface: Surface = {}
   for (const address of addresses) {
-    cookieJar.set(LANGUAGE_COOKIE, address.split("#")[1] ?? "zh-CN")
+    jar.set(LOCALE_COOKIE, address.split("#")[1] ?? "zh-CN")
     const token = address.startsWith("/api/v1/") ? ids.apiToken : METRICS_TOKEN
     const answer = await get(filledIn(address, ids) ?? "/-", { authorization: `Bearer ${token}` })
     if (answer.status !== 200) continue

@@ -1,11 +1,11 @@
-// Calls actions and route handlers in this process. The test file puts `cookieJar` behind next/headers.
+// Calls actions and route handlers in this process.
 
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { discoverActions, type FoundAction } from "../actions/discover"
+import { jar } from "../framework/headers"
 import { discoverRoutes, type FoundRoute } from "../routes/discover"
 import { isObject } from "./compare"
-import { cookieJar } from "./framework"
 
 let actions: FoundAction[] | undefined
 let routes: FoundRoute[] | undefined
@@ -13,7 +13,7 @@ let routes: FoundRoute[] | undefined
 export async function actAs(loginName: string): Promise<void> {
   const { id: userId } = await db().user.findUniqueOrThrow({ where: { loginName } })
   const { id: sessionId } = await db().session.create({ data: { userId } })
-  cookieJar.set(SESSION_COOKIE, await makeSessionToken({ userId, sessionId, since: nowSeconds() }))
+  jar.set(SESSION_COOKIE, await makeSessionToken({ userId, sessionId, since: nowSeconds() }))
 }
 
 /** Calls a server action by its name without "Action", and returns its value. Throws when it is refused. */

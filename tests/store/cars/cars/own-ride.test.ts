@@ -35,12 +35,9 @@ import { at, type CarOffice, carOffice } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 
-vi.hoisted(() => vi.resetModules())
 afterAll(() => {
   vi.restoreAllMocks()
-  vi.resetModules()
 })
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

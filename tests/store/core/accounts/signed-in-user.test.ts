@@ -1,24 +1,14 @@
-import { afterAll, beforeEach, describe, expect, it, vi } from "vitest"
+import { beforeEach, describe, expect, it } from "vitest"
 import { type SignInRules, signInRules } from "@/lib/core/accounts/schema/sign-in-rules"
 import type { Role } from "@/lib/kernel/actor"
+import { currentActor, signedInUser } from "@/lib/platform/auth"
+import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { emptyTables, freshDatabase } from "@/tests/support/database"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-const jar = vi.hoisted(() => new Map<string, string>())
-vi.mock("next/headers", () => ({
-  cookies: async () => ({ get: (name: string) => (jar.has(name) ? { name, value: jar.get(name) } : undefined) }),
-  headers: async () => new Headers({ "x-forwarded-for": "10.0.0.9" }),
-}))
+import { jar, sent } from "@/tests/support/framework/headers"
 
 freshDatabase()
-
-const { currentActor, signedInUser } = await import("@/lib/platform/auth")
-const { db } = await import("@/lib/platform/db")
+sent.set("x-forwarded-for", "10.0.0.9")
 
 beforeEach(async () => {
   await emptyTables("User", "OfficeSettings")

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs"
-import { afterAll, expect, test, vi } from "vitest"
+import { expect, test } from "vitest"
 import { GET } from "@/app/p/[link]/route"
 import { linkablePeople } from "@/lib/core/accounts/queries/accounts"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
@@ -14,13 +14,6 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { ask } from "@/tests/support/whole-state"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

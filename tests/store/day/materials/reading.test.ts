@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from "vitest"
+import { expect, test } from "vitest"
 import { GET as look } from "@/app/p/[link]/look/route"
 import { GET as original } from "@/app/p/[link]/materials/[materialId]/original/route"
 import { GET as paper } from "@/app/p/[link]/materials/[materialId]/route"
@@ -11,17 +11,11 @@ import { reportPdf } from "@/tests/rules/day/materials/report"
 import { lateDesk, later } from "@/tests/store/workflows/late-change/desk"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { jar } from "@/tests/support/framework/headers"
 import { pdfFile, readablePaper } from "./papers"
 
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({
-  cookies: async () => new Map([["huiwu-size", { value: "huge" }]]),
-  headers: async () => new Headers(),
-}))
 freshDatabase()
+jar.set("huiwu-size", "huge")
 
 test("the current version is read as text under the reader's name, by its readers only, and for as long as its original", async () => {
   const { session, idOf } = await lateDesk()

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from "vitest"
+import { beforeAll, expect, test } from "vitest"
 import { GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { rows as personRows } from "@/lib/deputies/replies/queries/person-lines"
 import { waiting } from "@/lib/deputies/replies/queries/waiting"
@@ -19,12 +19,6 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { deputy, handed, on, partOf, rated, reply, unitLink } from "./office"
-
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

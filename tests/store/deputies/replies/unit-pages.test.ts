@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from "vitest"
+import { expect, test, vi } from "vitest"
 import { GET as oldPage } from "@/app/s/[token]/follow-up/route"
 import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { GET as listPage } from "@/app/s/[token]/handling/route"
@@ -18,12 +18,6 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { deputy, followUpOf, handed, on, partOf, reply, unitLink } from "./office"
-
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest"
+import { afterEach, beforeAll, expect, test, vi } from "vitest"
 import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { GET as listPage } from "@/app/s/[token]/handling/route"
 import { GET as repliesPage } from "@/app/s/[token]/replies/route"
@@ -23,14 +23,9 @@ import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { deputy, handed, on, partOf, rated, reply, unitLink } from "./office"
 
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
 afterEach(() => {
   vi.restoreAllMocks()
 })
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

@@ -1,4 +1,3 @@
-import "@/tests/support/readers/as-reader"
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { afterAll, beforeAll, expect, test, vi } from "vitest"
 import { loadLivingDemo } from "@/lib/cli/demo/living"
@@ -8,16 +7,15 @@ import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
+import { jar } from "@/tests/support/framework/headers"
 import { paperFaults } from "@/tests/support/papers/faults"
 import { type PaperKind, paperKinds } from "@/tests/support/papers/kinds"
 import { addRareStates } from "@/tests/support/papers/rare-states"
 import { subjectsOf } from "@/tests/support/papers/subjects"
 import { textOf } from "@/tests/support/pdf-text"
-import { jar } from "@/tests/support/readers/as-reader"
 
 // Every kind of paper is made from the demo, then with long texts, then with data missing. The files stay in test-results/papers.
 
-vi.hoisted(() => vi.resetModules())
 freshDatabase()
 
 /** Kinds that this sweep gets no PDF of, and why. */
@@ -59,7 +57,10 @@ beforeAll(async () => {
   await db().session.create({ data: { id, userId: id } })
   jar.set(SESSION_COOKIE, await makeSessionToken({ userId: id, sessionId: id, since: nowSeconds() }))
 }, 900_000)
-afterAll(() => followClock(Date.now()))
+afterAll(() => {
+  vi.restoreAllMocks()
+  followClock(Date.now())
+})
 
 async function fileOf({ route, choice }: PaperKind, subject: Record<string, string>, format: "pdf" | "docx") {
   const byFile = /letter$|bulletin$/.test(route.path) ? { file: format } : {}

@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it, vi } from "vitest"
+import { describe, expect, it } from "vitest"
 import { GET } from "@/app/feeds/[token]/calendar.ics/route"
 import type { FeedSubject } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
@@ -9,20 +9,6 @@ import { NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { seenSchedule } from "@/tests/support/imports/schedule"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next-intl/server", () => ({
-  getTranslations:
-    async () =>
-    (key: string, values: { title?: string } = {}) =>
-      `${key} ${values.title ?? ""}`.trim(),
-  getLocale: async () => "zh-CN",
-  getRequestConfig: (config: unknown) => config,
-}))
 
 freshDatabase()
 const SYSTEM: Actor = { kind: "system", name: "test" }

@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from "vitest"
+import { expect, test } from "vitest"
 import { POST } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
@@ -37,12 +37,6 @@ import { textOf } from "@/tests/support/pdf-text"
 import { plainPdf } from "@/tests/support/plain-pdf"
 import { makeUser } from "@/tests/support/users"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 freshDatabase({ forEachTest: true })
 const SCAN = Buffer.from(plainPdf(["已盖章"]))
 const file = new File([SCAN], "扫描.pdf")

@@ -1,4 +1,4 @@
-import { afterAll, expect, test, vi } from "vitest"
+import { expect, test } from "vitest"
 import { GET, POST } from "@/app/p/[link]/tasks/route"
 import { db } from "@/lib/platform/db"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
@@ -7,13 +7,6 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { markedPdf, markedPhoto } from "@/tests/support/marked-files"
 import { plenaryWithStaff } from "./stage"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 const MB = 2 ** 20

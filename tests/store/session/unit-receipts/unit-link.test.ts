@@ -29,12 +29,9 @@ import { freshDatabase } from "@/tests/support/database"
 import { newsOnHome } from "@/tests/support/home-news"
 import { makeUser } from "@/tests/support/users"
 
-vi.hoisted(() => vi.resetModules())
 afterAll(() => {
   vi.restoreAllMocks()
-  vi.resetModules()
 })
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

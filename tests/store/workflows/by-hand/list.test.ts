@@ -1,5 +1,5 @@
 import { addDays, addMinutes } from "date-fns"
-import { afterAll, beforeAll, expect, it, vi } from "vitest"
+import { beforeAll, expect, it, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { saveChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel } from "@/lib/core/channels/store"
@@ -34,13 +34,6 @@ import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 

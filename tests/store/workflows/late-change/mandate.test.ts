@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeEach, expect, test, vi } from "vitest"
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { ownPage } from "@/app/_link/home/own-page"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -30,15 +30,6 @@ import { at } from "../publishing/session"
 import { busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
 import { type LateDesk, lateDesk, later } from "./desk"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", () => ({
-  cookies: async () => ({ get: () => undefined }),
-  headers: async () => new Headers(),
-}))
 freshDatabase({ forEachTest: true })
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
 afterEach(() => void vi.restoreAllMocks())

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest"
+import { afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest"
 import { AT_THE_DESK, CHANGE_KINDS } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
@@ -14,21 +14,6 @@ import { LIST_STEPS } from "./walk/steps-list"
 import { LOSS_STEPS } from "./walk/steps-losses"
 import { LAST_STEP, MEETING_STEPS } from "./walk/steps-meetings"
 import { Walk } from "./walk/walk"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-vi.mock("next/headers", async () => {
-  const { cookies } = await import("./walk/cookies")
-  return {
-    cookies: async () => ({ get: (name: string) => cookies.has(name) && { name, value: cookies.get(name) } }),
-    headers: async () => new Headers(),
-  }
-})
-vi.mock("next/cache", () => ({ refresh: () => {} }))
-vi.mock("next-intl/server", () => ({ getLocale: async () => "zh-CN", getRequestConfig: (config: unknown) => config }))
 
 freshDatabase()
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { resolve } from "node:path"
 import { renderToStaticMarkup } from "react-dom/server"
-import { afterAll, beforeAll, expect, test, vi } from "vitest"
+import { beforeAll, expect, test } from "vitest"
 import { ACTS } from "@/app/_link/acts"
 import OwnDataPage from "@/app/p/[link]/data/page"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
@@ -16,16 +16,9 @@ import { replaceAllLinks } from "@/lib/workflows/links/store/end"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { sent } from "@/tests/support/framework/headers"
 import { LINK_KITS, stageLinkKits } from "@/tests/support/link-kits"
 import { makeUser } from "@/tests/support/users"
-
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.resetModules()
-})
-const sent = vi.hoisted(() => new Headers())
-vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => sent }))
 
 freshDatabase()
 

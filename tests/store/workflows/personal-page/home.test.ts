@@ -22,14 +22,9 @@ import { busySession } from "../late-change/busy-session"
 import { accepted, published } from "../publishing/flow"
 import { at, smallSession } from "../publishing/session"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
-vi.hoisted(() => vi.resetModules())
 afterAll(() => {
   vi.restoreAllMocks()
-  vi.resetModules()
 })
-const jar = vi.hoisted(() => new Map())
-vi.mock("next/headers", () => ({ cookies: async () => jar, headers: async () => new Headers() }))
 
 freshDatabase()
 

@@ -12,7 +12,7 @@ import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-
 import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
 import { freshDatabase } from "@/tests/support/database"
-import { jar } from "@/tests/support/readers/as-reader"
+import { jar } from "@/tests/support/framework/headers"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { discoverPages, type FoundPage, pageSource } from "@/tests/support/readers/page-source"
 import { discoverRoutes, type FoundRoute } from "@/tests/support/routes/discover"

@@ -10,14 +10,14 @@ import { derivedKey } from "@/lib/platform/secret"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import type { Json } from "@/tests/support/api/breaches"
 import { call } from "@/tests/support/api/client"
+import { jar } from "@/tests/support/framework/headers"
 import { accepted } from "../../publishing/flow"
-import { cookies } from "./cookies"
 
 type Action<T> = (input: never, editing?: Editing) => Promise<Outcome<T> & Edited>
 
 /** Sends a form as this user, and agrees to the consequences if it asks. */
 export async function send<T>({ id }: UserActor, action: Action<T>, input: object): Promise<Outcome<T>> {
-  cookies.set(SESSION_COOKIE, await makeSessionToken({ userId: id, sessionId: id, since: nowSeconds() }))
+  jar.set(SESSION_COOKIE, await makeSessionToken({ userId: id, sessionId: id, since: nowSeconds() }))
   const first = await action(input as never, { revision: null, own: [] })
   if (!first.question || !("consequences" in first.question)) return first
   return action(input as never, { revision: null, own: [], agreed: first.question.consequences.digest })
