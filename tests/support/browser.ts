@@ -63,7 +63,7 @@ export async function openPage(options: BrowserContextOptions = {}): Promise<Pag
   context.setDefaultTimeout(60_000)
   const page = await context.newPage()
   answerBeforeGoingOn(page)
-  keysWaitUntilEnabled(page)
+  mendLocators(page)
   // Asked whether to give up what was typed, a journey says yes, unless `refuseNextQuestion` was called.
   page.on("dialog", (question) => {
     const hear = refusing.get(page)
@@ -101,12 +101,17 @@ function answerBeforeGoingOn(page: Page): void {
 
 const patched = new WeakSet<Locator>()
 
-/** A click waits until its control is enabled, but Playwright's `press` and `focus` do not, and a disabled control ignores both. */
-function keysWaitUntilEnabled(page: Page): void {
+/** Changes three methods of all locators, once. */
+function mendLocators(page: Page): void {
   const locators: Locator = Object.getPrototypeOf(page.locator("html"))
   if (patched.has(locators)) return
   patched.add(locators)
-  const { press, focus } = locators
+  const { click, press, focus } = locators
+  locators.click = function (this: Locator, ...wanted) {
+    const late = setTimeout(() => askForFrames(this.page()).catch(() => {}), 20_000)
+    return click.apply(this, wanted).finally(() => clearTimeout(late))
+  }
+  // A click waits until its control is enabled, but Playwright's `press` and `focus` do not, and a disabled control ignores both.
   const enabled = (control: Locator): Locator => control.and(control.page().locator(":not(:disabled)"))
   locators.press = function (this: Locator, ...wanted) {
     return press.apply(enabled(this), wanted)
@@ -114,4 +119,24 @@ function keysWaitUntilEnabled(page: Page): void {
   locators.focus = function (this: Locator, ...wanted) {
     return focus.apply(enabled(this), wanted)
   }
+}
+
+/**
+ * A click waits for two frames, so it never comes on a page whose scripts run but which Chromium has stopped drawing. Such a page is
+ * named in the output and given a new size, which asks for a frame. A page whose scripts hang gives no answer here, and fails.
+ */
+async function askForFrames(page: Page): Promise<void> {
+  const draws = await page.evaluate(
+    () =>
+      new Promise<boolean>((answer) => {
+        requestAnimationFrame(() => answer(true))
+        setTimeout(() => answer(false), 5000)
+      }),
+  )
+  const size = page.viewportSize()
+  if (draws || !size) return
+  process.stdout.write(`Chromium draws no frames of ${page.url()}\n`)
+  await page.bringToFront()
+  await page.setViewportSize({ ...size, height: size.height + 1 })
+  await page.setViewportSize(size)
 }
