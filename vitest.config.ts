@@ -31,8 +31,16 @@ const shared = {
 /** A test that asserts nothing fails: a loop over an empty list must not pass for a proof. Journeys assert by waiting for what is seen. */
 const asserting = { expect: { requireAssertions: true } }
 
-/** Files that take several times as long as others, longest first. */
-const LONG = [
+/** Files that load all modules anew, which costs least while few are loaded. Then those that take longest, longest first. */
+const FIRST = [
+  "rules/app/committee-words",
+  "rules/app/closed-meeting",
+  "rules/logistics/visits/rooms-panel",
+  "rules/session/documents/office-font",
+  "rules/releases/programs",
+  "store/workflows/privacy/readers",
+  "store/workflows/privacy/who-sees-what",
+  "store/releases/stored",
   "store/session/documents/sweep",
   "store/workflows/late-change/walk",
   "store/core/people/faults-import",
@@ -49,8 +57,8 @@ const LONG = [
 ]
 
 const place = ({ moduleId }: TestSpecification): number => {
-  const found = LONG.findIndex((name) => moduleId.endsWith(`/tests/${name}.test.ts`))
-  return found < 0 ? LONG.length : found
+  const found = FIRST.findIndex((name) => moduleId.endsWith(`/tests/${name}.test.ts`))
+  return found < 0 ? FIRST.length : found
 }
 
 /** Starts the long files first, so that at the end of a run no processor waits for one of them. Otherwise vitest's own order. */
@@ -106,7 +114,8 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           // A worker keeps its web server and its browser for the next file.
           isolate: false,
-          maxWorkers: 2,
+          // A journey often waits for a frame or a timer: with two workers, two processors are idle a tenth of the time.
+          maxWorkers: 3,
         },
       },
     ],

@@ -64,6 +64,11 @@ async function startFirstServer({ programUrl }: TestDatabase, extra = {}): Promi
   return startServer(programUrl, port, extra)
 }
 
+/** The settings of a server that first loads this script, and collects its garbage less often than an office's. */
+const preloading = (script: string): { NODE_OPTIONS: string } => ({
+  NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64 --import ${new URL(script, import.meta.url)}`,
+})
+
 /** Gives the shared server an order (scripts/swappable-server.mjs). False when it does not follow, or is gone. */
 async function obeys(order: string): Promise<boolean> {
   const socket = connect(shared?.swapPort ?? 0, "127.0.0.1")
@@ -89,11 +94,7 @@ async function sharedServer(clock: string): Promise<Product> {
     if (!(await obeys(`begin ${clock}`))) throw new Error("the web server did not take its new database")
   } else {
     const swapPort = await freePort()
-    const swappable = new URL("./scripts/swappable-server.mjs", import.meta.url).href
-    const extra = {
-      HUIWU_SWAP_PORT: String(swapPort),
-      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64 --import ${swappable}`,
-    }
+    const extra = { HUIWU_SWAP_PORT: String(swapPort), ...preloading("./scripts/swappable-server.mjs") }
     shared = { ...(await startFirstServer(database, extra)), swapPort }
   }
   process.env.HUIWU_URL = shared.baseUrl
@@ -108,7 +109,7 @@ export async function startProduct({ clock, database, settings }: ProductWanted 
   // Tests call stores in their own process too.
   Object.assign(globalThis, { huiwuDatabaseSwaps: performance.now() })
   const own = database || settings ? await (database?.() ?? sampleNamed("own")) : undefined
-  const server = own && (await startFirstServer(own))
+  const server = own && (await startFirstServer(own, preloading("./thrifty.mjs")))
   running = own && server ? { baseUrl: server.baseUrl, databaseUrl: own.url } : await sharedServer(HUIWU_CLOCK)
   return async () => {
     running = undefined

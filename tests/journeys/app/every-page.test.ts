@@ -97,11 +97,12 @@ describe.each(ALL_ROUNDS ? ["en", "zh-CN"] : ["en"])("in %s, on a phone and on a
       const faults: string[] = []
       const look = async (address: string): Promise<void> => {
         await open(page, address, language)
-        for (const size of page.viewportSize()?.width === PHONE.width ? [PHONE, DESK] : [DESK, PHONE]) {
-          await page.setViewportSize(size)
-          await fitsWidth(page)
-          await axe(page)
-        }
+        await fitsWidth(page)
+        if (ALL_ROUNDS) await axe(page)
+        // The next page opens at this size, so outside the drill axe sees the two sizes by turns.
+        await page.setViewportSize(page.viewportSize()?.width === PHONE.width ? DESK : PHONE)
+        await fitsWidth(page)
+        await axe(page)
       }
       for (const address of part)
         await look(address).catch((fault: Error) => faults.push(`${address}: ${fault.message}`))

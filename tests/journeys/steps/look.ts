@@ -7,7 +7,6 @@ import { DESK, PHONE } from "@/tests/support/browser"
 import { collisions, textOf } from "@/tests/support/pdf-text"
 import { product } from "@/tests/support/product"
 import { ALL_ROUNDS } from "@/tests/support/rounds"
-import { pageRoutes } from "@/tests/support/routes/page-routes"
 import { fillField } from "./pick"
 import { fitsWidth } from "./sign-in"
 
@@ -24,16 +23,18 @@ export async function lookAt(page: Page, name: string): Promise<void> {
 const speak = (page: Page, value: string) =>
   page.context().addCookies([{ name: "huiwu-locale", value, url: product().baseUrl }])
 
-const SWEPT = pageRoutes("app/(office)").map((route) => new RegExp(`^${route.replace(/\[\w+]/g, "[^/]+")}$`))
+/** Chinese is looked at in every run; English, whose words are longer, in the drill and for pictures. */
+const IN_ENGLISH_TOO = ALL_ROUNDS || PICTURES !== undefined
 
-/**
- * Looks at a page of the office as it is, then in English on a phone. A page at its plain address gets that second look in
- * app/every-page.test.ts, and here only in the drill. `ready`: a selector to wait for.
- */
+/** Looks at a page of the office as it is, then at a phone's width, and in English where that is wanted. `ready`: a selector to wait for. */
 export async function lookInBoth(page: Page, name: string, ready = "h1"): Promise<void> {
   await lookAt(page, name)
-  const { pathname, search } = new URL(page.url())
-  if (!ALL_ROUNDS && !PICTURES && search === "" && SWEPT.some((route) => route.test(pathname))) return
+  if (!IN_ENGLISH_TOO) {
+    const size = page.viewportSize() ?? DESK
+    await page.setViewportSize(PHONE)
+    await fitsWidth(page)
+    return page.setViewportSize(size)
+  }
   for (const [language, size] of [
     ["en", PHONE],
     ["zh-CN", DESK],
@@ -46,11 +47,11 @@ export async function lookInBoth(page: Page, name: string, ready = "h1"): Promis
   }
 }
 
-/** The Chinese text, without spaces, of the PDF behind a link. In neither language may any text lie over another. */
+/** The Chinese text, without spaces, of the PDF behind a link. No text may lie over another. */
 export async function readPaper(page: Page, link: string, name: string): Promise<string> {
   const address = await page.getByRole("link", { name: link }).first().getAttribute("href")
   let text = ""
-  for (const language of ["en", "zh-CN"]) {
+  for (const language of IN_ENGLISH_TOO ? ["en", "zh-CN"] : ["zh-CN"]) {
     await speak(page, language)
     const answer = await page.request.get(address ?? "", { maxRetries: 2 })
     expect(answer.status(), link).toBe(200)

@@ -13,8 +13,10 @@ import { type PaperKind, paperKinds } from "@/tests/support/papers/kinds"
 import { addRareStates } from "@/tests/support/papers/rare-states"
 import { subjectsOf } from "@/tests/support/papers/subjects"
 import { textOf } from "@/tests/support/pdf-text"
+import { ALL_ROUNDS } from "@/tests/support/rounds"
 
-// Every kind of paper is made from the demo, then with long texts, then with data missing. The files stay in test-results/papers.
+// Every kind of paper is made from the demo, then with long texts or with data missing, and in the drill with both.
+// The files stay in test-results/papers.
 
 freshDatabase()
 
@@ -105,17 +107,17 @@ async function faultsOf(data: string, kind: PaperKind): Promise<string[] | null>
 }
 
 test.each([
-  ["usual", []],
-  ["long", LONG],
-  ["missing", MISSING],
+  ["usual", [], kinds],
+  ["long", LONG, kinds.filter((_, at) => ALL_ROUNDS || at % 2 === 0)],
+  ["missing", MISSING, kinds.filter((_, at) => ALL_ROUNDS || at % 2 === 1)],
 ])(
   "with %s data, no kind of paper has a fault for which its signer would send it back",
-  async (data, changes) => {
+  async (data, changes, tried) => {
     for (const change of changes) await db().$executeRawUnsafe(change)
     if (changes.length > 0) await db().event.updateMany({ data: { draftRevision: { increment: 1 } } })
     for (const { id } of await db().event.findMany()) forgetFindings(id)
     const faults: string[] = []
-    for (const kind of kinds)
+    for (const kind of tried)
       faults.push(...((await faultsOf(data, kind)) ?? []).map((fault) => `${kind.name}: ${fault}`))
     expect(faults).toEqual([])
   },

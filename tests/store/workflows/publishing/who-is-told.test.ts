@@ -9,6 +9,7 @@ import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { freshDatabase } from "@/tests/support/database"
 import { pickerOf, randomOf } from "@/tests/support/random"
+import { rounds } from "@/tests/support/rounds"
 import { adoptBeds, adoptBuses, DAY, outcomeOf, pages, prepared, writesOf } from "./arranged-session"
 import { accepted, NOW, published } from "./flow"
 import { addPerson, at, smallSession } from "./session"
@@ -38,7 +39,7 @@ describe.each([
       let before = await pages(session.eventId)
       for (const kind of [
         ...kinds,
-        ...Array.from({ length: now === NOW ? 30 : 0 }, () => pick([...kinds, "undo"] as const)),
+        ...Array.from({ length: now === NOW ? rounds(10, 30) : 0 }, () => pick([...kinds, "undo"] as const)),
       ]) {
         let result: unknown
         const { names } = await outcomeOf(async () => {
