@@ -250,6 +250,21 @@ const withoutTrips = ({ holdings, holds, rides, ...rest }: Reading) => ({
   rides: rides.map(({ arrives: _, leaves: __, ...ride }) => ride),
 })
 
+/**
+ * A known limit (docs/design/late-change.md#limits): each save seats and publishes a small meeting as things then stand, and the undo
+ * of an earlier absence or rank does not do that again.
+ */
+export const withoutSeatsAt = (meetingId: string, { holdings, pages, ...rest }: Reading): Reading => ({
+  ...rest,
+  holdings: holdings.filter((holding) => holding.sort !== "seat" || holding.meetingId !== meetingId),
+  pages: Object.fromEntries(
+    Object.entries(pages).map(([id, lines]) => [
+      id,
+      lines.map((line) => (line.meetingId === meetingId ? { ...line, seat: undefined, away: false } : line)),
+    ]),
+  ),
+})
+
 /** The rows that only one of two readings has. */
 export function differences(was: Reading, is: Reading): string[] {
   const rowsOf = (reading: Reading): string[] =>

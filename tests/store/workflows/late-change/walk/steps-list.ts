@@ -181,11 +181,9 @@ export const LIST_STEPS: readonly Step[] = [
     const form = { ...person, personId: person.id, name: newcomer(scene).name }
     return onList(scene, who, () => press(scene.organiser, directory.updatePersonAction, form))
   }),
-  step("renamed", "API", "a name", async (scene) => {
-    const { personId, name } = member(scene)
-    const rename = (to: string) => byApi(scene.token, `PATCH /people/${personId}`, { name: to })
-    await rename(newcomer(scene).name)
-    return { about: [personId], inDraft: true, undo: () => rename(name) }
+  step("renamed", "API", "a name", (scene) => {
+    const who = member(scene)
+    return onList(scene, who, () => byApi(scene.token, `PATCH /people/${who.personId}`, { name: newcomer(scene).name }))
   }),
 
   step("reranked", "desk", "a leader", (scene) => {
