@@ -58,15 +58,11 @@ export type Figures = {
 let pool: Pool | undefined
 let version: string | undefined
 
-/** A small pool of its own, so that health checks do not wait for connections used by pages. */
+/** A small pool of its own, so that health checks do not wait for connections used by pages. It follows DATABASE_URL, as `db()` does. */
 function connections(): Pool {
-  if (!pool) {
-    pool = new Pool({
-      connectionString: process.env.DATABASE_URL,
-      max: 2,
-      connectionTimeoutMillis: 3000,
-      query_timeout: 3000,
-    })
+  const connectionString = process.env.DATABASE_URL
+  if (!pool || pool.options.connectionString !== connectionString) {
+    pool = new Pool({ connectionString, max: 2, connectionTimeoutMillis: 3000, query_timeout: 3000 })
     pool.on("error", () => undefined)
   }
   return pool
