@@ -114,8 +114,7 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           // A worker keeps its web server and its browser for the next file.
           isolate: false,
-          // A journey often waits for a frame or a timer: with two workers, two processors are idle a tenth of the time.
-          maxWorkers: 3,
+          maxWorkers: 2,
         },
       },
     ],
