@@ -35,7 +35,7 @@ test.each(DECLARED)("a disguised table of $title gives the same records or a que
       silent += 1
       expect(sorted(declared.stored(read)), shown).toEqual(sorted(declared.stored(clean)))
     }),
-    { seed: 45, numRuns: rounds(100, 700), endOnFailure: true },
+    { seed: 45, numRuns: rounds(200, 700), endOnFailure: true },
   )
-  expect(silent).toBeGreaterThan(rounds(15, 150))
+  expect(silent).toBeGreaterThan(rounds(40, 150))
 })
