@@ -1,5 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
+import { limitsOf, route } from "@/lib/platform/route"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { jar } from "@/tests/support/framework/headers"
 import { ADMINISTRATOR, LINK, makeWorld, sessionOf, tokenOfLink, VISITORS, WORLD } from "../../support/actions/world"
@@ -10,7 +11,6 @@ import { ROUTES } from "../../support/routes/rows"
 freshDatabase()
 
 const routes = await discoverRoutes()
-const { limitsOf } = await import("@/lib/platform/route")
 const HOST = "http://10.0.0.8:3000"
 const each = (list: readonly FoundRoute[]) => list.map((route) => [route.name, route] as const)
 const posts = routes.filter(({ method }) => method !== "GET")
@@ -226,7 +226,6 @@ describe("what is posted", () => {
   })
 
   it("is not waited for without end", async () => {
-    const { route } = await import("@/lib/platform/route")
     const slow = new ReadableStream({ start: (controller) => controller.enqueue(new Uint8Array(1)) })
     const handler = route({ writes: true, bytes: 10, seconds: 0.05 }, async () => new Response("read"))
     const request = new Request(HOST, { method: "POST", body: slow, duplex: "half" } as RequestInit)
