@@ -41,6 +41,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
   const from = new Date(entry.startsAt)
   const { phase } = phaseOfEntry(entry, stateOf, now)
   const isOn = isSitting(phase)
+  const stage = isOn ? "now" : phase === "doorsOpen" ? "doorsOpen" : "next"
   const seated = timeOf(new Date(from.getTime() - arriveEarlyMinutes * 60_000), zone)
   const floor = isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor
   const door = view?.way.door ? t("door", { door: view.way.door }) : ""
@@ -51,7 +52,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
     <section className="link-next">
       <div className="flex justify-between gap-2">
         <small>
-          {t(isOn ? "now" : phase === "doorsOpen" ? "doorsOpen" : "next")} · {whenWords(words, from, now, zone)}
+          {t(entry.away ? "needNotCome" : stage)} · {whenWords(words, from, now, zone)}
         </small>
         {entry.away || cameTo.has(meetingId) || leaveAt(leave, entry) ? null : (
           <a

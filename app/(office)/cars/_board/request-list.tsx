@@ -9,7 +9,7 @@ import { Panel } from "@/components/ui/panel"
 import { formOfRequest } from "@/lib/cars/cars/rules/form"
 import { isShuttled } from "@/lib/cars/cars/rules/offers"
 import { legsDriven } from "@/lib/cars/cars/rules/progress"
-import { isLive, leftToCancel, legsOf, tripOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { isLive, leftToCancel, legsOf, stateShown, tripOf, whoOf } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import { RequestDialog } from "../_components/request-form"
 import { followMeetingAction, withdrawCarRequestAction } from "../actions"
@@ -24,12 +24,14 @@ function Cars({ desk, request }: Props) {
   const t = useTranslations("cars")
   const { plan, behind } = desk.board
   const words = useBoardWords(desk.board)
-  if (!isLive(request))
+  if (!isLive(request)) {
+    const hasTrip = legsOf(request).some((leg) => tripOf(plan.trips, { requestId: request.id, leg }))
     return (
       <>
-        <Badge>{t(`states.${request.state}`)}</Badge> {request.returnReason}
+        <Badge>{t(`states.${stateShown(request, hasTrip)}`)}</Badge> {request.returnReason}
       </>
     )
+  }
   return (
     <div className="flex flex-wrap items-center gap-1">
       {legsOf(request).map((leg) => {

@@ -2,7 +2,7 @@ import { fleetShown } from "@/lib/cars/cars/queries/fleet"
 import type { CarReader } from "@/lib/cars/cars/queries/reader"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
-import { headsOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { headsOf, stateShown, whoOf } from "@/lib/cars/cars/rules/rides"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
@@ -119,7 +119,9 @@ export async function requestsTable(wording: Wording, reader: CarReader, period?
       t(`shapes.${request.shape}`),
       request.purpose,
       request.payerName || t("payers.office"),
-      t(`requestStates.${request.state === "APPROVED" && request.served ? "served" : request.state}`),
+      t(
+        `requestStates.${request.state === "APPROVED" && request.served ? "served" : stateShown(request, request.rides.length > 0)}`,
+      ),
       enumerated([...new Set(request.rides.map(({ ticket }) => ticket))]),
       request.askedByName,
       approverText(t, request),

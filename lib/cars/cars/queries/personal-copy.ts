@@ -3,6 +3,7 @@ import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { stateShown } from "../rules/rides"
 import { type ServedRequest, servedRequests } from "./requests"
 
 const linesOf = (requests: readonly ServedRequest[], { locale, stamp, joined }: CopyContext): CopyLine[] =>
@@ -12,7 +13,7 @@ const linesOf = (requests: readonly ServedRequest[], { locale, stamp, joined }: 
     return [
       t("title"),
       stamp(fromMinutes(at)),
-      joined(`${fromName} → ${toName}`, purpose, t(`states.${state}`), ...cars),
+      joined(`${fromName} → ${toName}`, purpose, t(`states.${stateShown({ state }, cars.length > 0)}`), ...cars),
     ]
   })
 

@@ -31,6 +31,11 @@ export const headsOf = (wish: Pick<Wish, "riderIds" | "groupCount">): number => 
 export const seatsOf = (wish: Wish): number => headsOf(wish) + extraSeats(wish)
 export const legsOf = ({ shape }: Pick<Wish, "shape">): Leg[] => (shape === "ONE_WAY" ? ["OUT"] : ["OUT", "BACK"])
 export const isLive = ({ state }: Pick<CarRequest, "state">): boolean => LIVE_STATES.includes(state)
+/** The state as people read it. A cancelled request has a trip only for what was driven before. */
+export const stateShown = (
+  { state }: Pick<CarRequest, "state">,
+  hasTrip: boolean,
+): CarRequest["state"] | "cancelledLate" => (state === "CANCELLED" && hasTrip ? "cancelledLate" : state)
 export const dayIn = ({ zone }: Pick<CarPlan, "zone">, minute: number): string => dayOf(fromMinutes(minute), zone)
 
 /** "崔毅、高远", "调研组". */

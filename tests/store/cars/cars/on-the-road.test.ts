@@ -1,8 +1,10 @@
 import { beforeAll, expect, test } from "vitest"
+import { requestsTable } from "@/lib/cars/car-accounts/queries/lists"
 import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
 import { nextDoor, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import { slipsPaper } from "@/lib/cars/car-accounts/templates/slips"
+import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { firstToCall, peopleTold } from "@/lib/cars/cars/rules/arrangements"
 import { strandedBy, withOutage } from "@/lib/cars/cars/rules/breakdown"
 import { followedBy, placeRide, planShown, takeOff, withDelay } from "@/lib/cars/cars/rules/moves"
@@ -11,6 +13,7 @@ import { problemAfter, proposalOf, withOwnCar } from "@/lib/cars/cars/rules/repl
 import { tripOf, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
 import type { CarPlan, ChangeKind, Draft } from "@/lib/cars/cars/schema/trip"
+import { cancelRequest } from "@/lib/cars/cars/store/requests"
 import { tickStop } from "@/lib/cars/cars/store/ticks"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
@@ -162,6 +165,19 @@ test("a ride that is over is not told as cancelled", async () => {
   accepted(await carry(plan, arrived))
   expect(await mails()).not.toContain("原定 3月17日 周三 09:00 由")
   expect(peopleTold(plan, arrived).map(({ name }) => name)).not.toContain("崔毅")
+})
+
+test("a request that ends after its rider was driven is not listed as if no car had gone", async () => {
+  const { ask, board } = morning("2027-05-18")
+  const [ridden, idle] = [await ask(0, "1号车", { shape: "RETURN", backTime: "17:00" }), await ask(1, "2号车")]
+  await board(ridden)
+  for (const requestId of [ridden, idle]) {
+    const ending = { requestId, evenIfDriven: true }
+    accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, ending, at("2027-05-18", "08:00"))))
+  }
+  const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" }
+  const { rows } = await requestsTable(wording, await carReaderOf(office.dispatcher, "zh-CN"), "2027-05")
+  expect(JSON.stringify(rows).match(/[^"]*取消/g)).toEqual(["出车后取消", "已取消"])
 })
 
 /** The only free car leaves empty for the stranded rider, and a lower one who wanted to go there loses it. */

@@ -240,3 +240,15 @@ test("refused leave is said once on the home, which asks for the answer again", 
   await answer({ answer: "ATTEND" })
   expect(await home()).not.toMatch(/未获批准| 出席 /)
 })
+
+test("a meeting from which somebody is excused is not called their next one", async () => {
+  const { path, home, rider } = await riderTo("县政府", "2027-03-25")
+  const [, link, recipientId] = /\/p\/([\w-]+)\/n\/([\w-]+)/.exec(await (await homeAt(path)).text())
+  const fields = async () => ({ version: 1, recipientId, answer: "LEAVE", reason: "出差" })
+  await takeForm(new Request("http://localhost", { method: "POST" }), { link, form: "answer" }, fields)
+  expect(await home()).toContain("下一场")
+  const { id } = await db().presence.findFirstOrThrow({ where: { participation: { personId: rider.personId } } })
+  accepted(await decidePresence(admin, id, { decision: "APPROVED", note: "" }, NOW))
+  expect.soft(await home()).not.toContain("下一场")
+  expect(await home()).toMatch(/无需参加.*公路座谈会.*请假已批准/s)
+})
