@@ -9,6 +9,7 @@ import "@/lib/platform/clock"
 import { closeDb } from "@/lib/platform/db"
 import { asProgram } from "@/lib/platform/postgres/grants"
 import { cloneDatabase, TEMPLATE, type TestDatabase } from "./clone-database"
+import { forgetDatabase } from "./forget-database"
 import { freePort } from "./free-port"
 
 /** The built product as one test file has it: a web server on a sample session of the file's own. */
@@ -107,7 +108,7 @@ export async function startProduct({ clock, database, settings }: ProductWanted 
   const HUIWU_CLOCK = clock ?? inject("sampleSettings").HUIWU_CLOCK
   Object.assign(process.env, inject("sampleSettings"), { HUIWU_CLOCK }, settings?.())
   // Tests call stores in their own process too.
-  Object.assign(globalThis, { huiwuDatabaseSwaps: performance.now() })
+  forgetDatabase()
   const own = database || settings ? await (database?.() ?? sampleNamed("own")) : undefined
   const server = own && (await startFirstServer(own, preloading("./thrifty.mjs")))
   running = own && server ? { baseUrl: server.baseUrl, databaseUrl: own.url } : await sharedServer(HUIWU_CLOCK)

@@ -1,4 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from "vitest"
+import { POST as takeForm } from "@/app/p/[link]/forms/[form]/route"
+import { FORMS } from "@/app/p/[link]/forms/forms"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { WORLD } from "@/tests/support/actions/world"
@@ -43,12 +45,10 @@ async function outcomeOf(action: FoundAction, input: unknown): Promise<string> {
   }
 }
 
-const { POST: takeForm } = await import("@/app/p/[link]/forms/[form]/route")
 const forms = Object.entries(FORM_INPUTS)
 let posts = 0
 
-it("every form of a delegate's page has an input to be tried with", async () => {
-  const { FORMS } = await import("@/app/p/[link]/forms/forms")
+it("every form of a delegate's page has an input to be tried with", () => {
   expect(Object.keys(FORM_INPUTS).sort()).toEqual([...FORMS.keys()].sort())
 })
 

@@ -252,7 +252,8 @@ const withoutTrips = ({ holdings, holds, rides, ...rest }: Reading) => ({
 
 /**
  * A known limit (docs/design/late-change.md#limits): each save seats and publishes a small meeting as things then stand, and the undo
- * of an earlier absence or rank does not do that again.
+ * of an earlier absence or rank does not do that again. The stored mark `away` is as old as that save too; phones and calendars
+ * replace it by the leave of the moment (`withPresence`).
  */
 export const withoutSeatsAt = (meetingId: string, { holdings, pages, ...rest }: Reading): Reading => ({
   ...rest,
