@@ -42,6 +42,8 @@ test("each pictured screen shows the first label of its page, and 帮助 leads t
     expect(await helpLink(page).getAttribute("href"), name).toBe(`/help/${name}`)
     seen.push(name)
     if (!PICTURES) return
+    // On a busy machine the network is idle before the menu has asked for its numbers.
+    await page.getByText("项待办", { exact: true }).first().waitFor({ state: "attached" })
     await page.waitForLoadState("networkidle")
     await page.evaluate(() => window.scrollTo(0, 0))
     await page.screenshot({ path: path.join(PICTURES, `${name}.png`) })
