@@ -78,6 +78,13 @@ const LINKED_LATER: typeof SHOWN = [
   ["/screen/[cardScreen]/seats.json?meeting=[meetingId]", "崔毅"],
 ]
 
+/** What the releases after c8b65e88 have stored as well. */
+const SHOWN_RECENTLY: typeof SHOWN = [
+  ["/today/untold?round=[noticeRound]", "春耕备耕座谈会", "孟春华", "常玉梅"],
+  ["/today/untold?round=[cancellationRound]", "水利项目协调会", "孟春华", "戴立新"],
+  ["/directory/rank", "崔毅", "刘洋"],
+]
+
 /** Pages that work without a network get their contents by a POST to their own address. */
 const SYNCED: typeof SHOWN = [
   ["/s/[driverLink]/driver", "贺志刚", "南坪镇"],
@@ -93,7 +100,8 @@ const cookiesOf = (answer: Response): string =>
 describe.each(RELEASES)("a server on the back-up of %s", (release) => {
   const { secret, loginName, password, ids } = accessOf(release)
   const isLater = releasesAfter("62881751").includes(release)
-  const shown = isLater ? [...SHOWN, ...SHOWN_LATER] : SHOWN
+  const isRecent = releasesAfter("c8b65e88").includes(release)
+  const shown = [...SHOWN, ...(isLater ? SHOWN_LATER : []), ...(isRecent ? SHOWN_RECENTLY : [])]
   let stop: (() => Promise<void>) | undefined
   let cookie = ""
   const open = (address: string, headers = { cookie }): Promise<Response> =>

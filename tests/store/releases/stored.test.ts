@@ -8,6 +8,7 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { clock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { makeDatabase } from "@/tests/support/clone"
 import { commandOf } from "@/tests/support/command"
 import { FETCHED, fetchedSurface, parameterSurface } from "@/tests/support/releases/address-surface"
@@ -26,8 +27,8 @@ import {
   SETTINGS_FOR,
   writeRecord,
 } from "@/tests/support/releases/recorded"
-import { compareWithBackup } from "@/tests/support/releases/stored-rows"
-import { actAs } from "@/tests/support/releases/visitor"
+import { compareWithBackup, unfilled } from "@/tests/support/releases/stored-rows"
+import { act, actAs } from "@/tests/support/releases/visitor"
 import { ask } from "@/tests/support/whole-state"
 
 // The observers hear only schemas that have not parsed yet, and files share their modules.
@@ -66,6 +67,7 @@ async function emptyDatabase(): Promise<void> {
 
 describe.each(RELEASES)("the back-up of %s", (release) => {
   const { secret, loginName, ids } = accessOf(release)
+  const isRecent = releasesAfter("c8b65e88").includes(release)
   beforeAll(async () => {
     await emptyDatabase()
     vi.stubEnv("NEXTAUTH_SECRET", secret)
@@ -77,20 +79,30 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
   it("has rows in every table, and every cell of them is restored", async () => {
     const { tables, lost } = await compareWithBackup(database.url, backupOf(release))
     expect(tables.length).toBeGreaterThan(35)
-    expect(tables.filter(({ rows }) => rows === 0)).toEqual([])
+    expect(unfilled(release, tables)).toEqual([])
     expect(lost, "a migration that changes stored values says how in tests/support/releases/migrated.ts").toEqual([])
   })
 
-  it("shares nothing until its administrator says so", async () => {
-    const [opened] = await ask(
-      database.url,
-      `SELECT (SELECT count(*) FROM "Body" WHERE shared) + (SELECT count(*) FROM "Event" WHERE shared)
+  const colleague = { kind: "user", id: "new", name: "新同事", role: "ORGANISER" } as const
+  if (isRecent)
+    it("still shares its directory, but not its veterans", async () => {
+      const seen = (await db().person.findMany({ where: await joinablePersons(db(), colleague) })).map(
+        ({ name }) => name,
+      )
+      expect((await officeSettingsOf()).sharing).toBe("on")
+      expect(seen).toEqual(expect.arrayContaining(["王伟", "秦海峰"]))
+      expect(seen).not.toContain("赵德厚")
+    })
+  else
+    it("shares nothing until its administrator says so", async () => {
+      const [opened] = await ask(
+        database.url,
+        `SELECT (SELECT count(*) FROM "Body" WHERE shared) + (SELECT count(*) FROM "Event" WHERE shared)
         + (SELECT count(*) FROM "Person" WHERE "keptFor" IS NOT NULL) AS rows`,
-    )
-    const colleague = { kind: "user", id: "new", name: "新同事", role: "ORGANISER" } as const
-    const seen = await db().person.count({ where: await joinablePersons(db(), colleague) })
-    expect([Number(opened?.rows), seen, (await officeSettingsOf()).sharing]).toEqual([0, 0, "unasked"])
-  })
+      )
+      const seen = await db().person.count({ where: await joinablePersons(db(), colleague) })
+      expect([Number(opened?.rows), seen, (await officeSettingsOf()).sharing]).toEqual([0, 0, "unasked"])
+    })
 
   it("gives the same feeds, exports and answers, at addresses with the same parameters", async () => {
     await actAs(loginName)
@@ -125,6 +137,34 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
       expect(Object.keys(recorded)).not.toEqual([])
       expect(lostFrom(recorded, await databaseSurface(Object.keys(recorded), huiwu))).toEqual([])
     })
+
+  if (isRecent) {
+    it("lists who has yet to hear of a meeting or of a cancellation, and how the others were told", async () => {
+      const { id, displayName: name, role } = await db().user.findUniqueOrThrow({ where: { loginName } })
+      const waysIn = async (eventId: string | undefined) => {
+        const { matters } = await untoldFor({ kind: "user", id, name, role }, RECORDED_AT, eventId)
+        return matters.map(({ open, rest }) =>
+          Object.fromEntries([
+            ...open.map((line) => [line.name, "waits"]),
+            ...rest.map((line) => [line.name, line.how]),
+          ]),
+        )
+      }
+      expect(await waysIn(ids.smallEventId)).toEqual([
+        { 孟春华: "direct", 邵国庆: "via", 常玉梅: "waits", 戴立新: "waits" },
+      ])
+      expect(await waysIn(ids.cancelledEventId)).toEqual([
+        { 孟春华: "message", 邵国庆: "waits", 常玉梅: "waits", 戴立新: "waits" },
+      ])
+    })
+
+    it("can redo and undo its steps", async () => {
+      await actAs(loginName)
+      await act("undoOrRedo", { eventId: ids.eventId, stepId: ids.undoneStep, redo: true })
+      await act("undoOrRedo", { eventId: ids.eventId, stepId: ids.doneStep })
+      expect((await db().hotel.findMany()).map(({ name }) => name).sort()).toEqual(["听松楼", "迎宾楼"])
+    })
+  }
 })
 
 const eventFile = z.object({ tables: z.record(z.string(), z.array(z.unknown())) })

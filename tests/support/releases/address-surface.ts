@@ -28,22 +28,33 @@ const IN_CHINESE: readonly string[] = [
   "/p/[staffLink]/tasks.ics",
   "/p/[staffLink]/duty.ics",
   "/admin/audit/export",
+  ...["people", "units", "members&body=[bodyId]"].map((list) => `/directory/export?list=${list}`),
+  "/directory/units/names?q=教育",
+  `${PAPERS}/schedule-picture?version=1&day=2027-01-13&format=png`,
+  `${PAPERS}/tasks?paper=breakdown&format=docx`,
+  ...["pdf", "docx"].map((format) => `${PAPERS}/agenda?meeting=[meetingId]&format=${format}`),
   "/rooms/week-list/file?day=2027-01-12&format=xlsx",
   ...["xml", "json", "ics", "xlsx"].map((format) => `${EVENT}/schedule/export/${format}`),
   `${EVENT}/people/export`,
   `${EVENT}/notices/phone-list`,
-  ...["schedule", "index", "sign-in"].map((kind) => `${PAPERS}/${kind}?version=1&meeting=[meetingId]&format=xlsx`),
+  ...["schedule", "seat-chart", "name-cards", "index", "sign-in"].map(
+    (kind) => `${PAPERS}/${kind}?version=1&meeting=[meetingId]&format=xlsx`,
+  ),
   ...[
     "links?who=all",
     "attendance?paper=statistics&meeting=[meetingId]",
     "attendance?paper=reconciliation&meeting=[meetingId]",
     "absences?paper=statistics&period=2026",
+    "absences?paper=records&period=2026",
     "tasks?paper=breakdown",
     "tasks?paper=template&of=例会",
     "duty?month=2027-01",
+    "incidents?incident=[incidentId]",
+    "votes?paper=result&meeting=[meetingId]&id=[electionId]",
+    "polls?paper=result&meeting=[meetingId]&id=[pollId]",
     "receipt?unit=县教育局",
     "run-sheet?paper=sheet&meetingId=[meetingId]",
-    ...["desk", "groups", "rooms", "needs", "bill"].map((list) => `lodging?list=${list}`),
+    ...["desk", "groups", "rooms", "needs", "bill", "changes"].map((list) => `lodging?list=${list}`),
     "buses?paper=lists&meetingId=[meetingId]",
     "buses?paper=pickUps",
     ...["kitchen", "difference"].map((paper) => `meals?paper=${paper}`),
@@ -52,7 +63,7 @@ const IN_CHINESE: readonly string[] = [
     "materials?kind=register&material=[numberedId]",
   ].map((paper) => `${PAPERS}/${paper}&format=xlsx`),
   ...[
-    ...["plan", "list"].map((paper) => `/api/events/[visitId]/documents/visit?paper=${paper}`),
+    ...["plan", "list", "guests"].map((paper) => `/api/events/[visitId]/documents/visit?paper=${paper}`),
     "/api/events/[visitId]/documents/archive?what=catalogue",
     ...["vehicles", "drivers", "places", "requests", "register", "allowances", "costs", "prices"].map(
       (list) => `/cars/export?list=${list}`,
@@ -82,7 +93,9 @@ const IN_CHINESE: readonly string[] = [
 /** What programs fetch, and every workbook again in English. Recording fails unless each is answered. */
 export const FETCHED: readonly string[] = [
   ...IN_CHINESE,
-  ...IN_CHINESE.filter((address) => /xlsx$|export$|phone-list$/.test(address)).map((address) => `${address}#en`),
+  ...IN_CHINESE.filter((address) => /xlsx$|export$|phone-list$|^\/directory\/export/.test(address)).map(
+    (address) => `${address}#en`,
+  ),
 ]
 
 /** The type of each answer, and its fields, headings or calendar entries. */

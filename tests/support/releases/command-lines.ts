@@ -81,4 +81,17 @@ export const COMMAND_LINES: readonly string[] = [
   "suggestions --file suggestions.csv --on 2026-12-01 --json",
   "suggestions --file suggestions.csv --on 2026-03-20 --json",
   "suggestions --file missing.csv --on 2026-12-01 --json",
+  ...["seat-chart", "name-cards"].map((kind) => `print ${kind} --plan plan.json -o out.xlsx`),
+  "print seat-chart --plan plan.json --size a4 -o out.png",
+  "print index --plan plan.json --day 2027-01-13 -o out.pdf",
+  `${LODGE} doubtful-guests.csv --json`,
+  // A script holds the key of a question and the letter of its answer, so both must keep their meaning.
+  ...[
+    `${LODGE} doubtful-guests.csv --answer da44a0`,
+    "seat --hall hall.json --roster doubtful-roster.csv --answer 2df317",
+    "conflicts doubtful-schedule.csv --answer b7e4a2",
+    "rooms free --schedule doubtful-schedule.csv --rooms rooms.csv --day 2027-03-02 --from 09:00 --to 10:00 --answer b7e4a2",
+    "absences --register doubtful-attendance.csv --rules law --answer bc22b4",
+    "suggestions --file doubtful-suggestions.csv --on 2026-07-01 --answer bc22b4",
+  ].flatMap((line) => [`${line}=a --json`, `${line}=b --json`]),
 ]

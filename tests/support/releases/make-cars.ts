@@ -24,7 +24,7 @@ export async function makeCars({ admin }: SmallSession) {
   await act("savePlace", { name: "南坪镇", minutes: 35, kilometres: 27 })
   await act("saveDriver", { name: "贺志刚" })
   const { id: driverId, personId } = await db().driver.findFirstOrThrow()
-  await act("saveVehicle", { name: "1号车", plate: "浙A·30001", seats: 4, driverId })
+  await act("saveVehicle", { name: "1号车", plate: "浙A·30001", seats: 4, odometerKm: 46_000, driverId })
   const { id: vehicleId } = await db().vehicle.findFirstOrThrow()
   await act("saveCarPrice", { validFrom: "2026-01-01", kmFen: "1.5" })
   await act("saveCarExpense", { vehicleId, day: "2026-12-18", kind: "FUEL", fen: "300" })
@@ -36,22 +36,27 @@ export async function makeCars({ admin }: SmallSession) {
     ["07:00", "送会议材料"],
     ["15:00", "走访代表"],
   ])
-    await act("submitCarRequest", { ...journey, day: "2027-01-13", time, purpose })
+    await act("submitCarRequest", { ...journey, day: "2027-01-13", time, purpose, essential: time === "07:00" })
   const requestIds = (await db().carRequest.findMany()).map(({ id }) => id)
   must("dispatch", await inTransaction((tx) => dispatchRequests(tx, admin, requestIds, clock.now())))
+  const typed = { toId: "", toName: "青石水库", day: "2027-01-27", time: "09:00", purpose: "实地调研" }
+  await act("submitCarRequest", { ...journey, ...typed })
   await act("driverLink", { personId, wanted: true })
   const { id: tripId } = await db().trip.findFirstOrThrow({ orderBy: { startsAt: "asc" } })
   return { tripId, riderId, driverLink: await standingTokenOf({ personId }) }
 }
 
-/** The driver's phone reports the morning's trip, and the office corrects a reading. */
+/** The driver's phone reports the morning's trip with a stop and a delay, and the office corrects a reading. */
 export async function makeReadings({ tripId, driverLink }: Awaited<ReturnType<typeof makeCars>>): Promise<void> {
   const driver = must("driver", (await driverOfLink(await standingLinkByToken(driverLink))) ?? undefined)
-  for (const [kind, km, time] of [
-    ["out", 46_000, "07:00"],
-    ["in", 46_054, "08:10"],
+  const { requestId, leg } = await db().tripStop.findFirstOrThrow({ where: { tripId, kind: "PICK_UP" } })
+  for (const [kind, details, time] of [
+    ["out", { km: 46_000 }, "07:00"],
+    ["tick", { requestId, leg, boards: true }, "07:02"],
+    ["delay", { note: "道路施工", minutes: 10 }, "07:20"],
+    ["in", { km: 46_054, extraFen: 0 }, "08:10"],
   ] as const) {
-    const deed = driverDeed.parse({ kind, tripId, km, extraFen: 0 })
+    const deed = driverDeed.parse({ kind, tripId, ...details })
     const entry = { nonce: `reading-${kind}`, at: new Date(`2027-01-13T${time}+08:00`), deed }
     must("reading", await takeDriverEntry(driver, entry, clock.now()))
   }
@@ -63,7 +68,8 @@ export async function makeReadings({ tripId, driverLink }: Awaited<ReturnType<ty
 export async function makeVeterans({ admin }: SmallSession) {
   await act("setUpRoll", { bodyId: "", keeperIds: [admin.id] })
   await act("healthReaders", { userIds: [admin.id] })
-  for (const name of ["赵德厚", "鲁连科"]) await act("saveVeteran", { name, sex: "", address: "文昌路2号" })
+  const care = { retirement: "honoured", benefits: "副县级待遇", wheelchair: true, escort: true, doorMinutes: 12 }
+  for (const name of ["赵德厚", "鲁连科"]) await act("saveVeteran", { name, sex: "", address: "文昌路2号", ...care })
   const veteranId = await personIdOf("赵德厚")
   await act("saveHealth", { personId: veteranId, text: "高血压", seen: "" })
   await act("recordDeath", { personId: await personIdOf("鲁连科"), day: "2026-12-01" })
@@ -71,7 +77,7 @@ export async function makeVeterans({ admin }: SmallSession) {
   await act("saveRound", { kind: "festival", scope: "all", repeat: "spring", title: "春节慰问", ...hours })
   const { id: roundId } = await db().round.findFirstOrThrow()
   const personId = await personIdOf("陆翔")
-  await act("saveRoundTeam", { roundId, name: "第1组", leaderIds: [personId] })
+  await act("saveRoundTeam", { roundId, name: "第1组", leaderIds: [personId], byCar: true })
   const { id: teamId } = await db().roundTeam.findFirstOrThrow()
   await act("arrangeRoundStop", { roundId, personId: veteranId, teamId, day: hours.fromDay })
   await act("issueStandingLink", { holder: { personId } })

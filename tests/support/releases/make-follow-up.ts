@@ -70,7 +70,7 @@ export async function makeSuggestions({ admin, ids: { eventId } }: SmallSession)
 }
 
 /** The minutes of the first plenary with a decision, a delegation's bulletin, a poll and a lesson. */
-export async function makeMinutes({ admin, ids: { eventId, meetingId }, idOf }: SmallSession): Promise<void> {
+export async function makeMinutes({ admin, ids: { eventId, meetingId }, idOf }: SmallSession) {
   await act("startMinutes", { meetingId })
   const { row, written } = must("minutes", (await minutesFor(admin, meetingId, clock.now())) ?? undefined)
   const partId = must("item", written.items[0]).id
@@ -114,6 +114,7 @@ export async function makeMinutes({ admin, ids: { eventId, meetingId }, idOf }: 
 
   const lesson = { source: "own", key: "spare-batteries", area: "equipment", form: "check", leadDays: 1 }
   await act("keepLesson", { eventId, ...lesson, text: "备好话筒电池" })
+  return { pollId: String(electionId) }
 }
 
 /** A deputy's record with an entry, a line that is struck out and a request for a correction. */

@@ -27,6 +27,9 @@ export async function makeLodgingAndBuses({ ids: { eventId, meetingId }, idOf, l
   await act("saveSingleRule", { eventId, titles: ["团长"] })
   const { id: roomId } = await db().hotelRoom.findFirstOrThrow({ where: { number: "301" } })
   await act("moveGuests", { eventId, moves: [{ participationId, was: null, roomId }] })
+  // Printing the desk's list notes what the hotel knows, so the next guest is a change.
+  await get(`/api/events/${eventId}/documents/lodging?list=desk&format=xlsx`)
+  await act("moveGuests", { eventId, moves: [{ participationId: idOf("韦涛"), was: null, roomId }] })
   await act("saveHotelBill", { eventId, hotelId, lines: [{ night: NIGHTS.arrivesOn, rooms: 1, amount: "280" }] })
 
   await act("saveBus", { eventId, name: "代表一号车", seats: 45, leaderId: idOf("苏波") })
@@ -69,6 +72,7 @@ export async function makeMaterials({ ids: { eventId, link }, idOf, linkOf }: Sm
   await act("materialState", { ...report, state: "handedOut" })
   const { materialId } = report
   await get(`/p/${link}/materials/${materialId}/picture?page=1`)
+  await get(`/p/${link}/materials/${materialId}`)
   must("note", await saveNote(linkOf("王伟"), { materialId, version: 1, page: 1, text: "核对数字" }, clock.now()))
   const numbered = await save(2, "候选人情况介绍", { form: "numbered", collectorIds: [idOf("陆翔")] })
   await act("materialState", { ...numbered, state: "handedOut" })

@@ -44,7 +44,13 @@ async function bookRooms(roomId: string, personId: string): Promise<void> {
 /** Twelve people and four meetings, seated, published and answered, beside the office's own bookings. */
 export async function makePlan(access: Omit<Access, "ids">) {
   const admin = await makeAccounts(access)
-  await act("updateOfficeSettings", { name: "云溪县人大常委会办公室", severities: { day_off: "hidden" } })
+  await act("updateOfficeSettings", {
+    name: "云溪县人大常委会办公室",
+    severities: { day_off: "hidden" },
+    asksDigits: true,
+    selfApproval: true,
+  })
+  await act("endSetUp", {})
   must("rooms", await importRoomsFile(admin, input("rooms.csv"), "rooms.csv"))
   const room = await db().room.findFirstOrThrow({ where: { name: "大礼堂" } })
   await act("saveHall", {

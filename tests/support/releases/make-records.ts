@@ -7,6 +7,9 @@ import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { NOT_BEGUN } from "@/lib/day/run-sheet/rules/run"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { letterVersion } from "@/lib/session/letters/schema/scan"
+import { repliesInput } from "@/lib/session/unit-receipts/schema"
+import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { pressSteps } from "@/lib/workflows/proceedings/store"
@@ -14,6 +17,7 @@ import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { closeGate } from "@/lib/workflows/readiness/store/gates"
 import { saveTemplate } from "../imports/template"
+import { plainPdf } from "../plain-pdf"
 import type { SmallSession } from "./make-plan"
 import { INPUTS } from "./recorded"
 import { act, actAs, get } from "./visitor"
@@ -22,18 +26,26 @@ const eventOf = async ({ admin, ids }: SmallSession) =>
   must("event", (await eventFor(admin, ids.eventId)) ?? undefined).event
 
 /** Channels, units' receipts, calls and an official paper. */
-export async function makeNotices({ ids, idOf }: SmallSession): Promise<void> {
+export async function makeNotices({ admin, ids, idOf }: SmallSession): Promise<void> {
   const { eventId, meetingId, recipientId } = ids
   await act("saveChannel", { kind: "feishu", account: "app", secret: "made-up" })
   await act("chooseChannels", { eventId, participationIds: [idOf("韦涛")], channels: ["sms"] })
   await act("noticeSettings", { eventId, invitations: true })
   await act("inviteEverybody", { eventId })
   await act("unitAgent", { eventId, unit: "县教育局", role: "liaison", participationId: idOf("闫芳") })
-  await act("takeReplies", { eventId, lines: [{ participationId: idOf("谭天"), answer: "ATTEND" }] })
+  const lines = [{ participationId: idOf("谭天"), answer: "ATTEND" }]
+  must("receipt", await takeReplies(admin, repliesInput.parse({ eventId, lines }), clock.now()))
   await act("recordCall", { eventId, recipientId, result: "noAnswer" })
+  await makeLetter(eventId, meetingId)
+}
+
+const pdfOf = (title: string): File => new File([new Uint8Array(plainPdf([title]))], `${title}.pdf`)
+
+/** A meeting's official notice with an attachment, signed and scanned. */
+export async function makeLetter(eventId: string, meetingId: string): Promise<void> {
   await act("draftLetter", { eventId, kind: "meeting", meetingId })
   const letter = async () => {
-    const { id: letterId, revision, content } = await db().letter.findFirstOrThrow()
+    const { id: letterId, revision, content } = await db().letter.findFirstOrThrow({ where: { eventId } })
     return { eventId, letterId, revision, content }
   }
   const fields = { series: "云人常办", contact: "苏波 5550100", reason: "听取政府工作报告" }
@@ -42,10 +54,14 @@ export async function makeNotices({ ids, idOf }: SmallSession): Promise<void> {
     edit: "fields",
     fields: Object.assign({}, (await letter()).content, fields),
   })
-  await act("editLetter", { ...(await letter()), edit: "attach", file: new File(["%PDF-1.4"], "议程.pdf") })
+  await act("editLetter", { ...(await letter()), edit: "attach", file: pdfOf("议程") })
+  const { id: userId } = await db().user.findUniqueOrThrow({ where: { loginName: "shenhe" } })
+  await act("putMember", { eventId, userId, areas: [] })
   await actAs("shenhe")
   await act("signLetter", await letter())
   await actAs("admin")
+  const { id, version } = letterVersion(await db().letter.findFirstOrThrow({ where: { eventId } }))
+  await act("scanLetter", { eventId, id, version, file: pdfOf("通知扫描件") })
 }
 
 /** What is made ready before the day: tasks, wordings, a run sheet, duty, contingency plans and a late change. */
@@ -172,8 +188,19 @@ export async function makeWaiver(session: SmallSession): Promise<void> {
   await act("waiveFinding", { eventId: session.ids.eventId, findingKey: finding?.key, reason: "已报秘书长同意" })
 }
 
-/** The papers of an event, gathered for keeping. */
-export async function makeArchive(eventId: string): Promise<void> {
+/** The papers of events, gathered for keeping. */
+export async function makeArchives(eventIds: readonly string[]): Promise<void> {
   await act("saveArchiveRules", { fonds: "0012" })
-  await act("gatherArchive", { eventId })
+  for (const eventId of eventIds) await act("gatherArchive", { eventId })
+}
+
+/** Two hotels are added, and the second is taken back. That leaves a step to undo and one to redo. */
+export async function makeSteps({ ids: { eventId } }: SmallSession) {
+  const add = async (name: string): Promise<string> => {
+    await act("saveHotel", { eventId, name })
+    return String((await db().step.findFirstOrThrow({ orderBy: { id: "desc" } })).id)
+  }
+  const steps = { doneStep: await add("望江楼"), undoneStep: await add("听松楼") }
+  await act("undoOrRedo", { eventId, stepId: steps.undoneStep })
+  return steps
 }

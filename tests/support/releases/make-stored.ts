@@ -11,14 +11,24 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { productVersion } from "@/lib/platform/health"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
+import { makeMessagesByHand } from "./make-by-hand"
 import { makeCars, makeReadings, makeVeterans } from "./make-cars"
 import { makeApiUse, makeNeighbour, makeScreens } from "./make-connections"
-import { makeDirectory, makeYearPlan } from "./make-directory"
+import { makeDirectory, makeDirectoryChoices, makeLinkCheck, makeYearPlan } from "./make-directory"
 import { makeDeputyRecord, makeFollowUp, makeMinutes, makeSuggestions } from "./make-follow-up"
 import { makeCosts, makeLodgingAndBuses, makeMaterials, makeVisit } from "./make-logistics"
 import { makePlan } from "./make-plan"
-import { makeArchive, makeNotices, makePreparations, makeTheDay, makeWaiver } from "./make-records"
+import {
+  makeArchives,
+  makeLetter,
+  makeNotices,
+  makePreparations,
+  makeSteps,
+  makeTheDay,
+  makeWaiver,
+} from "./make-records"
 import { fileOf, RECORDED_AT, writeRecord } from "./recorded"
+import { unfilled } from "./stored-rows"
 
 const ACCESS = {
   secret: "the-made-up-secret-of-a-recorded-release",
@@ -59,10 +69,15 @@ export async function makeStored(release: string, url: string): Promise<void> {
   now.mockReturnValue(new Date("2027-01-13T01:10:00Z"))
   await makeTheDay(session)
   await makeReadings(cars)
-  await makeMinutes(session)
+  const poll = await makeMinutes(session)
   await makeDeputyRecord(session, ids)
+  await makeDirectoryChoices(session)
+  await makeLinkCheck(session)
+  const byHand = await makeMessagesByHand(session)
+  await makeLetter(byHand.smallEventId, byHand.smallMeetingId)
   now.mockReturnValue(RECORDED_AT)
-  await makeArchive(ids.visitId)
+  await makeArchives([ids.visitId, byHand.smallEventId])
+  const steps = await makeSteps(session)
   await makeWaiver(session)
 
   for (const [name, eventId] of Object.entries({ "event.json": ids.eventId, "visit.json": ids.visitId })) {
@@ -81,8 +96,13 @@ export async function makeStored(release: string, url: string): Promise<void> {
 
   const about = { version: productVersion(), madeAt: RECORDED_AT, key }
   const { tables } = await writeBackup(url, fileOf(release, "backup.huiwu"), about)
-  const empty = tables.filter(({ rows }) => rows === 0).map(({ name }) => name)
+  const empty = unfilled(release, tables)
   if (empty.length > 0) throw new Error(`Add steps to a file make-*.ts that fill these tables: ${empty.join(", ")}`)
   const { id: changeId } = await db().lateChange.findFirstOrThrow()
-  writeRecord(release, "access.json", { ...ACCESS, ids: { ...ids, changeId } })
+  const { id: incidentId } = await db().incident.findFirstOrThrow()
+  const { id: electionId } = await db().election.findFirstOrThrow({ where: { title: "选举" } })
+  writeRecord(release, "access.json", {
+    ...ACCESS,
+    ids: { ...ids, ...byHand, ...steps, ...poll, changeId, incidentId, electionId },
+  })
 }

@@ -15,7 +15,7 @@ export const RELEASES: readonly string[] = RECORDING
   : readdirSync(FOLDER).filter((name) => /^[0-9a-f]{7,40}$/.test(name))
 
 /** The releases that lack some of the records, oldest first. */
-const EARLIEST = ["e991d55", "62881751"] as const
+const EARLIEST = ["e991d55", "62881751", "c8b65e88"] as const
 
 /** The releases that came after one of the earliest. */
 export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>

@@ -4,6 +4,7 @@ import { to as copyTo } from "pg-copy-streams"
 import { readBackup, type TableInfo } from "@/lib/cli/backup-file"
 import type { BackupFile } from "@/lib/cli/backup-seal"
 import { type Migrated, migratedSince } from "./migrated"
+import { releasesAfter } from "./recorded"
 
 /** Instants are written in the zone of the server, which differs from one to the next. */
 const cellsOf = (copied: string): string[][] =>
@@ -61,4 +62,13 @@ export async function compareWithBackup(
   } finally {
     await client.end()
   }
+}
+
+/** `RowChange` has rows only within a transaction, and no release after c8b65e88 writes to `CarChange`. */
+const NEVER_FILLED = ["RowChange", "CarChange"]
+
+/** The names of the empty tables that the release could have filled. */
+export function unfilled(release: string, tables: readonly TableInfo[]): string[] {
+  const spared = releasesAfter("c8b65e88").includes(release) ? NEVER_FILLED : []
+  return tables.filter(({ name, rows }) => rows === 0 && !spared.includes(name)).map(({ name }) => name)
 }
