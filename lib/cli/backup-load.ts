@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto"
 import { once } from "node:events"
 import { finished } from "node:stream/promises"
-import { Client } from "pg"
+import type { Client } from "pg"
 import { type CopyStreamQuery, from as copyFrom } from "pg-copy-streams"
 import { migrate } from "@/lib/platform/migrate"
+import { withClient } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { knownMigrations, refuseNewerBackup } from "@/lib/platform/schema-version"
 import { type Header, readBackup, verifyBackup } from "./backup-file"
@@ -11,17 +12,6 @@ import type { BackupFile } from "./backup-seal"
 import { copyOut, tablesOf } from "./backup-write"
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
-
-async function withClient<T>(url: string, work: (client: Client) => Promise<T>): Promise<T> {
-  const client = new Client({ connectionString: url })
-  client.on("error", () => undefined)
-  await client.connect()
-  try {
-    return await work(client)
-  } finally {
-    await client.end()
-  }
-}
 
 async function isEmpty(client: Client): Promise<boolean> {
   for (const { name } of await tablesOf(client)) {

@@ -2,10 +2,11 @@ import { randomUUID } from "node:crypto"
 import { mkdir, readdir, rm, stat } from "node:fs/promises"
 import { hostname } from "node:os"
 import path from "node:path"
-import { Client } from "pg"
+import type { Client } from "pg"
 import { DEFAULT_ZONE, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { productVersion } from "@/lib/platform/health"
 import { log, reasonOf } from "@/lib/platform/log"
+import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { verifyBackup } from "./backup-file"
 import { backupName, type Keep, superfluous } from "./backup-keep"
@@ -72,9 +73,7 @@ async function record(client: Client, startedAt: Date, finishedAt: Date, file: s
 
 /** Backs the database up if it is due and no other server is at it. Failures are logged and kept for administrators. */
 export async function backUpIfDue(input: Automatic): Promise<"made" | "failed" | "not due"> {
-  const client = new Client({ connectionString: input.databaseUrl, connectionTimeoutMillis: 10_000 })
-  client.on("error", () => undefined)
-  await client.connect()
+  const client = await connect(input.databaseUrl, { connectionTimeoutMillis: 10_000 })
   try {
     const { rows } = await client.query<{ got: boolean }>("SELECT pg_try_advisory_lock($1) AS got", [BACKUP_LOCK])
     if (!rows[0]?.got || !(await isDue(client, input.now()))) return "not due"

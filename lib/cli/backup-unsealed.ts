@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs"
 import path from "node:path"
-import { Client } from "pg"
+import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { verifyBackup } from "./backup-file"
 import { backupFolder } from "./backup-keep"
@@ -19,9 +19,7 @@ export function noteSealedBackup(data: string): void {
 }
 
 async function hasAutomaticBackups(databaseUrl: string): Promise<boolean> {
-  const client = new Client({ connectionString: databaseUrl })
-  client.on("error", () => undefined)
-  await client.connect()
+  const client = await connect(databaseUrl)
   try {
     const { rowCount } = await client.query(`SELECT WHERE to_regclass('"BackupRun"') IS NOT NULL`)
     return rowCount === 1 && (await client.query(`SELECT FROM "BackupRun" WHERE error IS NULL LIMIT 1`)).rowCount === 1

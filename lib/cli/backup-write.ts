@@ -5,8 +5,9 @@ import path from "node:path"
 import { Transform } from "node:stream"
 import { pipeline } from "node:stream/promises"
 import { createGzip } from "node:zlib"
-import { Client } from "pg"
+import type { Client } from "pg"
 import { type CopyToStreamQuery, to as copyTo } from "pg-copy-streams"
+import { connect } from "@/lib/platform/postgres/connection"
 import { appliedMigrations } from "@/lib/platform/schema-version"
 import type { Header, TableInfo } from "./backup-file"
 import { type Key, seal } from "./backup-seal"
@@ -73,9 +74,7 @@ type About = { readonly version: string; readonly madeAt: Date; readonly key: Ke
  * others continue to work. The file gets its name only when it is complete and on disk.
  */
 export async function writeBackup(databaseUrl: string, file: string, about: About): Promise<Header> {
-  const client = new Client({ connectionString: databaseUrl })
-  client.on("error", () => undefined)
-  await client.connect()
+  const client = await connect(databaseUrl)
   const spools = new Map<string, Spool>()
   const folder = await mkdtemp(path.join(path.dirname(path.resolve(file)), ".huiwu-backup-"))
   try {

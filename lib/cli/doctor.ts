@@ -1,10 +1,11 @@
 import { existsSync, statfsSync, statSync } from "node:fs"
 import path from "node:path"
-import { Client } from "pg"
+import type { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
 import { printFontFiles } from "@/lib/platform/fonts"
 import { LATE_BACKUP } from "@/lib/platform/health"
 import { refuseNewer } from "@/lib/platform/migrate"
+import { connect } from "@/lib/platform/postgres/connection"
 import { appliedMigrations, knownMigrations } from "@/lib/platform/schema-version"
 import { keyFingerprint, keyPlace } from "./backup-key"
 import { isBuilt } from "./build"
@@ -91,10 +92,9 @@ async function keyOfBackups(asked: Options, url: string): Promise<Finding[]> {
 }
 
 async function database({ url, embedded, which }: OpenDatabase, asked: Options): Promise<Finding[]> {
-  const client = new Client({ connectionString: url, connectionTimeoutMillis: 5000 })
-  client.on("error", () => undefined)
+  let client: Client | undefined
   try {
-    await client.connect()
+    client = await connect(url, { connectionTimeoutMillis: 5000 })
     const findings = [fine("数据库可连接", "the database answers"), fine(which.zh, which.en)]
     const { applied, failed } = await appliedMigrations(client)
     refuseNewer(applied, knownMigrations())
@@ -154,7 +154,7 @@ async function database({ url, embedded, which }: OpenDatabase, asked: Options):
   } catch (error) {
     return [failure(error, "数据库不可用", "the database cannot be used")]
   } finally {
-    await client.end().catch(() => undefined)
+    await client?.end().catch(() => undefined)
   }
 }
 

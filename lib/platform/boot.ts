@@ -1,9 +1,9 @@
-import { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
 import { env } from "./env"
 import { log, reasonOf } from "./log"
 import { refuseNewer } from "./migrate"
 import { leaveWhenOutgrown } from "./outgrown"
+import { connect } from "./postgres/connection"
 import { LauncherError } from "./postgres/launcher-error"
 import { appliedMigrations, knownMigrations } from "./schema-version"
 
@@ -21,9 +21,7 @@ function leaveWithLauncher(pid: number): void {
 }
 
 async function checkDatabase(url: string): Promise<void> {
-  const client = new Client({ connectionString: url, connectionTimeoutMillis: 10_000 })
-  client.on("error", () => undefined)
-  await client.connect()
+  const client = await connect(url, { connectionTimeoutMillis: 10_000 })
   try {
     const { applied } = await appliedMigrations(client)
     const known = knownMigrations()

@@ -10,6 +10,7 @@ import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
 import { patient } from "./patient"
+import { poolConfig } from "./postgres/connection"
 import { PerhapsSaved } from "./trouble"
 
 export type Tx = Prisma.TransactionClient
@@ -37,11 +38,8 @@ function connected(): Shared {
     throw new Error("DATABASE_URL is not set: start the program with `npm start`, `npm run dev` or `npm run demo`.")
   if (shared.huiwuPrisma?.url !== url) {
     const max = Number(process.env.DATABASE_POOL ?? 10)
-    const pool = { connectionString: url, max, keepAlive: true, connectionTimeoutMillis: LONGEST_WAIT }
+    const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: LONGEST_WAIT })
     const adapter = queriesInTurn(patient(new PrismaPg(pool, { statementNameGenerator: nameOfStatement })), (made) => {
-      // Between the pool and a transaction nobody listens to a connection, and an error without a listener is thrown at the process.
-      // The next query reports it.
-      made.on("connect", (connection) => connection.on("error", () => undefined))
       watchPool(made)
       if (shared.huiwuPrisma) shared.huiwuPrisma.pool = made
     })

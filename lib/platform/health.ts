@@ -4,6 +4,7 @@ import { Pool } from "pg"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import { log, reasonOf } from "./log"
 import { mailIsSetUp } from "./mail"
+import { poolConfig } from "./postgres/connection"
 import { productRoot } from "./root"
 import { appliedMigrations } from "./schema-version"
 
@@ -62,7 +63,7 @@ let version: string | undefined
 function connections(): Pool {
   const connectionString = process.env.DATABASE_URL
   if (!pool || pool.options.connectionString !== connectionString) {
-    pool = new Pool({ connectionString, max: 2, connectionTimeoutMillis: 3000, query_timeout: 3000 })
+    pool = new Pool(poolConfig(connectionString, { max: 2, connectionTimeoutMillis: 3000, query_timeout: 3000 }))
     pool.on("error", () => undefined)
   }
   return pool

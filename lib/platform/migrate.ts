@@ -1,9 +1,10 @@
 import { createHash, randomUUID } from "node:crypto"
 import { readFileSync } from "node:fs"
 import path from "node:path"
-import { Client } from "pg"
+import type { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
 import { reasonOf } from "./log"
+import { connect } from "./postgres/connection"
 import { LauncherError } from "./postgres/launcher-error"
 import { productRoot } from "./root"
 import { appliedMigrations, knownMigrations, unknownMigrations } from "./schema-version"
@@ -31,9 +32,7 @@ const HISTORY = `CREATE TABLE IF NOT EXISTS _prisma_migrations (
  * runs when a database that is in use is about to change.
  */
 export async function migrate(databaseUrl: string, upTo?: string, before?: () => Promise<void>): Promise<Migrated> {
-  const gate = new Client({ connectionString: databaseUrl })
-  gate.on("error", () => undefined)
-  await gate.connect()
+  const gate = await connect(databaseUrl)
   try {
     await gate.query("SELECT pg_advisory_lock($1)", [MIGRATION_LOCK])
     const known = knownMigrations()

@@ -19,6 +19,9 @@ declare module "vitest" {
 /** A server that is thrown away after the run: nothing has to survive a crash of the machine, so nothing waits for the disk. */
 const SETTINGS = { max_connections: "300", fsync: "off", full_page_writes: "off" }
 
+/** Neither UTC nor the zone of the tests or their events, so a connection that keeps the server's zone reads wrong times. */
+const ZONE = "America/St_Johns"
+
 const IN_MEMORY = "/dev/shm"
 
 /** Each clone is a thousand new files. They are made in memory where that has four gigabytes to spare. */
@@ -38,7 +41,7 @@ export async function startTestServer(
   const data = mkdtempSync(path.join(scratch(), "huiwu-test-"))
   // The server's own user has to pass through when the tests run as root.
   chmodSync(data, 0o711)
-  const server = await startEmbedded(data, { settings: SETTINGS })
+  const server = await startEmbedded(data, { settings: { ...SETTINGS, timezone: ZONE } })
   // An interrupted run ends without its teardown, and would leave the server and its data in memory.
   const abandon = (): void => {
     const pid = runningPid(server.place)

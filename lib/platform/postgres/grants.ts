@@ -1,4 +1,5 @@
-import { Client } from "pg"
+import type { Client } from "pg"
+import { connect } from "./connection"
 
 /** The role the program works with on the embedded server. It owns nothing, and may only add to the audit log. */
 const PROGRAM_ROLE = "huiwu_app"
@@ -31,9 +32,7 @@ export async function grantToProgram(ownerUrl: string, programUrl: string): Prom
   if (userOf(ownerUrl) === userOf(programUrl)) return
   const role = quoted(userOf(programUrl))
   const kept = APPEND_ONLY.map(quoted).join(", ")
-  const client = new Client({ connectionString: ownerUrl })
-  client.on("error", () => undefined)
-  await client.connect()
+  const client = await connect(ownerUrl)
   try {
     await client.query(`
       BEGIN;

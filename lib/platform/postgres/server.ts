@@ -4,6 +4,7 @@ import { chown, mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises"
 import path from "node:path"
 import { setTimeout as pause } from "node:timers/promises"
 import { Client } from "pg"
+import { connect } from "./connection"
 import { chooseInstallation } from "./installation"
 import { LauncherError } from "./launcher-error"
 import { majorOf, type Place, urlOf } from "./place"
@@ -102,16 +103,8 @@ export async function serverVersion(client: Client): Promise<string> {
 }
 
 /** Connects to the maintenance database. Returns the error when that fails. */
-export async function tryConnect(url: string): Promise<Client | Error> {
-  const client = new Client({ connectionString: url, connectionTimeoutMillis: 3000 })
-  client.on("error", () => undefined)
-  try {
-    await client.connect()
-    return client
-  } catch (error) {
-    return error as Error
-  }
-}
+export const tryConnect = (url: string): Promise<Client | Error> =>
+  connect(url, { connectionTimeoutMillis: 3000 }).catch((error: Error) => error)
 
 /**
  * Makes sure a server is running: uses an existing one (left by a killed launcher) or starts one. Returns a connection
