@@ -31,6 +31,9 @@ const shared = {
 /** A test that asserts nothing fails: a loop over an empty list must not pass for a proof. Journeys assert by waiting for what is seen. */
 const asserting = { expect: { requireAssertions: true } }
 
+/** Journeys set the clocks of their server and their pages instead (tests/support/product.ts). */
+const withClock = [...shared.setupFiles, "tests/support/clock-setup.ts"]
+
 /** Files that load all modules anew, which costs least while few are loaded. Then those that take longest, longest first. */
 const FIRST = [
   "rules/app/committee-words",
@@ -82,6 +85,7 @@ export default defineConfig({
           ...asserting,
           name: "rules",
           include: ["tests/rules/**/*.test.{ts,tsx}", "tests/architecture.test.ts"],
+          setupFiles: withClock,
           sequence: { groupOrder: 0 },
           // Plain values leave nothing behind: what one file imported serves the next.
           isolate: false,
@@ -96,7 +100,7 @@ export default defineConfig({
           name: "store",
           include: ["tests/store/**/*.test.ts"],
           globalSetup: ["tests/support/store-server.ts"],
-          setupFiles: [...shared.setupFiles, "tests/support/store-setup.ts"],
+          setupFiles: [...withClock, "tests/support/store-setup.ts"],
           sequence: { groupOrder: 1 },
           isolate: false,
           maxWorkers: 3,

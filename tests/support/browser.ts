@@ -1,7 +1,9 @@
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll, expect } from "vitest"
+import { clockAhead } from "@/lib/platform/clock"
 import { requiredBrowser } from "./chromium"
 import { type ProductWanted, product, startProduct } from "./product"
+import { shiftDate } from "./shift-date.mjs"
 
 export const DESK = { width: 1440, height: 900 }
 export const PHONE = { width: 390, height: 844 }
@@ -61,6 +63,7 @@ export async function openPage(options: BrowserContextOptions = {}): Promise<Pag
   })
   // A slow machine is no fault of the page.
   context.setDefaultTimeout(60_000)
+  await context.addInitScript(shiftDate, clockAhead())
   const page = await context.newPage()
   answerBeforeGoingOn(page)
   mendLocators(page)

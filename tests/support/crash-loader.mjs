@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFile
 import { basename, join, relative } from "node:path"
 import { pathToFileURL } from "node:url"
 import { root, stampOf } from "../../bin/load.mjs"
+import { shiftDate } from "./shift-date.mjs"
 import "./thrifty.mjs"
 
 const KEPT = join(root, "test-results/scripts")
@@ -30,6 +31,7 @@ async function asItIs(file) {
   return file
 }
 
+shiftDate(Number(process.env.HUIWU_TEST_DATE_SHIFT ?? 0))
 const [file, ...argv] = process.argv.slice(2)
 process.argv = [process.argv[0], file, ...argv]
 const [, module] = /^(tests\/support\/scripts\/.+)\.ts$/.exec(relative(root, file)) ?? []

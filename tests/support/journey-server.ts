@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto"
 import type { TestProject } from "vitest/node"
 import { isBuilt } from "@/lib/cli/build"
 import type { DemoAccess } from "@/lib/cli/demo-data"
+import { TEST_NOW } from "./clock"
 import { runScript, said } from "./crash"
 import { startTestServer } from "./test-server"
 
@@ -18,8 +19,7 @@ declare module "vitest" {
 export default function setup(project: TestProject): Promise<() => Promise<void>> {
   if (!isBuilt()) throw new Error("The journeys need the built product: npm run build")
   const settings = {
-    // The sample session lies ahead of this moment, in whatever year the tests run.
-    HUIWU_CLOCK: "2026-12-01T02:00:00Z",
+    HUIWU_CLOCK: TEST_NOW,
     NEXTAUTH_SECRET: randomBytes(32).toString("base64url"),
   }
   return startTestServer(project, async (url) => {

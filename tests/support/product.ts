@@ -4,8 +4,7 @@ import { connect } from "node:net"
 import { text } from "node:stream/consumers"
 import { expect, inject } from "vitest"
 import { ready, serve, stopServing } from "@/lib/cli/serve"
-// Loaded before HUIWU_CLOCK is set, so that the tests' own process keeps the machine's time.
-import "@/lib/platform/clock"
+import { shareClock } from "@/lib/platform/clock"
 import { closeDb } from "@/lib/platform/db"
 import { asProgram } from "@/lib/platform/postgres/grants"
 import { cloneDatabase, TEMPLATE, type TestDatabase } from "./clone-database"
@@ -112,6 +111,7 @@ export async function startProduct({ clock, database, settings }: ProductWanted 
   const own = database || settings ? await (database?.() ?? sampleNamed("own")) : undefined
   const server = own && (await startFirstServer(own, preloading("./thrifty.mjs")))
   running = own && server ? { baseUrl: server.baseUrl, databaseUrl: own.url } : await sharedServer(HUIWU_CLOCK)
+  shareClock(Date.parse(HUIWU_CLOCK) - Date.now())
   return async () => {
     running = undefined
     await closeDb()

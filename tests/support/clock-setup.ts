@@ -1,0 +1,3 @@
+import { setClock, TEST_NOW } from "./clock"
+
+setClock(TEST_NOW)
