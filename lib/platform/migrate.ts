@@ -14,8 +14,9 @@ const MIGRATION_LOCK = 4_811_002
 
 export type Migrated = { readonly applied: string[]; readonly schema: string }
 
+/** With LF, whatever line ends the checkout has. */
 const sqlOf = (name: string): string =>
-  readFileSync(path.join(productRoot(), "prisma/migrations", name, "migration.sql"), "utf8")
+  readFileSync(path.join(productRoot(), "prisma/migrations", name, "migration.sql"), "utf8").replaceAll("\r\n", "\n")
 
 const checksumOf = (sql: string): string => createHash("sha256").update(sql).digest("hex")
 
@@ -87,7 +88,9 @@ export function refuseNewer(applied: readonly string[], known: readonly string[]
 function refuseRewritten(checksums: ReadonlyMap<string, string>, known: readonly string[]): void {
   const rewritten = known.filter((name) => {
     const then = checksums.get(name)
-    return then !== undefined && then !== checksumOf(sqlOf(name))
+    const sql = sqlOf(name)
+    // Releases before 0.5.0 hashed a checkout with CRLF as it was.
+    return then !== undefined && then !== checksumOf(sql) && then !== checksumOf(sql.replaceAll("\n", "\r\n"))
   })
   if (rewritten.length === 0) return
   throw new LauncherError(
