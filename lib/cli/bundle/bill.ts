@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto"
 import { writeFileSync } from "node:fs"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { listCarried } from "./carried"
 import { isNeverLoaded, packageAt } from "./contents"
 import { dataPackages, importedPackages } from "./imports"
 import { type Lock, licenceAt, lockedAt, nameAt, readLock, withDependencies } from "./lock"
@@ -43,6 +44,7 @@ function componentOf({ name, version, licence, integrity, form, isAlternative }:
     licenses: [licence?.includes(" ") ? { expression: licence } : { license }],
     hashes: hash ? [{ alg: "SHA-512", content: Buffer.from(hash, "base64").toString("hex") }] : [],
     properties: [{ name: "huiwu:form", value: form }],
+    components: listCarried(name, version),
   }
 }
 
