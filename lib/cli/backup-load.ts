@@ -13,7 +13,7 @@ import { copyOut, tablesOf } from "./backup-write"
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
-async function isEmpty(client: Client): Promise<boolean> {
+export async function isEmpty(client: Client): Promise<boolean> {
   for (const { name } of await tablesOf(client)) {
     // Every database without accounts has a claim link, so it does not count as data.
     if (name === "ClaimToken") continue
@@ -61,6 +61,9 @@ export async function loadBackup(databaseUrl: string, from: BackupFile, how: How
   return header
 }
 
+/** A time in COPY's text format, with its offset. */
+const TIME_CELL = /\t\d{4}-\d\d-\d\d \d\d:\d\d:[\d.]{2,9}([+-]\d\d(?::\d\d)?)[\t\n]/
+
 async function load(client: Client, from: BackupFile, header: Header, compare: boolean): Promise<void> {
   await client.query("BEGIN")
   // The backup has its own record of changes, to which the triggers must not add.
@@ -71,6 +74,7 @@ async function load(client: Client, from: BackupFile, header: Header, compare: b
   // Tables are loaded in the order of their names, so foreign keys are restored and checked at the end.
   for (const { table, name } of foreign) await client.query(`ALTER TABLE ${table} DROP CONSTRAINT ${name}`)
   let current: { name: string; stream: CopyStreamQuery } | null = null
+  let offset: string | undefined
   const close = async (): Promise<void> => {
     if (!current) return
     current.stream.end()
@@ -81,6 +85,7 @@ async function load(client: Client, from: BackupFile, header: Header, compare: b
     from,
     async () => undefined,
     async (table, piece) => {
+      if (compare) offset ??= TIME_CELL.exec(piece.toString("latin1"))?.[1]
       if (current?.name !== table.name) {
         await close()
         const columns = table.columns.map(quoted).join(", ")
@@ -99,7 +104,7 @@ async function load(client: Client, from: BackupFile, header: Header, compare: b
     await client.query("SELECT setval($1::regclass, $2::bigint, $3)", [quoted(name), value, called])
   }
   await sameCounts(client, header)
-  if (compare) await sameContents(client, header)
+  if (compare) await sameContents(client, header, offset ?? "+00")
   await client.query("COMMIT")
 }
 
@@ -119,7 +124,9 @@ async function sameCounts(client: Client, header: Header): Promise<void> {
   }
 }
 
-async function sameContents(client: Client, header: Header): Promise<void> {
+async function sameContents(client: Client, header: Header, offset: string): Promise<void> {
+  // Releases before 0.5.0 wrote the times of a backup in the server's zone.
+  await client.query(`SET LOCAL TIME ZONE INTERVAL '${offset.padEnd(6, ":00")}' HOUR TO MINUTE`)
   // A scan that starts where another one is would give the rows in another order.
   await client.query("SET LOCAL synchronize_seqscans = off")
   for (const table of header.tables) {

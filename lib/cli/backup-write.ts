@@ -101,9 +101,9 @@ export async function writeBackup(databaseUrl: string, file: string, about: Abou
     const out = createWriteStream(whole, { mode: 0o600 })
     if (about.key === null) await pipeline(packed, createGzip(), out)
     else await pipeline(packed, createGzip(), seal(about.key), out)
-    const handle = await open(whole, "r")
-    await handle.sync()
-    await handle.close()
+    // Windows flushes only a file that is open for writing.
+    const handle = await open(whole, "r+")
+    await handle.sync().finally(() => handle.close())
     await rename(whole, file)
     return header
   } finally {

@@ -18,7 +18,7 @@ export type OpenDatabase = {
 }
 
 /** Checks first that an external server answers and is recent enough. */
-async function openExternal(programUrl: string): Promise<OpenDatabase> {
+export async function openExternal(programUrl: string): Promise<OpenDatabase> {
   const url = process.env.DATABASE_OWNER_URL || programUrl
   const name = url === programUrl ? "DATABASE_URL" : "DATABASE_OWNER_URL"
   const client = await tryConnect(url)
@@ -38,9 +38,10 @@ async function openExternal(programUrl: string): Promise<OpenDatabase> {
 }
 
 /** The database for the server: DATABASE_URL if set, otherwise the embedded one, which runs until `stop`. */
-export async function openDatabase(data: string): Promise<OpenDatabase> {
-  const url = process.env.DATABASE_URL
-  if (url) return openExternal(url)
+export const openDatabase = (data: string): Promise<OpenDatabase> =>
+  process.env.DATABASE_URL ? openExternal(process.env.DATABASE_URL) : openEmbedded(data)
+
+export async function openEmbedded(data: string): Promise<OpenDatabase> {
   const embedded = await startEmbedded(data, {
     onDeath: () => console.error("数据库意外停止，正在重新启动… The database stopped; starting it again…"),
     onRecovered: () => console.error("数据库已恢复。 The database is back."),

@@ -6,21 +6,13 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { derivedKey } from "@/lib/platform/secret"
+import { DEMO_ACCOUNTS } from "./demo/accounts"
 
 export type DemoAccess = {
   readonly accounts: readonly { readonly loginName: string; readonly password: string; readonly role: string }[]
   /** Path of one delegate's page, "/p/…". */
   readonly delegateLink: string | null
 }
-
-const ACCOUNTS: readonly { loginName: string; displayName: string; role: Role; words: string; personName?: string }[] =
-  [
-    { loginName: "admin", displayName: "系统管理员", role: "ADMINISTRATOR", words: "管理员 administrator" },
-    { loginName: "zuzhi", displayName: "周海燕", role: "ORGANISER", words: "会务负责人 organiser" },
-    { loginName: "shenhe", displayName: "陈国平", role: "CHECKER", words: "审核人 reviewer" },
-    { loginName: "jingban", displayName: "苏波", role: "CLERK", words: "经办人 clerk", personName: "苏波" },
-    { loginName: "mengang", displayName: "会堂门岗", role: "DOOR", words: "门岗 door staff" },
-  ]
 
 /** A password that differs for every installation, without characters that are easily misread. */
 function demoPassword(loginName: string): string {
@@ -30,7 +22,7 @@ function demoPassword(loginName: string): string {
   return `${text.slice(0, 4)}-${text.slice(4, 8)}-${text.slice(8)}`
 }
 
-async function demoUser(account: (typeof ACCOUNTS)[number]): Promise<UserActor> {
+async function demoUser(account: (typeof DEMO_ACCOUNTS)[number]): Promise<UserActor> {
   const { loginName, displayName, role } = account
   const known = await db().user.findUnique({ where: { loginName } })
   const row =
@@ -52,13 +44,13 @@ export async function demoUsers(): Promise<Map<Role, UserActor>> {
   const users = new Map<Role, UserActor>()
   // Like a new installation. One that has accounts already is asked.
   if ((await db().user.count()) === 0) await chooseSharing(THE_PROGRAM, { on: true, restricted: [] })
-  for (const account of ACCOUNTS) users.set(account.role, await demoUser(account))
+  for (const account of DEMO_ACCOUNTS) users.set(account.role, await demoUser(account))
   return users
 }
 
 /** Joins the accounts to their people on the session's list, and says how to sign in. */
 export async function demoAccess(users: ReadonlyMap<Role, UserActor>, eventId: string): Promise<DemoAccess> {
-  for (const { loginName, personName } of ACCOUNTS) {
+  for (const { loginName, personName } of DEMO_ACCOUNTS) {
     if (!personName) continue
     const person = await db().participation.findFirst({
       where: { eventId, category: "STAFF", person: { name: personName } },
@@ -67,7 +59,11 @@ export async function demoAccess(users: ReadonlyMap<Role, UserActor>, eventId: s
       await db().user.updateMany({ where: { loginName, personId: null }, data: { personId: person.personId } })
   }
   return {
-    accounts: ACCOUNTS.map(({ loginName, words }) => ({ loginName, password: demoPassword(loginName), role: words })),
+    accounts: DEMO_ACCOUNTS.map(({ loginName, words }) => ({
+      loginName,
+      password: demoPassword(loginName),
+      role: words,
+    })),
     delegateLink: await oneDelegate(eventId, users.get("ADMINISTRATOR")),
   }
 }

@@ -2,8 +2,9 @@ import path from "node:path"
 import { productRoot } from "@/lib/platform/root"
 import { runApart } from "./apart"
 import { build, generate, isStale } from "./build"
+import { openDemoDatabase } from "./demo/database"
 import type { DemoAccess } from "./demo-data"
-import { launch } from "./launch"
+import { type Launch, launch } from "./launch"
 import { isInPackages, options } from "./options"
 import { sessionSecret } from "./secret"
 import { publicAddress } from "./serve"
@@ -16,17 +17,17 @@ function welcome(access: DemoAccess, address: string): string {
   return ["", "登录 Sign in:", ...accounts, ...link, ""].join("\n")
 }
 
-export async function run(argv: string[]): Promise<number> {
+/** `development`: the settings of a server with hot reload, which then takes the place of the built one. */
+export async function run(argv: string[], development?: Launch["extra"]): Promise<number> {
   const asked = options(argv, path.join(isInPackages(productRoot()) ? "." : productRoot(), "data/demo"))
-  // The sample has its own data directory and never uses a real database.
-  delete process.env.DATABASE_URL
   generate()
   const address = publicAddress(asked)
   return launch({
     ...asked,
-    mode: "start",
+    mode: development ? "dev" : "start",
+    openDatabase: openDemoDatabase,
     // Today then says what to try.
-    extra: { HUIWU_DEMO: "1" },
+    extra: { ...development, HUIWU_DEMO: "1" },
     prepare: async (databaseUrl, stopped) => {
       stopped.throwIfAborted()
       process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)
@@ -37,7 +38,7 @@ export async function run(argv: string[]): Promise<number> {
       stopped.addEventListener("abort", end)
       const [access] = await Promise.all([
         runApart<DemoAccess>("lib/cli/demo/load", "loadOffice", [databaseUrl, asked.data], over.signal),
-        isStale() && build(over.signal),
+        !development && isStale() && build(over.signal),
       ]).finally(end)
       return welcome(access, address)
     },

@@ -2,6 +2,7 @@ import { existsSync, writeFileSync } from "node:fs"
 import path from "node:path"
 import { productRoot } from "@/lib/platform/root"
 import { generate, needsSources } from "./build"
+import { run as runDemo } from "./demo"
 import { launch } from "./launch"
 import { options } from "./options"
 
@@ -18,8 +19,10 @@ function ownFolder(port: number): Readonly<Record<string, string>> {
 }
 
 export async function run(argv: string[]): Promise<number> {
-  const asked = options(argv)
+  const rest = argv.filter((word) => word !== "--demo")
+  const asked = options(rest)
   needsSources()
+  if (argv.includes("--demo")) return runDemo(rest, ownFolder(asked.port))
   generate()
   return launch({ ...asked, mode: "dev", extra: ownFolder(asked.port) })
 }

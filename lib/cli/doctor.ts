@@ -2,29 +2,28 @@ import { existsSync, statfsSync, statSync } from "node:fs"
 import path from "node:path"
 import type { Client } from "pg"
 import { enumerated } from "@/lib/kernel/listed"
-import { printFontFiles } from "@/lib/platform/fonts"
-import { LATE_BACKUP } from "@/lib/platform/health"
+import { clock } from "@/lib/platform/clock"
+import { LATE_BACKUP, productVersion } from "@/lib/platform/health"
 import { refuseNewer } from "@/lib/platform/migrate"
 import { connect } from "@/lib/platform/postgres/connection"
 import { appliedMigrations, knownMigrations } from "@/lib/platform/schema-version"
 import { keyFingerprint, keyPlace } from "./backup-key"
-import { isBuilt } from "./build"
+import { isBuilt, isGenerated } from "./build"
 import { type OpenDatabase, onDatabase, visitDatabase } from "./database"
 import { accounts } from "./doctor/accounts"
 import { bad, type Finding, failure, fine, note } from "./doctor/finding"
+import { checkNodeVersion } from "./doctor/node-version"
+import { checkPrinting } from "./doctor/printing"
 import { signIn } from "./doctor/sign-in"
+import { checkTimes } from "./doctor/times"
 import { type Options, options } from "./options"
-import { sessionSecret } from "./secret"
-
-const hasSecret = ({ data }: Options): boolean =>
-  Boolean(process.env.NEXTAUTH_SECRET) || existsSync(path.join(data, "secret"))
+import { refuseShiftedTimes } from "./repair-times/detect"
+import { hasSecret, sessionSecret } from "./secret"
 
 function machine(data: string): Finding[] {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
-  const node = process.versions.node
-  const newEnough = major > 20 || (major === 20 && minor >= 19)
   const findings = [
-    newEnough ? fine(`Node.js ${node}`, "fine") : bad(`Node.js ${node} 版本过低`, "Node.js 20.19 or later is needed"),
+    fine(`会务 Huiwu ${productVersion()}`, "version"),
+    checkNodeVersion(process.versions.node, clock.now()),
   ]
   findings.push(
     isBuilt() ? fine("程序已构建", "the program is built") : note("程序尚未构建", "not built yet: npm run build"),
@@ -40,17 +39,11 @@ function machine(data: string): Finding[] {
       : bad(`磁盘空间不足，剩余 ${free} MB`, "less than 1 GB of disk left"),
   )
   const secret = path.join(data, "secret")
-  if (existsSync(secret) && (statSync(secret).mode & 0o077) !== 0) {
+  // Windows has access lists instead of modes.
+  if (process.platform !== "win32" && existsSync(secret) && (statSync(secret).mode & 0o077) !== 0) {
     findings.push(bad(`${secret} 可被他人读取`, "others can read the session secret: chmod 600"))
   }
   return findings
-}
-
-function fonts(): Finding[] {
-  const missing = printFontFiles().filter((file) => !existsSync(file))
-  return missing.length === 0
-    ? [fine("印刷字体齐全", "all print fonts are there")]
-    : missing.map((file) => bad(`缺少印刷字体 ${file}`, "print font missing: npm ci, or correct HUIWU_FONTS"))
 }
 
 async function count(client: Client, sql: string): Promise<number> {
@@ -71,7 +64,7 @@ async function backups(client: Client): Promise<Finding> {
 
 /** Warns until somebody has confirmed that the key of back-ups is kept elsewhere. A warning leaves the exit code at 0. */
 async function keyOfBackups(asked: Options, url: string): Promise<Finding[]> {
-  const fingerprint = hasSecret(asked) && keyFingerprint(asked)
+  const fingerprint = hasSecret(asked.data) && keyFingerprint(asked)
   if (!fingerprint) return []
   const kept = await onDatabase(url, async () => {
     if (asked.keyKept) {
@@ -91,11 +84,13 @@ async function keyOfBackups(asked: Options, url: string): Promise<Finding[]> {
   ]
 }
 
-async function database({ url, embedded, which }: OpenDatabase, asked: Options): Promise<Finding[]> {
+async function database({ url, programUrl, embedded, which }: OpenDatabase, asked: Options): Promise<Finding[]> {
   let client: Client | undefined
   try {
     client = await connect(url, { connectionTimeoutMillis: 5000 })
     const findings = [fine("数据库可连接", "the database answers"), fine(which.zh, which.en)]
+    // A fresh clone has no database client yet.
+    if (isGenerated() || isBuilt()) findings.push(await checkTimes(programUrl))
     const { applied, failed } = await appliedMigrations(client)
     refuseNewer(applied, knownMigrations())
     const missing = knownMigrations().filter((name) => !applied.includes(name))
@@ -106,6 +101,7 @@ async function database({ url, embedded, which }: OpenDatabase, asked: Options):
     if (missing.length > 0)
       return [...findings, note(`待升级：${enumerated(missing)}`, "the next start upgrades the database")]
     findings.push(fine(`数据库结构 ${applied.at(-1)}`, "schema up to date"))
+    await refuseShiftedTimes(url)
     const guard = await count(
       client,
       "SELECT count(*) AS n FROM pg_constraint WHERE conname = 'occupancy_exclusive' AND contype = 'x'",
@@ -148,8 +144,8 @@ async function database({ url, embedded, which }: OpenDatabase, asked: Options):
     )
     if (failures > 0) findings.push(note(`${failures} 封邮件发送失败`, `${failures} messages were given up`))
     findings.push(await backups(client), ...(await keyOfBackups(asked, url)))
-    findings.push(await accounts(client, hasSecret(asked) ? sessionSecret(asked.data) : null))
-    findings.push(await signIn(asked, url, hasSecret(asked)))
+    findings.push(await accounts(client, hasSecret(asked.data) ? sessionSecret(asked.data) : null))
+    findings.push(await signIn(asked, url, hasSecret(asked.data)))
     return findings
   } catch (error) {
     return [failure(error, "数据库不可用", "the database cannot be used")]
@@ -161,7 +157,7 @@ async function database({ url, embedded, which }: OpenDatabase, asked: Options):
 /** Checks the installation and describes problems. Returns 0 when everything is fine, otherwise 1. */
 export async function run(argv: string[]): Promise<number> {
   const asked = options(argv)
-  const findings = [...machine(asked.data), ...fonts()]
+  const findings = [...machine(asked.data), ...(await checkPrinting())]
   try {
     const visited = await visitDatabase(asked.data)
     findings.push(...(await database(visited, asked)))

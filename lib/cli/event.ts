@@ -17,6 +17,7 @@ import { eventFileAt } from "./files/event-file"
 import { InputError } from "./input-error"
 import { options } from "./options"
 import { flagOption, orBadInput, plainCommand } from "./plain-command"
+import { refuseShiftedTimes } from "./repair-times/detect"
 
 const asked = z.object({
   words: z.tuple([z.enum(["export", "import"]), z.string()]),
@@ -87,6 +88,7 @@ export const run = plainCommand(
     const database = await visitDatabase(options(given.data ? ["--data", given.data] : []).data)
     try {
       await migrateIfEmpty(database.url)
+      await refuseShiftedTimes(database.url)
       console.log(await onDatabase(database.url, () => (file ? take(file, given, locale) : write(given, locale))))
       return 0
     } finally {

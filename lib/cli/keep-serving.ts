@@ -19,8 +19,8 @@ const PATIENCE: Patience = { waits: [1000, 2000, 5000, 10_000, 30_000], settled:
 
 export type Keep = {
   readonly start: () => ChildProcess
-  /** Resolves once the server answers; false when it ended first. */
-  readonly ready: (child: ChildProcess) => Promise<boolean>
+  /** Resolves once the server answers; false when it ended first. The first start may give up by throwing. */
+  readonly ready: (child: ChildProcess, isFirst: boolean) => Promise<boolean>
   /** Whether the server gives any answer, good or bad. */
   readonly answers: () => Promise<boolean>
   /** Called after the first start. */
@@ -67,7 +67,7 @@ export async function keepServing(keep: Keep, patience = PATIENCE): Promise<void
     const began = performance.now()
     const child = keep.start()
     try {
-      const up = await Promise.race([keep.ready(child), signalled.then(() => null)])
+      const up = await Promise.race([keep.ready(child, starts === 0), signalled.then(() => null)])
       if (up === false && starts === 0)
         throw new LauncherError("网站未能启动，原因见上。", "The web server did not start: see the reason above.")
       if (up && starts === 0) await keep.onReady()

@@ -9,11 +9,14 @@ import { openDatabase } from "./database"
 import { keepServing } from "./keep-serving"
 import { howToReach } from "./listen"
 import type { Options } from "./options"
-import { answers, portIsFree, publicAddress, ready, serve } from "./serve"
+import { refuseShiftedTimes } from "./repair-times/detect"
+import { answers, FIRST_START, portIsFree, publicAddress, ready, refuseBlockedPort, serve } from "./serve"
 
 export type Launch = Options & {
   readonly mode: "start" | "dev"
   readonly extra?: Readonly<Record<string, string>>
+  /** In place of the installation's database. */
+  readonly openDatabase?: typeof openDatabase
   /**
    * Runs after the migrations and before the web server, e.g. to load the sample. The result is printed when everything
    * is ready. `stopped` is aborted when the operator does not want to wait.
@@ -33,7 +36,8 @@ export async function launch(input: Launch): Promise<number> {
   process.on("SIGINT", onSignal)
 
   await portIsFree(input.port, input.host)
-  const database = await openDatabase(input.data)
+  await refuseBlockedPort(input)
+  const database = await (input.openDatabase ?? openDatabase)(input.data)
   try {
     console.log(`${database.which.zh} — ${database.which.en}`)
     // Samples and databases of developers can be made again.
@@ -43,6 +47,7 @@ export async function launch(input: Launch): Promise<number> {
     const { applied } = await migrate(database.url, undefined, backups?.beforeUpgrade)
     if (applied[0] === knownMigrations()[0]) console.log(`数据库已建立 Database created: ${applied.at(-1)}`)
     else if (applied.length > 0) console.log(`数据库已升级 Database upgraded: ${applied.join(", ")}`)
+    await refuseShiftedTimes(database.url)
     const prepared = await input.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
       if (!stopped.signal.aborted) throw error
     })
@@ -52,7 +57,7 @@ export async function launch(input: Launch): Promise<number> {
     const address = publicAddress(input)
     await keepServing({
       start: () => serve({ ...input, extra, databaseUrl: database.programUrl }),
-      ready: (child) => ready(child, input),
+      ready: (child, isFirst) => ready(child, input, isFirst ? FIRST_START : undefined),
       answers: () => answers(input),
       signalled,
       onReady: async () => {

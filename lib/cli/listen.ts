@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs"
-import { request } from "node:https"
+import { request as httpRequest } from "node:http"
+import { request as httpsRequest } from "node:https"
 import { networkInterfaces } from "node:os"
 import { createSecureContext } from "node:tls"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
@@ -42,15 +43,12 @@ export const ownAddress = ({ host, port, tls }: Place): string => {
 }
 
 /** The status of the health route; null when nothing answers in time. The certificate is made for another name than ours. */
-export async function healthStatus(place: Place, patience = 30_000): Promise<number | null> {
+export function healthStatus(place: Place, patience = 30_000): Promise<number | null> {
   const url = `${ownAddress(place)}/api/health`
-  if (!place.tls) {
-    const answer = await fetch(url, { signal: AbortSignal.timeout(patience) }).catch(() => null)
-    await answer?.body?.cancel()
-    return answer?.status ?? null
-  }
+  // Not `fetch`, which refuses some ports.
+  const request = place.tls ? httpsRequest : httpRequest
   return new Promise((resolve) => {
-    const asked = request(url, { rejectUnauthorized: false, timeout: patience }, (answer) => {
+    const asked = request(url, { agent: false, rejectUnauthorized: false, timeout: patience }, (answer) => {
       answer.resume()
       resolve(answer.statusCode ?? null)
     })

@@ -1,5 +1,6 @@
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { UsageError } from "./options"
+import { describeUsage, OPTIONS } from "./usage"
 
 /**
  * A sub-command. Receives the arguments after its name and returns the exit code (0 success, 1 negative result, 2
@@ -36,6 +37,14 @@ export const commands: readonly Command[] = [
     name: "restore",
     summary: ["从 FILE 恢复（--force 覆盖）", "restore from FILE (--force overwrites)"],
     run: async (argv) => (await import("./restore")).run(argv),
+  },
+  {
+    name: "repair-times",
+    summary: [
+      "先备份，再修正因数据库时区而偏移的时间",
+      "back up, then repair times shifted by the database's time zone",
+    ],
+    run: async (argv) => (await import("./repair-times")).run(argv),
   },
   {
     name: "bundle",
@@ -197,19 +206,21 @@ export const commands: readonly Command[] = [
 
 function help(): string {
   const rows = commands.map(({ name, summary: [zh, en] }) => `  ${name.padEnd(18)} ${zh}\n${" ".repeat(21)}${en}`)
-  const options = [
-    "  --port N           端口（默认 3000） port (default 3000)",
-    "  --host ADDRESS     监听地址（默认仅本机；已设置 HUIWU_URL 的，默认全部）",
-    "                     address to listen on (default: this machine only, or all when HUIWU_URL names another)",
-    "  --tls-key FILE --tls-cert FILE",
-    "                     以 https 提供服务：私钥和证书（PEM） serve https with this key and certificate (PEM)",
-    "  --data DIR         数据目录（默认 ./data 或 HUIWU_DATA） data directory (default ./data or HUIWU_DATA)",
-    "  --key FILE         备份口令所在的文件（默认数据目录的 secret） file with the passphrase of backups (default: secret)",
-    "  --plain            备份不加密 backups without encryption",
-    "  --key-kept         doctor：确认备份密钥已另行保管 doctor: confirm that a copy of the backups' key is kept elsewhere",
-    "  --sbom FILE        bundle：仅生成软件物料清单 bundle: write only the bill of materials (CycloneDX)",
-  ]
-  return ["用法 Usage: huiwu <command> [options]", "", ...rows, "", ...options].join("\n")
+  return [
+    "用法 Usage: huiwu <command> [options] | huiwu <command> --help | huiwu --version",
+    "",
+    ...rows,
+    "",
+    ...OPTIONS,
+  ].join("\n")
+}
+
+async function printCommandHelp({ name, summary, run }: Command, argv: string[]): Promise<number> {
+  console.log(`${summary.join("\n")}\n`)
+  const usage = await describeUsage(name, argv)
+  if (usage === null) return run(["--help"])
+  console.log(usage)
+  return 0
 }
 
 /** Runs the sub-command named by the first word. */
@@ -219,17 +230,20 @@ export async function main(argv: readonly string[]): Promise<number> {
     console.log(help())
     return name ? 0 : 2
   }
+  if (name === "--version") {
+    console.log((await import("@/lib/platform/health")).productVersion())
+    return 0
+  }
   const command = commands.find((candidate) => candidate.name === name)
   if (!command) {
     console.error(`命令“${name}”不存在。 There is no command “${name}”.\n\n${help()}`)
     return 2
   }
+  if (rest.includes("--help") || rest.includes("-h")) return printCommandHelp(command, rest)
   try {
     return await command.run(rest)
   } catch (error) {
     if (!(error instanceof LauncherError)) throw error
-    // A command with a usage of its own has put that into the message.
-    if (error instanceof UsageError && rest.includes("--help") && !/usage/i.test(error.message)) return main(["help"])
     console.error(error.message)
     return error instanceof UsageError ? 2 : 1
   }

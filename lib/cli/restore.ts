@@ -10,9 +10,10 @@ import { backupToOpen } from "./backup-unsealed"
 import { writeBackup } from "./backup-write"
 import { openDatabase } from "./database"
 import { type Options, options, UsageError } from "./options"
+import { findShiftedTimes } from "./repair-times/detect"
 
 /** Backs up what is about to be replaced, and says where. It stays until the operator removes it. */
-async function keepReplaced(asked: Options, databaseUrl: string): Promise<void> {
+export async function keepReplaced(asked: Options, databaseUrl: string): Promise<void> {
   const folder = backupFolder(asked.data) ?? asked.data
   const madeAt = clock.now()
   const file = path.join(folder, `replaced-${madeAt.toISOString().replace(/[-:.]/g, "")}.huiwu`)
@@ -36,6 +37,8 @@ export async function run(argv: string[]): Promise<number> {
     const rows = tables.reduce((sum, table) => sum + table.rows, 0)
     console.log(`已恢复 ${madeAt} 的备份：${tables.length} 张表、${rows} 行。`)
     console.log(`Restored the backup of ${madeAt}: ${tables.length} tables, ${rows} rows.`)
+    const shifted = await findShiftedTimes(database.url)
+    if (shifted) console.log(`\n${shifted.message}`)
     return 0
   } finally {
     await database.stop()

@@ -91,6 +91,10 @@ function refuseNames(error: unknown): never {
  * Exit 0; 2 bad input (a sentence).
  */
 export async function run(argv: string[], input: NodeJS.ReadableStream = process.stdin): Promise<number> {
+  if (argv.includes("--help")) {
+    console.log(`${USAGE.zh}\n${USAGE.en}`)
+    return 0
+  }
   const fields = read(argv)
   const names = fields.names ? await nameLines(input).catch(refuseNames) : null
   const counts = countsOf(fields, names)

@@ -1,6 +1,9 @@
 import { randomBytes } from "node:crypto"
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import path from "node:path"
+
+export const hasSecret = (data: string): boolean =>
+  Boolean(process.env.NEXTAUTH_SECRET) || existsSync(path.join(data, "secret"))
 
 /** The session secret of a data directory. Created once (mode 0600), so that users stay signed in after a restart. */
 export function sessionSecret(data: string): string {

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url"
 import { readEnv } from "@/lib/platform/env"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
-import { healthStatus, type Place } from "./listen"
+import { healthStatus, ownAddress, type Place } from "./listen"
 import { sessionSecret } from "./secret"
 import { ALLOCATOR, heapOptions } from "./server-memory"
 
@@ -46,6 +46,20 @@ export async function portIsFree(port: number, host: string | undefined): Promis
   })
 }
 
+/** Throws when people would have to open one of the Fetch standard's "bad ports". Behind a proxy any port will do. */
+export async function refuseBlockedPort(place: Place): Promise<void> {
+  if (URL.parse(publicAddress(place))?.port !== String(place.port)) return
+  // Node has the standard's list, and checks it before connecting.
+  const cause = await fetch(ownAddress(place), { method: "HEAD", signal: AbortSignal.timeout(1000) }).catch(
+    (error: Error) => error.cause,
+  )
+  if (cause instanceof Error && cause.message === "bad port")
+    throw new LauncherError(
+      `端口 ${place.port} 保留给其他服务，浏览器会拒绝访问。请使用 --port 更换，如 3000 或 8080。`,
+      `Port ${place.port} is reserved for another service, and browsers refuse to open it. Choose another with --port, such as 3000 or 8080.`,
+    )
+}
+
 /**
  * Starts the web server as a child process in its own process group, so that Ctrl-C reaches only the launcher, which
  * stops everything in order.
@@ -77,7 +91,8 @@ export function serve(input: Serve): ChildProcess {
   return spawn(process.execPath, args, {
     cwd: productRoot(),
     env,
-    detached: true,
+    // Windows has no process groups, and would open a second console.
+    detached: process.platform !== "win32",
     stdio: ["ignore", input.output ?? "inherit", input.output ?? "inherit"],
   })
 }
@@ -85,10 +100,36 @@ export function serve(input: Serve): ChildProcess {
 /** Whether the web server gives any answer at all. */
 export const answers = async (place: Place): Promise<boolean> => (await healthStatus(place)) !== null
 
-/** Waits until the health route says that all is well. False when the server ended first. */
-export async function ready(child: ChildProcess, place: Place): Promise<boolean> {
+/** How long a server may give no answer, and how long it may answer with an error (milliseconds). */
+type Timeouts = { readonly silent: number; readonly failing: number }
+export const FIRST_START: Timeouts = { silent: 180_000, failing: 20_000 }
+
+function notReady(place: Place, status: number | null): LauncherError {
+  const url = `${ownAddress(place)}/api/health`
+  if (status === null)
+    return new LauncherError(
+      `网站未能就绪：${url} 没有应答。请检查 --host、防火墙和本机的负载。`,
+      `The web server did not become ready: ${url} does not answer. Check --host, the firewall and the load of this machine.`,
+    )
+  const [zh, en] =
+    status === 503 ? ["，数据库无响应或无法写入", ": the database does not answer or takes no changes"] : ["", ""]
+  return new LauncherError(
+    `网站未能就绪：${url} 返回 HTTP ${status}${zh}。详见上方日志。`,
+    `The web server did not become ready. ${url} answers HTTP ${status}${en}. See the log above.`,
+  )
+}
+
+/** Waits until the health route says that all is well. False when the server ended first. Throws the reason after a timeout. */
+export async function ready(child: ChildProcess, place: Place, timeouts?: Timeouts): Promise<boolean> {
+  const began = performance.now()
+  let failingSince: number | undefined
   while (!gone(child)) {
-    if ((await healthStatus(place)) === 200) return true
+    const status = await healthStatus(place)
+    if (status === 200) return true
+    const now = performance.now()
+    if (status !== null) failingSince ??= now
+    if (timeouts && (failingSince ? now - failingSince > timeouts.failing : now - began > timeouts.silent))
+      throw notReady(place, status)
     await pause(150)
   }
   return false

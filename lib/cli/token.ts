@@ -43,7 +43,7 @@ function read(args: string[]) {
 
 /** Makes a token for an account and prints it. Returns 1 when there is no such account, or it has too many tokens. */
 export async function run(argv: string[]): Promise<number> {
-  if (argv.includes("--help") || argv.includes("-h")) {
+  if (argv.includes("--help")) {
     console.log(`用法 Usage: ${USAGE}`)
     return 0
   }

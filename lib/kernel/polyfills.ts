@@ -1,5 +1,5 @@
 /**
- * Features the code uses that are missing in the oldest supported browsers (Chromium 90, Firefox 91, Safari 14.1) or on
+ * Features the code uses that are missing in the oldest supported browsers (Chromium 90, Firefox 91, Safari 16.4) or on
  * plain-http pages. components/ui/old-browser.ts adds them.
  */
 type Indexed = { readonly length: number; readonly [index: number]: unknown }

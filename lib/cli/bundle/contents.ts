@@ -51,7 +51,6 @@ const TO_TEST = [
   "ajv",
   "ajv-formats",
   "axe-core",
-  "chrome-aws-lambda",
   "fast-check",
   "intl-messageformat",
   "knip",

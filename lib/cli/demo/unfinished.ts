@@ -1,8 +1,8 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs"
-import path from "node:path"
 import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { onDatabase } from "../database"
+import { unfinishedMark } from "./database"
 
 /** Empties the database, unless somebody has signed in to it. */
 async function beginAgain(databaseUrl: string): Promise<void> {
@@ -18,7 +18,7 @@ async function beginAgain(databaseUrl: string): Promise<void> {
  * being loaded, a file in the data directory `data` says so.
  */
 export async function loadWhole<T>(databaseUrl: string, data: string, load: () => Promise<T>): Promise<T> {
-  const unfinished = path.join(data, "demo-unfinished")
+  const unfinished = unfinishedMark(data)
   if (existsSync(unfinished)) await onDatabase(databaseUrl, () => beginAgain(databaseUrl))
   return onDatabase(databaseUrl, async () => {
     if ((await db().user.count()) === 0) writeFileSync(unfinished, "")

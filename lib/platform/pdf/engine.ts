@@ -25,6 +25,8 @@ async function startEngine(): Promise<Engine> {
   const { init }: typeof import("@embedpdf/pdfium") = required()("@embedpdf/pdfium")
   const silent = (): void => undefined
   const wrapped = await init({
+    // By default this is the path of the running script, and the loader aborts at any character beyond Latin-1.
+    thisProgram: "huiwu",
     print: silent,
     printErr: silent,
     instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void) {

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync, realpathSync } from "node:fs"
 import path from "node:path"
 import { condaForge, condaHome } from "./conda-forge"
-import { LauncherError } from "./launcher-error"
+import { LauncherError, NoOwnServer } from "./launcher-error"
 import { isNpmCopy, npmCopy } from "./npm-copy"
 import type { Place } from "./place"
 import { systemFolders } from "./system"
@@ -72,7 +72,7 @@ export async function chooseInstallation(place: Place, major: number | null): Pr
     if (found && "bin" in found && (major === null || found.major === major)) return found
   }
   throw major === null
-    ? new LauncherError(
+    ? new NoOwnServer(
         `本机没有可用的 PostgreSQL。请安装 ${OLDEST_MAJOR} 以上版本（如 apt-get install postgresql），或将 DATABASE_URL 设为外部 PostgreSQL 的地址。`,
         `This machine has no PostgreSQL that can be used. Install ${OLDEST_MAJOR} or later (apt-get install postgresql), or set DATABASE_URL to the address of an external one.`,
       )

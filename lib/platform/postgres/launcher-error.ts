@@ -8,3 +8,6 @@ export class LauncherError extends Error {
     this.name = "LauncherError"
   }
 }
+
+/** The product cannot run a PostgreSQL server on this machine, and needs DATABASE_URL. */
+export class NoOwnServer extends LauncherError {}

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto"
 import { chmodSync, chownSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
-import { LauncherError } from "./launcher-error"
+import { LauncherError, NoOwnServer } from "./launcher-error"
 
 /** The unprivileged user that runs PostgreSQL when the product is started by root. It needs no entry in /etc/passwd. */
 const NOBODY = 65534
@@ -77,9 +77,9 @@ function homeOf(data: string, hash: string): string {
  */
 export function placeOf(dataDirectory: string): Place {
   if (process.platform === "win32") {
-    throw new LauncherError(
-      "Windows 系统请使用外部 PostgreSQL，将 DATABASE_URL 设为其地址。",
-      "On Windows use an external PostgreSQL: set DATABASE_URL to its address.",
+    throw new NoOwnServer(
+      "Windows 系统请使用外部 PostgreSQL，将 DATABASE_URL 设为其地址，如 postgresql://用户:密码@localhost:5432/huiwu。步骤见 deploy/windows-service.md。",
+      "On Windows use an external PostgreSQL: set DATABASE_URL to its address, such as postgresql://user:password@localhost:5432/huiwu. See deploy/windows-service.md.",
     )
   }
   const data = path.resolve(dataDirectory)

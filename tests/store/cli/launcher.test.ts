@@ -61,7 +61,7 @@ describe("bad input is answered in words, with exit code 2", () => {
     const say = vi.spyOn(console, "log").mockImplementation(() => undefined)
     expect(await main([])).toBe(2)
     expect(await main(["help"])).toBe(0)
-    expect(await main(["doctor", "--help"])).toBe(0)
+    expect(await main(["--help"])).toBe(0)
     const help = String(say.mock.calls.at(-1)?.[0])
     const rows = [...help.matchAll(/^ {2}([a-z][\w:-]*) +(.+)\n {21}(.+)$/gm)]
     expect(rows.map(([, name]) => name)).toEqual(commands.map(({ name }) => name))

@@ -41,6 +41,11 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     use: "inTransaction() or transaction()",
   },
   {
+    copy: /\bconnectionString:|new (pg\.)?(Client\(|Pool\(\{)/,
+    home: "lib/platform/postgres/connection.ts",
+    use: "connect(), withClient() or poolConfig(), which set UTC",
+  },
+  {
     copy: /new NextRequest\(|\b(new Request|fetch)\((request|req)[,)]/,
     within: /^(app|lib)\//,
     home: "lib/platform/next-request.ts",

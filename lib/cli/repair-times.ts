@@ -1,0 +1,60 @@
+import { clock } from "@/lib/platform/clock"
+import { reasonOf } from "@/lib/platform/log"
+import { migrate } from "@/lib/platform/migrate"
+import { withClient } from "@/lib/platform/postgres/connection"
+import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { isEmpty } from "./backup-load"
+import { onDatabase, openDatabase } from "./database"
+import { type Options, options } from "./options"
+import { findShiftedTimes } from "./repair-times/detect"
+import { type Repaired, repairTimes } from "./repair-times/repair"
+import { keepReplaced } from "./restore"
+import { hasSecret, sessionSecret } from "./secret"
+
+const failed = (reason: string): LauncherError =>
+  new LauncherError(`修正失败，时间未作改动：${reason}`, `The repair failed, and no time was changed: ${reason}`)
+
+async function backUpAndRepair(asked: Options, url: string): Promise<Repaired> {
+  // Corrections carry personal links, which are derived from the secret.
+  if (!hasSecret(asked.data))
+    throw new LauncherError(
+      `${asked.data} 中没有 secret。请使用 --data 指定启动时所用的数据目录。`,
+      `There is no secret in ${asked.data}. Name the data directory of the start with --data.`,
+    )
+  await keepReplaced(asked, url)
+  await migrate(url)
+  process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)
+  const outcome = await onDatabase(url, () => repairTimes(clock.now())).catch((error: unknown) => {
+    throw error instanceof LauncherError ? error : failed(reasonOf(error))
+  })
+  if (!outcome.ok) throw failed(JSON.stringify(outcome.refusal))
+  return outcome.value
+}
+
+function report({ rows, notified }: Repaired): void {
+  console.log(
+    `已修正 ${rows} 条记录的时间，可以启动。\nThe times of ${rows} rows are repaired. You can start Huiwu now.`,
+  )
+  if (notified.length > 0)
+    console.log(
+      "\n下列活动已发布更正后的时间。通知在启动后发出，无法送达的列入“待通知”：\nCorrected times are published for these events. Notices go out after the start, or wait on Today to be passed on:",
+    )
+  for (const { title, people } of notified) console.log(`  ${title}: ${people} 人 people`)
+  console.log(
+    "\n此前的消息、公文和印制件文字不变，用餐和接待的时间请另行告知。须核对的事项见 docs/upgrading.md。\nEarlier messages, letters and prints keep their wording: tell people the times of meals and visits again. docs/upgrading.md lists what to check.",
+  )
+}
+
+/** `huiwu repair-times`: repairs what an earlier release wrote on a PostgreSQL whose zone is not UTC. */
+export async function run(argv: string[]): Promise<number> {
+  const asked = options(argv)
+  const { url, stop } = await openDatabase(asked.data)
+  try {
+    const isShifted = !(await withClient(url, isEmpty)) && (await findShiftedTimes(url, "all"))
+    if (isShifted) report(await backUpAndRepair(asked, url))
+    else console.log("未发现偏移的时间，未作改动。\nNo shifted times were found. Nothing was changed.")
+    return 0
+  } finally {
+    await stop()
+  }
+}
