@@ -47,7 +47,7 @@ async function bundleFiles(at, entry, sources) {
     minify: true,
     format: "esm",
     jsx: "automatic",
-    target: ["chrome90", "firefox91", "safari15"],
+    target: ["chrome90", "firefox91", "safari16.4"],
     outdir: "door",
     write: false,
   })

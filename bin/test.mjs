@@ -1,6 +1,6 @@
-// `npm test [-- <noun> … [--journeys] | --changed [REV]]`. The linter and the type checker come first, and the run stops when they
-// fail. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the tests
-// that were skipped, and what failed.
+// `npm test [-- <noun> … [--journeys] | --changed [REV] | --suite NAME]`. The linter and the type checker come first, and the run stops
+// when they fail. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the
+// suites that were left out, the tests that were skipped, and what failed.
 import { mkdirSync, rmSync } from "node:fs"
 import { moduleLoader, root } from "./load.mjs"
 import { browser } from "./test/browser.mjs"
@@ -13,7 +13,7 @@ mkdirSync("test-results", { recursive: true })
 // What earlier runs have compiled (tests/support/crash-loader.mjs).
 rmSync("test-results/scripts", { recursive: true, force: true })
 const load = await moduleLoader({ fromSources: true })
-const { testsAskedFor } = await load("tests/support/select/asked")
+const { describeLeftOut, testsAskedFor } = await load("tests/support/select/asked")
 const { isGenerated, isStale } = await load("lib/cli/build")
 
 const argv = process.argv.slice(2)
@@ -22,15 +22,20 @@ if ("refusal" in asked) {
   process.stderr.write(`${asked.refusal}\n`)
   process.exit(2)
 }
-const isWhole = argv.length === 0
+const suite = argv[0] === "--suite" ? argv[1] : undefined
+const isWhole = argv.length === 0 || suite === "quick" || suite === "all"
 // Types are checked for the whole source at once, which takes longer than the tests of a noun.
 const checksTypes = isWhole || argv[0] === "--changed"
 
 const installing = asked.journeys.length > 0 ? browser() : null
-const linting = [
-  beside("biome check", ["node_modules/@biomejs/biome/bin/biome", "check", "."]),
-  beside("dependencies", ["bin/dependencies.mjs"]),
-]
+// The other suites follow `npm test`, which has checked the code.
+const linting =
+  suite && !isWhole
+    ? []
+    : [
+        beside("biome check", ["node_modules/@biomejs/biome/bin/biome", "check", "."]),
+        beside("dependencies", ["bin/dependencies.mjs"]),
+      ]
 if (isGenerated() || (await beside("generate", ["bin/generate.mjs"])())) {
   if (isWhole) linting.push(beside("knip", ["node_modules/knip/bin/knip.js"]))
   if (checksTypes && (await beside("types of routes", [NEXT, "typegen"])()))
@@ -54,4 +59,4 @@ if (installing) {
     )
   else await vitest("journeys", asked.journeys, { CHROMIUM_PATH: chromium })
 }
-finish()
+finish(describeLeftOut(Object.values(asked).flat()))

@@ -69,8 +69,8 @@ function printTimes(heading, times) {
   for (const [name, seconds] of times) process.stdout.write(`${seconds.toFixed(0).padStart(6)} s  ${name}\n`)
 }
 
-/** Prints the times and the count, and ends the process. */
-export function finish() {
+/** Prints the times, what was left out and the count, and ends the process. */
+export function finish(leftOut = []) {
   printTimes(
     "最慢的文件 slowest files",
     Object.entries(files)
@@ -81,6 +81,7 @@ export function finish() {
     ...Object.entries(steps),
     ["in all", secondsSince(0)],
   ])
+  if (leftOut.length > 0) process.stdout.write(`\n── 未运行 left out of this run\n${leftOut.join("\n")}\n`)
   process.stdout.write("\n")
   for (const title of skipped) process.stdout.write(`○ 跳过 skipped: ${title}\n`)
   for (const title of failures) process.stdout.write(`✗ ${title}\n`)

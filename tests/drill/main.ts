@@ -2,6 +2,8 @@ import { parseArgs } from "node:util"
 import { isBuilt } from "@/lib/cli/build"
 import type { BenchLine } from "../bench/line"
 import { type Judged, judge, table } from "../bench/table"
+import { SUITES, type Suite } from "../support/select/suites"
+import { runSuite } from "./suite"
 
 export type Bounds = {
   /** How long each part that lasts goes on. */
@@ -10,7 +12,7 @@ export type Bounds = {
   readonly times: number
 }
 
-/** Each is a file beside this one. `times`: unless --times says otherwise. `built`: needs `npm run build`. */
+/** Each is a file beside this one, or a suite of tests. `times`: unless --times says otherwise. `built`: needs `npm run build`. */
 const PARTS = [
   { name: "rooms", times: 1, built: true },
   { name: "links", times: 200, built: true },
@@ -23,6 +25,10 @@ const PARTS = [
   { name: "files", times: 10_000, built: false },
   { name: "restore", times: 200, built: false },
   { name: "rounds", times: 1, built: true },
+  { name: "sweeps", times: 1, built: false },
+  { name: "compatibility", times: 1, built: false },
+  { name: "days", times: 1, built: false },
+  { name: "future", times: 1, built: false },
   { name: "install", times: 1, built: false },
 ] as const
 
@@ -36,6 +42,11 @@ export async function run(argv: string[]): Promise<number> {
     allowPositionals: true,
     options: { seconds: { type: "string", default: "30" }, times: { type: "string" } },
   })
+  const names: readonly string[] = PARTS.map(({ name }) => name)
+  if (positionals.some((name) => !names.includes(name))) {
+    console.error(`The drills are: ${names.join(" ")}`)
+    return 2
+  }
   const judged: Judged[] = []
   let broken = 0
   for (const { name, times, built } of PARTS.filter(
@@ -44,7 +55,10 @@ export async function run(argv: string[]): Promise<number> {
     process.stderr.write(`… ${name}\n`)
     try {
       if (built && !isBuilt()) throw new Error("not built: npm run build")
-      const part = (await import(`./${name}.ts`)) as { drill: (bounds: Bounds) => Promise<BenchLine[]> }
+      const part =
+        name in SUITES
+          ? { drill: () => runSuite(name as Suite) }
+          : ((await import(`./${name}.ts`)) as { drill: (bounds: Bounds) => Promise<BenchLine[]> })
       judged.push(
         ...(await part.drill({ seconds: Number(values.seconds), times: Number(values.times ?? times) })).map(judge),
       )

@@ -2,14 +2,14 @@ import { spawnSync } from "node:child_process"
 import { mkdirSync, readFileSync, rmSync } from "node:fs"
 import type { BenchLine } from "../bench/line"
 import type { RunOutcome } from "../support/outcome-reporter"
-import { testsAskedFor } from "../support/select/asked"
+import { allTests, byProject } from "../support/select/asked"
 
 const REPORT = "test-results/rounds.json"
 
-/** Runs the tests that `npm test` shortens (tests/support/rounds.ts) at their full length. */
+/** Runs the tests that other runs shorten (tests/support/rounds.ts) at their full length. */
 export async function drill(): Promise<BenchLine[]> {
   mkdirSync("test-results", { recursive: true })
-  return Object.entries(testsAskedFor([])).flatMap(([project, all]: [string, string[]]): BenchLine[] => {
+  return Object.entries(byProject(allTests())).flatMap(([project, all]: [string, string[]]): BenchLine[] => {
     // Every journey shortens its looks at pages.
     const files = all.filter((file) => project === "journeys" || readFileSync(file, "utf8").includes('support/rounds"'))
     if (files.length === 0) return []

@@ -1,5 +1,6 @@
 import { Client } from "pg"
 import { asProgram } from "@/lib/platform/postgres/grants"
+import { serverVersion } from "@/lib/platform/postgres/server"
 
 export type TestDatabase = {
   /** With the rights of its owner. */
@@ -12,11 +13,15 @@ export type TestDatabase = {
 /** What `prepare` of a run filled (test-server.ts). */
 export const TEMPLATE = "huiwu_template"
 
+/** PostgreSQL 14 always copies files, and does not know these words. */
+const FILE_COPY = "STRATEGY FILE_COPY"
+
 async function administer(server: string, sql: readonly string[]): Promise<void> {
   const client = new Client({ connectionString: server })
   await client.connect()
   try {
-    for (const statement of sql) await client.query(statement)
+    const isOld = Number.parseInt(await serverVersion(client), 10) < 15
+    for (const statement of sql) await client.query(isOld ? statement.replace(FILE_COPY, "") : statement)
   } finally {
     await client.end()
   }
@@ -28,7 +33,7 @@ async function administer(server: string, sql: readonly string[]): Promise<void>
  */
 export async function cloneDatabase(server: string, name: string, template: string): Promise<TestDatabase> {
   const drop = `DROP DATABASE IF EXISTS ${name} WITH (FORCE)`
-  await administer(server, [drop, `CREATE DATABASE ${name} TEMPLATE ${template} STRATEGY FILE_COPY`])
+  await administer(server, [drop, `CREATE DATABASE ${name} TEMPLATE ${template} ${FILE_COPY}`])
   const url = new URL(server)
   url.pathname = `/${name}`
   return { url: url.href, programUrl: asProgram(url.href), drop: () => administer(server, [drop]) }

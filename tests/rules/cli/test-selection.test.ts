@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { affectedTests } from "@/tests/support/select/affected"
-import { testsAskedFor } from "@/tests/support/select/asked"
-import { areaOf, nounOf } from "@/tests/support/select/test-files"
+import { allTests, isInCi, testsAskedFor } from "@/tests/support/select/asked"
+import { LISTED, SUITES } from "@/tests/support/select/suites"
+import { areaOf, nounOf, projectOf } from "@/tests/support/select/test-files"
 
 const TREE = {
   "lib/day/duty/rules.ts": "",
@@ -62,7 +63,7 @@ test("a change of any one rule of meals runs their own tests, and at most 45 fil
   const texts = new Map(files.map((file) => [file, readFileSync(file, "utf8")]))
   const rules = files.filter((file) => file.startsWith("lib/logistics/meals/rules/"))
   expect(rules.length).toBeGreaterThan(2)
-  const tests = affectedTests(rules, files, (file) => texts.get(file))
+  const tests = affectedTests(rules, files, (file) => texts.get(file)).filter(isInCi)
   expect(tests).toEqual(expect.arrayContaining(testsAskedFor(["meals"]).store))
   expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(45)
   expect(tests.filter((file) => file.startsWith("tests/journeys/")).length).toBeLessThanOrEqual(10)
@@ -72,8 +73,26 @@ test("every test is filed under a noun of its area, or under app, messages or re
   const isFiled = (file) =>
     ["app", "messages", "releases"].includes(areaOf(file)) ||
     (areaOf(file) && [areaOf(file), ...readdirSync(`lib/${areaOf(file)}`)].includes(nounOf(file)))
-  const stray = Object.values(testsAskedFor([]))
-    .flat()
-    .filter((file) => !isFiled(file))
+  const stray = allTests().filter((file) => !isFiled(file))
   expect(stray).toEqual(["tests/architecture.test.ts"])
+})
+
+test("every test file is in exactly one suite, and npm test has all rules and no journey", () => {
+  const filesOf = (...argv) => Object.values(testsAskedFor(argv)).flat()
+  expect(
+    Object.keys(SUITES)
+      .flatMap((suite) => filesOf("--suite", suite))
+      .sort(),
+  ).toEqual(allTests().sort())
+  expect(filesOf("--suite", "all").sort()).toEqual(
+    [...filesOf(), ...filesOf("--suite", "db"), ...filesOf("--suite", "e2e")].sort(),
+  )
+  expect(testsAskedFor([])).toMatchObject({
+    rules: allTests().filter((file) => projectOf(file) === "rules"),
+    journeys: [],
+  })
+  expect(allTests()).toEqual(
+    expect.arrayContaining(LISTED.flatMap(([, names]) => names.map((name) => `tests/${name}.test.ts`))),
+  )
+  expect(testsAskedFor(["--suite", "slow"]).refusal).toContain("e2e")
 })

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { affectedTests } from "./affected"
+import { CI_SUITES, SUITES, suiteOf } from "./suites"
 import { areaOf, isTest, nounOf, type Project, projectOf } from "./test-files"
 
 export type Asked = Readonly<Record<Project, string[]>> | { readonly refusal: string }
@@ -18,18 +19,41 @@ function changedSince(revision: string): string[] {
   return affectedTests(changed, files, (file) => readFileSync(file, "utf8"))
 }
 
-function byProject(files: readonly string[]): Asked {
+export function byProject(files: readonly string[]): Asked {
   const of = (project: Project): string[] => files.filter((file) => projectOf(file) === project)
   return { rules: of("rules"), store: of("store"), journeys: of("journeys") }
 }
 
-/** The test files that the words after `npm test --` ask for: all, `--changed [REV]`, or those of some areas or nouns. Their journeys need a build, so they run only with `--journeys`. */
-export function testsAskedFor(argv: readonly string[]): Asked {
-  if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD"))
-  const all = readdirSync("tests", { recursive: true, encoding: "utf8" })
+export const allTests = (): string[] =>
+  readdirSync("tests", { recursive: true, encoding: "utf8" })
     .map((file) => `tests/${file.replaceAll("\\", "/")}`)
     .filter(isTest)
-  if (argv.length === 0) return byProject(all)
+
+export const isInCi = (file: string): boolean => CI_SUITES.includes(suiteOf(file))
+
+function testsOfSuite(name: string): Asked {
+  const files = allTests().filter((file) => (name === "all" ? isInCi(file) : suiteOf(file) === name))
+  return files.length > 0 ? byProject(files) : { refusal: `The suites are: all ${Object.keys(SUITES).join(" ")}` }
+}
+
+/** One line for each suite of which a run has left out files. */
+export function describeLeftOut(run: readonly string[]): string[] {
+  const left = allTests().filter((file) => !run.includes(file))
+  return Object.entries(SUITES)
+    .map(([suite, about]) => ({ ...about, count: left.filter((file) => suiteOf(file) === suite).length }))
+    .filter(({ count }) => count > 0)
+    .map(({ command, holds, count }) => `${command.padEnd(32)}${holds} (${count} ${count === 1 ? "file" : "files"})`)
+}
+
+/**
+ * The test files that the words after `npm test --` ask for: the quick suite, `--suite NAME`, `--changed [REV]`, or those of some areas or
+ * nouns. Their journeys need a build, so they run only with `--journeys`. Drills run only as suites.
+ */
+export function testsAskedFor(argv: readonly string[]): Asked {
+  if (argv.length === 0) return testsOfSuite("quick")
+  if (argv[0] === "--suite") return testsOfSuite(argv.slice(1).join(" "))
+  if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD").filter(isInCi))
+  const all = allTests().filter(isInCi)
   const nouns = [...new Set([...all.map(areaOf), ...all.map(nounOf)])].filter(Boolean).sort()
   const named = argv.filter((word) => word !== "--journeys")
   const unknown = named.filter((word) => !nouns.includes(word))

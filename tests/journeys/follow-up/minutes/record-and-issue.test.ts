@@ -9,8 +9,8 @@ import { pick } from "@/tests/journeys/steps/pick"
 import { fillSignIn, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
-import { oldBrowser } from "@/tests/support/old-browser"
 import { product } from "@/tests/support/product"
+import { editorOf, PATIENT, stored } from "./editor"
 
 useBrowser()
 
@@ -28,16 +28,6 @@ async function compose(page: Page, words: Record<string, string>, meanwhile?: ()
     await input.send("Input.insertText", { text: characters })
   }
 }
-
-const stored = async (meetingId: string): Promise<string[]> => {
-  const found = await rows<{ blocks: { text: string }[] }>(
-    `select blocks from "MinutesPart" p join "Minutes" m on m.id = p."minutesId" where m."meetingId" = $1 order by position`,
-    [meetingId],
-  )
-  return found.flatMap(({ blocks }) => blocks.map(({ text }) => text))
-}
-const PATIENT = { timeout: 20_000 }
-const editorOf = (page: Page) => page.locator("[contenteditable=true]").first()
 
 test("a meeting is recorded while the network drops and the sign-in expires, and its minutes are signed and issued", async () => {
   expectPageConsole(/ERR_INTERNET_DISCONNECTED|401/)
@@ -176,30 +166,4 @@ test("a recorder sends the day's bulletin by link, and the head confirms it", as
   await page.reload()
   await lookInBoth(page, "bulletins")
   expect(await readPaper(page, "PDF", "bulletin")).toContain(`记录：苏波审核：${head?.name}`)
-})
-
-test("the editor takes the characters that an input method commits in the oldest browser", async () => {
-  const meetingId =
-    (await rows<{ id: string }>(`select id from "Meeting" where title like '%第二次全体会议%'`))[0]?.id ?? ""
-  const modern = await signedIn("zuzhi", `/meetings/${meetingId}/minutes`)
-  await pressButton(modern, "开始记录")
-  await editorOf(modern).waitFor()
-  const browser = await oldBrowser()
-  try {
-    const context = await browser.newContext({ baseURL: product().baseUrl })
-    await context.addCookies(await modern.context().cookies())
-    const page = await context.newPage()
-    const errors: string[] = []
-    page.on("pageerror", ({ message }) => errors.push(message))
-    await page.goto(modern.url())
-    await page.waitForFunction(() => document.querySelector("[contenteditable=true]") !== null)
-    await page.evaluate(() => document.querySelector<HTMLElement>("[contenteditable=true]")?.focus())
-    // This browser cannot be told to show the letters before they are committed.
-    for (const characters of ["会议同意。", "修路。"]) await page.keyboard.insertText(characters)
-    await page.keyboard.press("Control+Enter")
-    await expect.poll(() => stored(meetingId), PATIENT).toEqual(["会议同意。", "修路。"])
-    expect(errors).toEqual([])
-  } finally {
-    await browser.close()
-  }
 })

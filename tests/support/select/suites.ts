@@ -1,0 +1,34 @@
+import { projectOf } from "./test-files"
+
+/** Every test file is in one suite. `command` runs it. */
+export const SUITES = {
+  quick: { command: "npm test", holds: "all rules and the main store tests" },
+  db: { command: "npm run test:db", holds: "the other store tests" },
+  e2e: { command: "npm run test:e2e", holds: "journeys in a browser" },
+  sweeps: { command: "npm run drill -- sweeps", holds: "exhaustive sweeps" },
+  compatibility: {
+    command: "npm run drill -- compatibility",
+    holds: "other Node.js versions, an old browser, the bundle",
+  },
+  days: { command: "npm run drill -- days", holds: "the demo on awkward days" },
+} as const
+export type Suite = keyof typeof SUITES
+
+/** What `npm run test:all` and CI run. */
+export const CI_SUITES: readonly Suite[] = ["quick", "db", "e2e"]
+
+/** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
+export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
+  ["quick", ["store/app/five-jobs", "store/platform/connection"]],
+  ["sweeps", ["journeys/app/every-page", "store/session/documents/sweep"]],
+  [
+    "compatibility",
+    ["journeys/app/old-browser", "journeys/cli/bundle", "journeys/cli/nodes", "journeys/follow-up/minutes/old-browser"],
+  ],
+  ["days", ["store/cli/demo-days"]],
+]
+
+const USUAL = { rules: "quick", store: "db", journeys: "e2e" } as const
+
+export const suiteOf = (file: string): Suite =>
+  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ?? USUAL[projectOf(file)]
