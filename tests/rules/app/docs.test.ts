@@ -8,6 +8,8 @@ const read = (page: string): string => readFileSync(path.join(root, page), "utf8
 const docs = readdirSync(path.join(root, "docs"), { recursive: true, encoding: "utf8" })
 const PAGES = [
   "README.md",
+  "CONTRIBUTING.md",
+  "SECURITY.md",
   "tests/README.md",
   ...docs.filter((file) => file.endsWith(".md")).map((file) => `docs/${file}`),
 ]
