@@ -1,5 +1,5 @@
-// `npm test [-- <noun> … [--journeys] | --changed [REV] | --suite NAME]`. The linter and the type checker come first, and the run stops
-// when they fail. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the
+// `npm test [-- <noun> … [--journeys] | --changed [REV] | --suite NAME]`. The linter comes first, and the run stops
+// when it fails. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the
 // suites that were left out, the tests that were skipped, and what failed.
 import { mkdirSync, rmSync } from "node:fs"
 import { moduleLoader, root } from "./load.mjs"
@@ -36,20 +36,23 @@ const linting =
         beside("biome check", ["node_modules/@biomejs/biome/bin/biome", "check", "."]),
         beside("dependencies", ["bin/dependencies.mjs"]),
       ]
-if (isGenerated() || (await beside("generate", ["bin/generate.mjs"])())) {
-  if (isWhole) linting.push(beside("knip", ["node_modules/knip/bin/knip.js"]))
-  if (checksTypes && (await beside("types of routes", [NEXT, "typegen"])()))
-    linting.push(beside("tsc", ["node_modules/typescript/bin/tsc", "--noEmit"]))
-}
+if (!isGenerated()) await beside("generate", ["bin/generate.mjs"])()
 for (const shown of linting) await shown()
 if (hasFailed()) {
   await installing
   finish()
 }
 
-const built = installing && isStale() ? beside("next build", [NEXT, "build"], { NODE_ENV: "production" }) : () => true
+// Several checkers would each work out the same types, and the tests keep the other processors busy.
+const TSC = ["node_modules/typescript/bin/tsc", "--noEmit", "--checkers", "1"]
+const typed = checksTypes && (await beside("types of routes", [NEXT, "typegen"])()) ? beside("tsc", TSC) : null
+const unused = suite === "db" || suite === "all" ? beside("knip", ["node_modules/knip/bin/knip.js"]) : null
 await vitest("rules", asked.rules)
+// The build replaces the types of the routes.
+await typed?.()
+const built = installing && isStale() ? beside("next build", [NEXT, "build"], { NODE_ENV: "production" }) : () => true
 await vitest("store", asked.store)
+await unused?.()
 if (installing) {
   const chromium = await installing
   if (!(await built())) fail("journeys: 构建失败，无法运行 not run, the build failed")

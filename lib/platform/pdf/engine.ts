@@ -24,11 +24,10 @@ async function startEngine(): Promise<Engine> {
   const module = await compiled
   const { init }: typeof import("@embedpdf/pdfium") = required()("@embedpdf/pdfium")
   const silent = (): void => undefined
+  // `thisProgram` defaults to the path of the running script, and the loader aborts at any character beyond Latin-1.
+  const settings = { thisProgram: "huiwu", print: silent, printErr: silent }
   const wrapped = await init({
-    // By default this is the path of the running script, and the loader aborts at any character beyond Latin-1.
-    thisProgram: "huiwu",
-    print: silent,
-    printErr: silent,
+    ...settings,
     instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void) {
       const grow = imports.env?.emscripten_resize_heap
       const bounded = (bytes: number): unknown =>

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
-import { parseSync } from "oxc-parser"
+import { parseSync, Visitor } from "oxc-parser"
 import { expect, test } from "vitest"
 import { stepCounter } from "@/tests/support/architecture/pattern-steps"
 import { readSources } from "@/tests/support/architecture/scan"
@@ -24,10 +24,11 @@ type Pattern = { file: string; pattern: string; flags: string }
 function patternsOf(file: string): Pattern[] {
   const found: Pattern[] = []
   const { program } = parseSync(file, readFileSync(`${root}/${file}`, "utf8"))
-  JSON.stringify(program, (key, value) => {
-    if (key === "regex" && value) found.push({ file, ...(value as { pattern: string; flags: string }) })
-    return key === "value" && typeof value === "bigint" ? null : value
-  })
+  new Visitor({
+    Literal(node) {
+      if ("regex" in node) found.push({ file, ...node.regex })
+    },
+  }).visit(program)
   return found
 }
 

@@ -9,8 +9,10 @@ export const NEEDS: ReadonlyMap<string, readonly string[]> = new Map(
     .map((area) => [area, JSON.parse(readFileSync(new URL(`${area}/area.json`, LIB), "utf8")).needs]),
 )
 
+const WITH_ONE_NOUN = [...NEEDS.keys()].filter((area) => existsSync(new URL(`${area}/noun.ts`, LIB)))
+
 /** An area with a single noun has no folder for it: lib/seating/rules, but lib/cars/dispatch/rules. */
-export const isOneNoun = (area: string): boolean => existsSync(new URL(`${area}/noun.ts`, LIB))
+export const isOneNoun = (area: string): boolean => WITH_ONE_NOUN.includes(area)
 
 const WITHOUT_NOUNS = ["kernel", "platform", "cli", "generated"]
 

@@ -142,19 +142,22 @@ export function scoreOf({ guests, rooms }: Problem, allocation: Allocation) {
 /** Calls `visit` with every allocation that keeps the rules. */
 export function everyAllocation({ guests, rooms }: Problem, visit: (allocation: Allocation) => void): void {
   const allocation = new Map<string, string>()
-  const there = rooms.map((): Guest[] => [])
+  // The guests of a room are the bits of a number, so that each set of them is judged once.
+  const there = rooms.map(() => 0)
+  const sets = Array.from({ length: 2 ** guests.length }, (_, bits) => guests.filter((_, at) => bits & (1 << at)))
+  const fits = rooms.map((offered) => sets.map((set) => mayShare(set, offered)))
   const place = (at: number): void => {
     const one = guests[at]
     if (!one) return void visit(allocation)
     place(at + 1)
     for (const [index, offered] of rooms.entries()) {
-      there[index].push(one)
-      if (mayShare(there[index], offered)) {
+      there[index] ^= 1 << at
+      if (fits[index][there[index]]) {
         allocation.set(one.id, offered.id)
         place(at + 1)
         allocation.delete(one.id)
       }
-      there[index].pop()
+      there[index] ^= 1 << at
     }
   }
   place(0)

@@ -20,7 +20,15 @@ export const CI_SUITES: readonly Suite[] = ["quick", "db", "e2e"]
 /** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
 export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
   ["quick", ["store/app/five-jobs", "store/platform/connection"]],
-  ["sweeps", ["journeys/app/every-page", "store/session/documents/sweep"]],
+  [
+    "sweeps",
+    [
+      "journeys/app/every-page",
+      "store/session/documents/sweep",
+      "store/core/people/faults-import",
+      "store/workflows/publishing/faults-publish",
+    ],
+  ],
   [
     "compatibility",
     ["journeys/app/old-browser", "journeys/cli/bundle", "journeys/cli/nodes", "journeys/follow-up/minutes/old-browser"],

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type Module, modulesOf, readSources } from "@/tests/support/architecture/scan"
 
 /** Callers of a store that writes an absence, which need not ask the nouns, each with its reason. */
@@ -42,12 +43,16 @@ function unfollowedWays(sources: ReadonlyMap<string, string>, exempt = Object.ke
   const open = all.filter(
     ({ key, text }) => !text.includes("followingAbsences(") && !exempt.some((start) => key.startsWith(start)),
   )
+  const callers = groupedBy(
+    open.flatMap(({ key, uses }) => uses.map((used) => ({ key, used }))),
+    ({ used }) => used,
+  )
   const reaching = new Set(["lib/core/contracts/absences.ts absenceListener"])
   for (const key of reaching)
     if (!key.startsWith("app/") || !key.includes("actions.ts "))
-      for (const caller of open) if (caller.uses.includes(key)) reaching.add(caller.key)
-  const isCalled = (key: string): boolean => all.some((other) => other.key !== key && other.uses.includes(key))
-  return [...reaching].filter((key) => /^app\/.*actions\.ts /.test(key) || !isCalled(key)).sort()
+      for (const caller of callers.get(key) ?? []) reaching.add(caller.key)
+  const called = new Set(all.flatMap(({ key, uses }) => uses.filter((used) => used !== key)))
+  return [...reaching].filter((key) => /^app\/.*actions\.ts /.test(key) || !called.has(key)).sort()
 }
 
 const sources = readSources(".", ["app", "lib"])
