@@ -17,6 +17,6 @@ export function setClock(instant: string): void {
 
 /**
  * For a file that compares times with a clock that cannot be set: PostgreSQL's `now()`, or the age of a file. Call it at the top.
- * Such a file counts its dates from the present, and names none.
+ * The times that it compares must be counted from the present.
  */
 export const useMachineClock = (): void => shift(0)

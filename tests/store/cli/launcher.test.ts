@@ -109,7 +109,7 @@ test("a claim link is given while there are no accounts; only its hash is kept",
   const link = await claimLink(url, "http://10.0.0.8:3000")
   const token = /^http:\/\/10\.0\.0\.8:3000\/claim\?token=([\w-]{43})$/.exec(link ?? "")?.[1] ?? ""
   const { rows } = await client.query<{ hash: string; hours: number }>(
-    `SELECT "tokenHash" AS hash, round(extract(epoch FROM "expiresAt" - now()) / 3600)::int AS hours FROM "ClaimToken"`,
+    `SELECT "tokenHash" AS hash, round(extract(epoch FROM "expiresAt" - "createdAt") / 3600)::int AS hours FROM "ClaimToken"`,
   )
   expect(rows).toEqual([{ hash: createHash("sha256").update(token).digest("hex"), hours: 24 }])
   await client.query(

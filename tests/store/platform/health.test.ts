@@ -3,8 +3,11 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest"
 import { type Figures, health, troublesIn } from "@/lib/platform/health"
 import { countAnswers, metricsText, watcherAsks } from "@/lib/platform/metrics"
 import { knownMigrations } from "@/lib/platform/schema-version"
+import { useMachineClock } from "@/tests/support/clock"
 import { makeDatabase } from "@/tests/support/clone"
 import { expectConsole } from "@/tests/support/quiet"
+
+useMachineClock()
 
 const well: Figures = {
   diskMb: 50_000,

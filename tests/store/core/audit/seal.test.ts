@@ -7,7 +7,10 @@ import { anchorText } from "@/lib/core/audit/rules/chain"
 import { writeAudits } from "@/lib/core/audit/store"
 import { sealAudit } from "@/lib/core/audit/store/seal"
 import { db } from "@/lib/platform/db"
+import { useMachineClock } from "@/tests/support/clock"
 import { asOwner, freshDatabase } from "@/tests/support/database"
+
+useMachineClock()
 
 freshDatabase()
 
@@ -190,7 +193,7 @@ describe("what has to leave the log", () => {
     await write(3)
     await seal(new Date("2020-01-01T00:00:00Z"))
     await write(2)
-    await seal()
+    await seal(new Date())
     expect(await asOwner("SELECT audit_forget(now() - interval '7 months')::int AS gone")).toEqual([{ gone: 3 }])
     expect(await db().auditEntry.findFirst({ where: { action: "audit.forget" } })).toMatchObject({
       after: { count: 3 },
