@@ -1,5 +1,6 @@
 import { createHmac } from "node:crypto"
 import { readFileSync } from "node:fs"
+import path from "node:path"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import type { Key } from "./backup-seal"
 import type { Options } from "./options"
@@ -32,7 +33,7 @@ export function backupKey(asked: Pick<Options, "data" | "key" | "plain">): Key {
 /** Where the key stands, for the operator. */
 export const keyPlace = (asked: Pick<Options, "data" | "key">): string =>
   asked.key ??
-  (process.env.HUIWU_BACKUP_KEY || (process.env.NEXTAUTH_SECRET ? "NEXTAUTH_SECRET" : `${asked.data}/secret`))
+  (process.env.HUIWU_BACKUP_KEY || (process.env.NEXTAUTH_SECRET ? "NEXTAUTH_SECRET" : path.join(asked.data, "secret")))
 
 /** Tells keys apart. It is made with the installation's secret, so the database alone lets nobody guess a passphrase. */
 export function keyFingerprint(asked: Pick<Options, "data" | "key" | "plain">): string | null {

@@ -74,10 +74,11 @@ type About = { readonly version: string; readonly madeAt: Date; readonly key: Ke
  * others continue to work. The file gets its name only when it is complete and on disk.
  */
 export async function writeBackup(databaseUrl: string, file: string, about: About): Promise<Header> {
-  const client = await connect(databaseUrl)
   const spools = new Map<string, Spool>()
   const folder = await mkdtemp(path.join(path.dirname(path.resolve(file)), ".huiwu-backup-"))
+  let client: Client | undefined
   try {
+    client = await connect(databaseUrl)
     await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
     const { applied } = await appliedMigrations(client)
     const tables: TableInfo[] = []
@@ -107,7 +108,7 @@ export async function writeBackup(databaseUrl: string, file: string, about: Abou
     await rename(whole, file)
     return header
   } finally {
-    await client.end()
+    await client?.end()
     await rm(folder, { recursive: true, force: true })
   }
 }

@@ -2,6 +2,7 @@ import { statSync } from "node:fs"
 import path from "node:path"
 import { clock } from "@/lib/platform/clock"
 import { productVersion } from "@/lib/platform/health"
+import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { backupKey, keyAdvice } from "./backup-key"
 import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
 import { tryRestore } from "./backup-verify"
@@ -31,7 +32,13 @@ export async function run(argv: string[]): Promise<number> {
   try {
     const to = path.resolve(file)
     const about = { version: productVersion(), madeAt: clock.now(), key: backupKey(asked) }
-    const { tables, schema } = await writeBackup(database.url, to, about)
+    const { tables, schema } = await writeBackup(database.url, to, about).catch((error: NodeJS.ErrnoException) => {
+      if (!error.path && error.code !== "ENOSPC") throw error
+      throw new LauncherError(
+        `无法写入 ${to}（${error.code}），未生成备份。请指定文件名，并确认其所在目录存在、可写且空间充足。`,
+        `${to} cannot be written (${error.code}), so there is no backup. Name a file in a folder that exists, is writable and has space.`,
+      )
+    })
     if (about.key !== null) noteSealedBackup(asked.data)
     const rows = rowsIn(tables)
     const kb = Math.ceil(statSync(to).size / 1024)

@@ -23,7 +23,8 @@ test.each([
     const { delegateLink } = await loadLivingDemo()
     const { meetings } = await todayFor((await demoUsers()).get("ORGANISER"), clock.now())
     expect(meetings.map(({ shown }) => shown.phase)).toContain("inSession")
-    expect(await (await get(delegateLink)).text()).toContain("第一次全体会议")
+    expect((await get(delegateLink)).status).toBe(200)
+    expect(await (await get(`${delegateLink}/calendar.ics`)).text()).toContain("第一次全体会议")
   },
   900_000,
 )

@@ -26,6 +26,7 @@ import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { npmCopy } from "@/lib/platform/postgres/npm-copy"
 import { placeOf } from "@/lib/platform/postgres/place"
 import { makeDatabase } from "@/tests/support/clone"
+import { commandOf } from "@/tests/support/command"
 import { expectConsole } from "@/tests/support/quiet"
 import { ask } from "@/tests/support/whole-state"
 
@@ -70,6 +71,14 @@ describe("bad input is answered in words, with exit code 2", () => {
       expect(en, name).toMatch(/^[ -~]+$/)
     }
   })
+})
+
+test.each(["missing/today.huiwu", "."])("a back-up into %s is refused in words", async (file) => {
+  const { url, drop } = await makeDatabase()
+  vi.stubEnv("DATABASE_URL", url)
+  const done = await commandOf(main)("backup", path.join(folder, file), "--plain").finally(() => vi.unstubAllEnvs())
+  await drop()
+  expect(done).toMatchObject({ code: 1, err: expect.stringContaining("cannot be written") })
 })
 
 test("a port in use is refused in words", async () => {
