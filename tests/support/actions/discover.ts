@@ -22,10 +22,11 @@ export const filesWithServerActions = (): string[] =>
 
 const isAction = (value: unknown): value is FoundAction["run"] => typeof value === "function"
 
-/** Every exported function of every actions.ts below app. */
-export async function discoverActions(): Promise<FoundAction[]> {
+/** Every exported function of every actions.ts below app, or of those whose source has the word `only`. */
+export async function discoverActions(only = ""): Promise<FoundAction[]> {
   const found: FoundAction[] = []
   for (const file of sources("app").filter((path) => path.endsWith("/actions.ts"))) {
+    if (!readFileSync(join(ROOT, file), "utf8").includes(only)) continue
     const exported: Record<string, unknown> = await import(join(ROOT, file))
     for (const [name, run] of Object.entries(exported)) if (isAction(run)) found.push({ name, file, run })
   }

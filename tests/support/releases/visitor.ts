@@ -4,11 +4,11 @@ import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { discoverActions, type FoundAction } from "../actions/discover"
 import { jar } from "../framework/headers"
-import { discoverRoutes, type FoundRoute } from "../routes/discover"
+import { discoverRoutes } from "../routes/discover"
 import { isObject } from "./compare"
 
-let actions: FoundAction[] | undefined
-let routes: FoundRoute[] | undefined
+/** Each is loaded when it is first called: loading all takes longer than most tests. */
+const actions = new Map<string, FoundAction | undefined>()
 
 export async function actAs(loginName: string): Promise<void> {
   const { id: userId } = await db().user.findUniqueOrThrow({ where: { loginName } })
@@ -18,8 +18,13 @@ export async function actAs(loginName: string): Promise<void> {
 
 /** Calls a server action by its name without "Action", and returns its value. Throws when it is refused. */
 export async function act(name: string, input: object): Promise<Record<string, unknown>> {
-  actions ??= await discoverActions()
-  const action = actions.find((found) => found.name === `${name}Action`)
+  const wanted = `${name}Action`
+  if (!actions.has(wanted))
+    actions.set(
+      wanted,
+      (await discoverActions(wanted)).find((found) => found.name === wanted),
+    )
+  const action = actions.get(wanted)
   const outcome = await action?.run(input).catch((error: unknown) => {
     if (isObject(error) && String(error.digest).startsWith("NEXT_REDIRECT")) return { ok: true }
     throw error
@@ -30,12 +35,15 @@ export async function act(name: string, input: object): Promise<Record<string, u
 
 /** The answer of the route handler for an address. */
 async function send(address: string, request: RequestInit): Promise<Response> {
-  routes ??= await discoverRoutes()
   const url = new URL(address, "http://localhost")
+  const match = (path: string) => {
+    const pattern = path.replace(/\[\.\.\.(\w+)\]/, "(?<$1>.+)").replace(/\[(\w+)\]/g, "(?<$1>[^/]+)")
+    return new RegExp(`^${pattern}$`).exec(url.pathname)
+  }
+  const routes = await discoverRoutes((path) => match(path) !== null)
   const fixedFirst = routes.toSorted((a, b) => a.path.split("[").length - b.path.split("[").length)
   for (const { method, path, run } of fixedFirst) {
-    const pattern = path.replace(/\[\.\.\.(\w+)\]/, "(?<$1>.+)").replace(/\[(\w+)\]/g, "(?<$1>[^/]+)")
-    const found = new RegExp(`^${pattern}$`).exec(url.pathname)
+    const found = match(path)
     if (method === request.method && found)
       return run(new Request(url, request), { params: Promise.resolve({ ...found.groups }) })
   }

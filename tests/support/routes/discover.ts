@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 
 const ROOT = join(import.meta.dirname, "../../..")
+const files = readdirSync(join(ROOT, "app"), { recursive: true, encoding: "utf8" })
 const METHODS = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]
 
 export type FoundRoute = {
@@ -15,13 +16,13 @@ export type FoundRoute = {
   readonly run: (request: Request, context: { params: Promise<Record<string, unknown>> }) => Promise<Response>
 }
 
-/** Every method of every route.ts below app. */
-export async function discoverRoutes(): Promise<FoundRoute[]> {
-  const files = readdirSync(join(ROOT, "app"), { recursive: true, encoding: "utf8" })
+/** Every method of every route.ts below app. Only those whose path is wanted are loaded. */
+export async function discoverRoutes(isWanted = (_path: string) => true): Promise<FoundRoute[]> {
   const found: FoundRoute[] = []
   for (const file of files.filter((one) => /(^|\/)route\.tsx?$/.test(one))) {
-    const exported: Record<string, unknown> = await import(join(ROOT, "app", file))
     const path = `/${file.replace(/\/?route\.tsx?$/, "").replace(/\([^)]*\)\//g, "")}`
+    if (!isWanted(path)) continue
+    const exported: Record<string, unknown> = await import(join(ROOT, "app", file))
     for (const method of METHODS.filter((one) => one in exported))
       found.push({
         name: `${method} ${path}`,

@@ -19,7 +19,19 @@ export const CI_SUITES: readonly Suite[] = ["quick", "db", "e2e"]
 
 /** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
 export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
-  ["quick", ["store/app/five-jobs", "store/platform/connection"]],
+  [
+    "quick",
+    [
+      "store/app/five-jobs",
+      "store/core/holds/take",
+      "store/core/meetings/booking",
+      "store/platform/connection",
+      "store/schedule/conflicts/refusing",
+      "store/seating/seating",
+      "store/session/tasks/tasks",
+      "store/workflows/publishing/publish",
+    ],
+  ],
   [
     "sweeps",
     [
