@@ -7,7 +7,7 @@ import { backupKey, keyAdvice } from "./backup-key"
 import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
 import { tryRestore } from "./backup-verify"
 import { writeBackup } from "./backup-write"
-import { visitDatabase } from "./database"
+import { refuseNeverStarted, visitDatabase } from "./database"
 import { type Options, options, UsageError } from "./options"
 
 const rowsIn = (tables: readonly { rows: number }[]): number => tables.reduce((sum, table) => sum + table.rows, 0)
@@ -30,6 +30,7 @@ export async function run(argv: string[]): Promise<number> {
   if (file === "verify" && second) return verify(asked, second)
   const database = await visitDatabase(asked.data)
   try {
+    await refuseNeverStarted(database.url)
     const to = path.resolve(file)
     const about = { version: productVersion(), madeAt: clock.now(), key: backupKey(asked) }
     const { tables, schema } = await writeBackup(database.url, to, about).catch((error: NodeJS.ErrnoException) => {

@@ -1,10 +1,13 @@
 import { Client } from "pg"
+import { withClient } from "@/lib/platform/postgres/connection"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { asProgram } from "@/lib/platform/postgres/grants"
 import { describeRunning, OLDEST_MAJOR, type Words } from "@/lib/platform/postgres/installation"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { placeOf, urlOf } from "@/lib/platform/postgres/place"
 import { runningPid, serverVersion, tryConnect } from "@/lib/platform/postgres/server"
+import { appliedMigrations } from "@/lib/platform/schema-version"
+import { refuseMissingUrl } from "./external-mark"
 
 export type OpenDatabase = {
   /** With the rights of its owner: for migrations, back-ups and the command line. */
@@ -74,6 +77,7 @@ export async function onDatabase<T>(url: string, work: () => Promise<T>): Promis
 /** The database for short commands: the running one, or one started temporarily. */
 export async function visitDatabase(data: string): Promise<OpenDatabase> {
   if (process.env.DATABASE_URL) return openDatabase(data)
+  refuseMissingUrl(data)
   const place = placeOf(data)
   if (runningPid(place)) {
     const url = urlOf(place, "huiwu")
@@ -85,4 +89,13 @@ export async function visitDatabase(data: string): Promise<OpenDatabase> {
     }
   }
   return openDatabase(data)
+}
+
+/** For commands that would otherwise report success on a database without tables, which is never the one that was meant. */
+export async function refuseNeverStarted(url: string): Promise<void> {
+  if ((await withClient(url, appliedMigrations)).applied.length > 0) return
+  throw new LauncherError(
+    "该数据库中没有会务的数据。请使用与启动时相同的 --data 和 DATABASE_URL。",
+    "This database holds no data of Huiwu. Use the same --data and DATABASE_URL as for the start.",
+  )
 }

@@ -6,6 +6,7 @@ import { runApart } from "./apart"
 import { automaticBackups } from "./backup-automatic"
 import { keyFingerprint } from "./backup-key"
 import { openDatabase } from "./database"
+import { markExternal, warnOfMissingUrl } from "./external-mark"
 import { keepServing } from "./keep-serving"
 import { howToReach } from "./listen"
 import type { Options } from "./options"
@@ -42,6 +43,7 @@ export async function launch(input: Launch): Promise<number> {
     console.log(`${database.which.zh} — ${database.which.en}`)
     // Samples and databases of developers can be made again.
     const isReal = input.mode === "start" && !input.prepare
+    if (isReal && !database.embedded) await markExternal(input.data)
     const backups = isReal ? automaticBackups(input, database.url) : null
     const extra = { HUIWU_KEY_FINGERPRINT: (isReal && keyFingerprint(input)) || "", ...input.extra }
     const { applied } = await migrate(database.url, undefined, backups?.beforeUpgrade)
@@ -74,6 +76,7 @@ export async function launch(input: Launch): Promise<number> {
           console.log(
             `\n尚无账号。请在 24 小时内打开此链接，启用管理员账号：\nThere are no accounts yet. Open this link within 24 hours to make the administrator's:\n\n  ${link}\n`,
           )
+        warnOfMissingUrl(input.data)
       },
     })
   } finally {

@@ -1,10 +1,9 @@
 import { clock } from "@/lib/platform/clock"
 import { reasonOf } from "@/lib/platform/log"
 import { migrate } from "@/lib/platform/migrate"
-import { withClient } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { isEmpty } from "./backup-load"
-import { onDatabase, openDatabase } from "./database"
+import { onDatabase, openDatabase, refuseNeverStarted } from "./database"
+import { refuseMissingUrl } from "./external-mark"
 import { type Options, options } from "./options"
 import { findShiftedTimes } from "./repair-times/detect"
 import { type Repaired, repairTimes } from "./repair-times/repair"
@@ -41,17 +40,18 @@ function report({ rows, notified }: Repaired): void {
     )
   for (const { title, people } of notified) console.log(`  ${title}: ${people} 人 people`)
   console.log(
-    "\n此前的消息、公文和印制件文字不变，用餐和接待的时间请另行告知。须核对的事项见 docs/upgrading.md。\nEarlier messages, letters and prints keep their wording: tell people the times of meals and visits again. docs/upgrading.md lists what to check.",
+    "\n公文和印制件须重新制作。须核对的事项见 docs/upgrading.md。\nLetters and prints must be made again. docs/upgrading.md lists what to check.",
   )
 }
 
 /** `huiwu repair-times`: repairs what an earlier release wrote on a PostgreSQL whose zone is not UTC. */
 export async function run(argv: string[]): Promise<number> {
   const asked = options(argv)
+  refuseMissingUrl(asked.data)
   const { url, stop } = await openDatabase(asked.data)
   try {
-    const isShifted = !(await withClient(url, isEmpty)) && (await findShiftedTimes(url, "all"))
-    if (isShifted) report(await backUpAndRepair(asked, url))
+    await refuseNeverStarted(url)
+    if (await findShiftedTimes(url, "all")) report(await backUpAndRepair(asked, url))
     else console.log("未发现偏移的时间，未作改动。\nNo shifted times were found. Nothing was changed.")
     return 0
   } finally {

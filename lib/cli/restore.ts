@@ -9,6 +9,7 @@ import { loadBackup } from "./backup-load"
 import { backupToOpen } from "./backup-unsealed"
 import { writeBackup } from "./backup-write"
 import { openDatabase } from "./database"
+import { warnOfMissingUrl } from "./external-mark"
 import { type Options, options, UsageError } from "./options"
 import { findShiftedTimes } from "./repair-times/detect"
 
@@ -39,6 +40,7 @@ export async function run(argv: string[]): Promise<number> {
     console.log(`Restored the backup of ${madeAt}: ${tables.length} tables, ${rows} rows.`)
     const shifted = await findShiftedTimes(database.url)
     if (shifted) console.log(`\n${shifted.message}`)
+    warnOfMissingUrl(asked.data)
     return 0
   } finally {
     await database.stop()

@@ -5,6 +5,7 @@ import { withClient } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { isEmpty } from "../backup-load"
 import { type OpenDatabase, openEmbedded } from "../database"
+import { usesExternalDatabase } from "../external-mark"
 import { hasSecret } from "../secret"
 import { openSiblingDatabase } from "../sibling-database"
 import { DEMO_ACCOUNTS } from "./accounts"
@@ -26,14 +27,17 @@ async function classify(client: Client, data: string): Promise<"empty" | "demo" 
   return existsSync(unfinishedMark(data)) && !(await finds(`SELECT FROM "Event" LIMIT 1`)) ? "demo" : "real"
 }
 
+const realDirectory = (data: string): LauncherError =>
+  new LauncherError(
+    `数据目录 ${data} 中有正式数据，未作改动。请使用 --data 为示例指定其他目录。`,
+    `The data directory ${data} holds real data, and was left as it is. Give the demo another one with --data.`,
+  )
+
 async function refuseForeignData({ url, embedded }: OpenDatabase, data: string): Promise<void> {
   const contents = await withClient(url, (client) => classify(client, data))
   if (contents === "real")
     throw embedded
-      ? new LauncherError(
-          `数据目录 ${data} 中有正式数据，未作改动。请使用 --data 为示例指定其他目录。`,
-          `The data directory ${data} holds real data, and was left as it is. Give the demo another one with --data.`,
-        )
+      ? realDirectory(data)
       : new LauncherError(
           `数据库 ${EXTERNAL_NAME} 中有正式数据，未作改动。请将 DATABASE_URL 设为其他服务器，再运行示例。`,
           `The database ${EXTERNAL_NAME} holds real data, and was left as it is. For the demo, set DATABASE_URL to another server.`,
@@ -48,6 +52,7 @@ async function refuseForeignData({ url, embedded }: OpenDatabase, data: string):
 
 /** Opens the demo's own database. Refuses one that holds real data, before anything is written to it. */
 export async function openDemoDatabase(data: string): Promise<OpenDatabase> {
+  if (usesExternalDatabase(data)) throw realDirectory(data)
   const database = await openEmbedded(data).catch((error: unknown) => openSiblingDatabase(error, EXTERNAL_NAME))
   try {
     await refuseForeignData(database, data)

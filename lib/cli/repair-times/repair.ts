@@ -11,6 +11,7 @@ import { repairColumns } from "./columns"
 import { loadEvidence } from "./detect"
 import type { Evidence } from "./evidence"
 import { type History, loadHistory } from "./history"
+import { withMovesNotified } from "./notify"
 import { buildTimeline } from "./timeline"
 import { type Corrections, findCorrections, repairVersions } from "./versions"
 
@@ -81,7 +82,11 @@ export const repairTimes = (now: Date): Promise<Outcome<Repaired>> =>
     await tx.occupancy.deleteMany({ where: { cause: "MEETING" } })
     // Undoing an earlier step would bring its shifted values back.
     await tx.step.deleteMany()
-    const rows = await repairColumns(tx, history, now)
+    let rows = 0
+    const moved = await withMovesNotified(tx, now, async () => {
+      rows = await repairColumns(tx, history, now)
+    })
+    if (!moved.ok) return moved
     await repairCopiedStarts(tx, history)
     await lockRooms(
       tx,

@@ -100,7 +100,7 @@ export async function repairVersions(writing: Writing, corrections: Corrections,
     .map(({ id }) => id)
   await rewrite(tx, event.id, PUBLISHED, new Map([...corrections].filter(([id]) => !meetingIds.includes(id))))
   if (meetingIds.length === 0) return 0
-  const author = { authorId: actorId(actor), authorName: actor.name, proposedAt: now }
+  const author = { authorId: actorId(actor), authorName: actor.name, proposedAt: now, note: "更正时间 Corrected times" }
   const versionId = await writeVersion(
     tx,
     { eventId: event.id, draftRevision: last.draftRevision, meetingIds, ...author },

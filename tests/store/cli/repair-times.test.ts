@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest"
+import { openDemoDatabase } from "@/lib/cli/demo/database"
 import { launch } from "@/lib/cli/launch"
 import { main } from "@/lib/cli/main"
 import { options } from "@/lib/cli/options"
@@ -24,6 +25,7 @@ const fixture = (name) => `tests/fixtures/shifted-times/${name}.huiwu`
 const SESSION = "云溪县第十九届人民代表大会第二次会议"
 const data = mkdtempSync(path.join(tmpdir(), "huiwu-times-"))
 const huiwu = (...words) => commandOf(main)(...words, "--data", data)
+const start = commandOf((argv) => launch({ ...options(argv), mode: "start" }))
 let database: TestDatabase
 
 /** Restores a back-up onto a server in `zone`. Returns what the command printed. */
@@ -112,7 +114,6 @@ describe.each([
     expect(await restore(name, zone)).toContain("huiwu repair-times")
     const shifted = await typedTimes()
     expect(shifted).not.toEqual(typed)
-    const start = commandOf((argv) => launch({ ...options(argv), mode: "start" }))
     await expect(start("--data", data, "--port", String(await freePort()))).rejects.toThrow(
       /UTC\+08:00.*8 hours off.*huiwu repair-times/,
     )
@@ -138,6 +139,10 @@ describe.each([
     expect(await calendarOf("预算审查会")).toMatch(AT_NINE)
     const { matters } = await untoldFor(await admin(), new Date(), (await eventCalled("预算审查会")).id)
     expect((await groupTextOf(matters[0])).text).toContain("09:00–10:30")
+    const waiting = await db().handMessage.findMany({ where: { kind: "meals", toldAt: null } })
+    expect(new Set(waiting.map(({ words }) => words.lines[0].text.includes("12:00")))).toEqual(new Set([true]))
+    const visit = await db().outboxMessage.findFirstOrThrow({ where: { kind: "visit" }, orderBy: { id: "desc" } })
+    expect(visit.payload.text).toContain("09:00–10:00")
 
     expect((await huiwu("audit", "verify")).code).toBe(0)
     expect((await huiwu("repair-times")).out).toContain("No shifted times")
@@ -181,4 +186,22 @@ test("a room that was booked during a shifted meeting's true time becomes a conf
 
 test("a back-up that was written in Beijing time passes its trial", async () => {
   expect(await huiwu("backup", "verify", fixture("beijing"))).toMatchObject({ code: 0 })
+})
+
+test("after a start on an external database, commands without DATABASE_URL refuse its data directory", async () => {
+  await restore("beijing", "Asia/Shanghai")
+  await expect(start("--data", data, "--port", String(await freePort()))).rejects.toThrow("repair-times")
+  vi.stubEnv("DATABASE_URL", "")
+  for (const words of [["repair-times"], ["backup", path.join(data, "empty.huiwu")], ["claim"]])
+    expect(await huiwu(...words)).toMatchObject({ code: 1, err: expect.stringContaining("DATABASE_URL is not set") })
+  await expect(openDemoDatabase(data)).rejects.toThrow("holds real data")
+  expect(readdirSync(data)).not.toContain("postgres")
+})
+
+test("a database without tables is neither backed up nor called sound", async () => {
+  const empty = await makeDatabase(null)
+  vi.stubEnv("DATABASE_URL", empty.url)
+  for (const words of [["repair-times"], ["backup", path.join(data, "empty.huiwu")]])
+    expect(await huiwu(...words)).toMatchObject({ code: 1, err: expect.stringContaining("holds no data") })
+  await empty.drop()
 })

@@ -25,7 +25,7 @@ export type OpenVisit = Writing & {
 }
 
 /** Tells the hosts and deputies whose part in an approved programme is no longer what they were told. */
-async function tellChanges({ tx, event, now, visit: before }: OpenVisit): Promise<void> {
+export async function tellChanges({ tx, event, now, visit: before }: Omit<OpenVisit, "audit">): Promise<void> {
   const after = await visitOf(event, tx)
   if (!after || (after.state !== "approved" && !(after.state === "cancelled" && before.state === "approved"))) return
   const partOf = ({ state, stops }: Visit, id: string): VisitStop[] =>
