@@ -92,9 +92,10 @@ test("server actions lead from a list and a schedule to conflicts, seats, tasks,
     return (await get(link + page)).text()
   }
   const phone = (await read("王伟")).replace(/<[^>]*>/g, "")
-  for (const text of ["第一次全体会议", "09:00", "大礼堂", "2排1座", "城关镇代表团审议", "14:30"])
-    expect(phone).toContain(text)
-  expect(await read("王伟", "/calendar.ics")).toMatch(/DTSTART[^:]*:20270113T(?:010000Z|090000\r)/)
+  for (const text of ["第一次全体会议", "09:00", "大礼堂", "2排1座"]) expect(phone).toContain(text)
+  const calendar = await read("王伟", "/calendar.ics")
+  expect(calendar).toMatch(/DTSTART[^:]*:20270113T(?:063000Z|143000\r)/)
+  expect(calendar).toMatch(/DTSTART[^:]*:20270113T(?:010000Z|090000\r)/)
   expect(await read("苏波")).toContain("布置会场")
 
   const chart = await get(`/api/events/${eventId}/documents/seat-chart?version=1&meeting=${plenary.id}`)
