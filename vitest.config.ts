@@ -41,6 +41,8 @@ const FIRST = [
   "rules/logistics/visits/rooms-panel",
   "rules/session/documents/office-font",
   "rules/releases/programs",
+  "rules/core/imports/disguises",
+  "rules/logistics/lodging/allocate",
   "store/workflows/privacy/readers",
   "store/workflows/privacy/who-sees-what",
   "store/releases/stored",
@@ -51,6 +53,7 @@ const FIRST = [
   "store/app/actions",
   "store/app/routes",
   "store/cli/demo",
+  "store/cli/repair-times",
   "store/platform/faults",
   "journeys/app/every-page",
   "journeys/releases/read-back",
@@ -79,7 +82,8 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       {
-        resolve: { alias },
+        // The same as for the stores, so that both use one cache of translated sources.
+        resolve: { alias: { ...alias, ...framework } },
         test: {
           ...shared,
           ...asserting,

@@ -10,6 +10,7 @@ import { birthOf } from "@/lib/veterans/rules/roll"
 import { moveStop, shareOut } from "@/lib/veterans/rules/share-out"
 import type { Veteran } from "@/lib/veterans/schema/veteran"
 import { pickerOf, randomOf } from "@/tests/support/random"
+import { rounds } from "@/tests/support/rounds"
 import { DAYS, rideWith, roundFacts, STREETS, veteran, withStops } from "./facts"
 
 const works = (day: string): boolean => workingDay(day).works
@@ -20,11 +21,11 @@ const changed = (facts: RoundFacts, personId: string, change: Partial<Veteran>):
   veterans: facts.veterans.map((person) => (person.personId === personId ? { ...person, ...change } : person)),
 })
 
-test("visited, arranged, declined and missing are the roll after each of 10,000 random edits", () => {
+test("visited, arranged, declined and missing are the roll after each of thousands of random edits", () => {
   const random = randomOf(30)
   const pick = pickerOf(random)
   const reached = new Set<string>()
-  for (let run = 0; run < 200; run++) {
+  for (let run = 0; run < rounds(50, 200); run++) {
     let facts = roundFacts(12, run % 2 ? { kind: "checkUp", startMinute: 450, endMinute: 570 } : {})
     // The second opinion: who lives and is on the roll, and what was last reported of each.
     const living = new Set(facts.veterans.map(({ personId }) => personId))

@@ -104,5 +104,5 @@ test("server actions lead from a list and a schedule to conflicts, seats, tasks,
     .flatMap(({ boxes }) => boxes.map(({ text }) => text))
     .join("")
     .replace(/\s/g, "")
-  for (const text of ["第一次全体会议", "09:00", "崔毅", "王伟", "欧阳静"]) expect(printed).toContain(text)
+  for (const text of ["第一次全体会议", "9:00至11:00", "崔毅", "王伟", "欧阳静"]) expect(printed).toContain(text)
 })

@@ -9,6 +9,7 @@ const NO_ROOMS = "cars, drivers and riders only"
 
 /** These write to the ledger and lock no room themselves. */
 const LOCKED_BY_OTHERS: Record<string, string> = {
+  "lib/cli/repair-times/columns.ts": "its caller locks the whole table, and then every room",
   "lib/core/holds/store/closure.ts": "its callers lock the room that is closed",
   "lib/core/holds/store/settle.ts": "ledgerTransaction calls it for the rooms that were locked",
   "lib/core/holds/store/take.ts":
