@@ -29,7 +29,10 @@ export function firstBody(
   const { title: event, zone } = plan.event
   if (!opening?.startsAt) return t("published.held", { event })
   const time = dayAndTime(new Date(opening.startsAt), zone, locale)
-  return t("published.opens", { event, time, place: placeIn(plan, opening) || t("meeting.placeOpen") })
+  const values = { event, time, place: placeIn(plan, opening) || t("meeting.placeOpen") }
+  return opening.kind === "REGISTRATION"
+    ? t("published.registers", { ...values, title: opening.title })
+    : t("published.opens", values)
 }
 
 /** The next meeting that somebody has to come to. */
