@@ -9,6 +9,7 @@ import { tryRestore } from "./backup-verify"
 import { writeBackup } from "./backup-write"
 import { refuseNeverStarted, visitDatabase } from "./database"
 import { type Options, options, UsageError } from "./options"
+import { hasSecret } from "./secret"
 
 const rowsIn = (tables: readonly { rows: number }[]): number => tables.reduce((sum, table) => sum + table.rows, 0)
 
@@ -27,11 +28,18 @@ export async function run(argv: string[]): Promise<number> {
       "请指定备份文件：huiwu backup FILE",
       "Name the file: huiwu backup FILE, huiwu backup verify FILE",
     )
+  const stray = asked.rest[file === "verify" ? 2 : 1]
+  if (stray)
+    throw new UsageError(
+      `参数“${stray}”多余。含空格的路径请加引号。`,
+      `Unexpected argument “${stray}”. Put paths with spaces in quotes.`,
+    )
   if (file === "verify" && second) return verify(asked, second)
   const database = await visitDatabase(asked.data)
   try {
     await refuseNeverStarted(database.url)
     const to = path.resolve(file)
+    const hadSecret = hasSecret(asked.data)
     const about = { version: productVersion(), madeAt: clock.now(), key: backupKey(asked) }
     const { tables, schema } = await writeBackup(database.url, to, about).catch((error: NodeJS.ErrnoException) => {
       if (!error.path && error.code !== "ENOSPC") throw error
@@ -46,6 +54,10 @@ export async function run(argv: string[]): Promise<number> {
     console.log(`已备份 ${tables.length} 张表、${rows} 行（结构 ${schema}，${kb} KB）到 ${to}`)
     console.log(`Backed up ${tables.length} tables, ${rows} rows (schema ${schema}, ${kb} KB) into ${to}`)
     console.log(keyAdvice(asked))
+    if (!hadSecret && hasSecret(asked.data))
+      console.error(
+        `注意：${asked.data} 中原无密钥，本备份使用新生成的密钥，原有密钥无法打开。请核对 --data。\nWarning: ${asked.data} had no key, so this backup has a new one, and your installation's key will not open it. Check --data.`,
+      )
     return 0
   } finally {
     await database.stop()

@@ -48,6 +48,7 @@ describe("bad input is answered in words, with exit code 2", () => {
     ["a port too high", ["dev", "--port", "65536"], /whole number from 1 to 65535/],
     ["data inside node_modules", ["start", "--data", "node_modules/huiwu/data"], /lies inside node_modules/],
     ["no file to back up into", ["backup"], /huiwu backup FILE/],
+    ["a path with a space and no quotes", ["backup", "today.huiwu", "--data", "会务", "数据"], /“数据”.*quotes/],
     ["no file to restore from", ["restore"], /huiwu restore FILE/],
     ["a check code that is none", ["audit", "verify", "3FA9"], /CHECK CODE/],
     ["a migration without a name", ["migration:new"], /Usage/],

@@ -74,3 +74,12 @@ it("needs --plain for a back-up that could have been sealed and is not", async (
   expect(await huiwu(...restore)).toMatchObject({ code: 1, err: expect.stringContaining("--plain") })
   expect(await huiwu(...restore, "--plain")).toMatchObject({ code: 0 })
 })
+
+it("warns of a back-up that gets a new key, because its data directory had none", async () => {
+  vi.stubEnv("NEXTAUTH_SECRET", "")
+  expect(await huiwu("backup", path.join(data, "first"))).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("had no key"),
+  })
+  expect(await huiwu("backup", path.join(data, "second"))).toMatchObject({ code: 0, err: "" })
+})
