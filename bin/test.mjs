@@ -1,4 +1,4 @@
-// `npm test [-- <noun> … [--journeys] | --changed [REV] | --suite NAME]`. The linter comes first, and the run stops
+// `npm test [-- <noun> … [--journeys] | --changed [REV] | --suite NAME …]`. The linter comes first, and the run stops
 // when it fails. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the
 // suites that were left out, the tests that were skipped, and what failed.
 import { mkdirSync, rmSync } from "node:fs"
@@ -22,15 +22,16 @@ if ("refusal" in asked) {
   process.stderr.write(`${asked.refusal}\n`)
   process.exit(2)
 }
-const suite = argv[0] === "--suite" ? argv[1] : undefined
-const isWhole = argv.length === 0 || suite === "quick" || suite === "all"
+const isSuite = argv[0] === "--suite"
+const hasSuite = (name) => isSuite && (argv.includes(name) || argv.includes("all"))
+const isWhole = argv.length === 0 || hasSuite("quick")
 // Types are checked for the whole source at once, which takes longer than the tests of a noun.
 const checksTypes = isWhole || argv[0] === "--changed"
 
 const installing = asked.journeys.length > 0 ? browser() : null
 // The other suites follow `npm test`, which has checked the code.
 const linting =
-  suite && !isWhole
+  isSuite && !isWhole
     ? []
     : [
         beside("biome check", ["node_modules/@biomejs/biome/bin/biome", "check", "."]),
@@ -46,7 +47,7 @@ if (hasFailed()) {
 // Several checkers would each work out the same types, and the tests keep the other processors busy.
 const TSC = ["node_modules/typescript/bin/tsc", "--noEmit", "--checkers", "1"]
 const typed = checksTypes && (await beside("types of routes", [NEXT, "typegen"])()) ? beside("tsc", TSC) : null
-const unused = suite === "db" || suite === "all" ? beside("knip", ["node_modules/knip/bin/knip.js"]) : null
+const unused = hasSuite("db") ? beside("knip", ["node_modules/knip/bin/knip.js"]) : null
 await vitest("rules", asked.rules)
 // The build replaces the types of the routes.
 await typed?.()

@@ -31,9 +31,11 @@ export const allTests = (): string[] =>
 
 export const isInCi = (file: string): boolean => CI_SUITES.includes(suiteOf(file))
 
-function testsOfSuite(name: string): Asked {
-  const files = allTests().filter((file) => (name === "all" ? isInCi(file) : suiteOf(file) === name))
-  return files.length > 0 ? byProject(files) : { refusal: `The suites are: all ${Object.keys(SUITES).join(" ")}` }
+function testsOfSuites(asked: readonly string[]): Asked {
+  const names = asked.flatMap((name) => (name === "all" ? CI_SUITES : [name]))
+  if (names.length === 0 || !names.every((name) => name in SUITES))
+    return { refusal: `The suites are: all ${Object.keys(SUITES).join(" ")}` }
+  return byProject(allTests().filter((file) => names.includes(suiteOf(file))))
 }
 
 /** One line for each suite of which a run has left out files. */
@@ -46,12 +48,12 @@ export function describeLeftOut(run: readonly string[]): string[] {
 }
 
 /**
- * The test files that the words after `npm test --` ask for: the quick suite, `--suite NAME`, `--changed [REV]`, or those of some areas or
+ * The test files that the words after `npm test --` ask for: the quick suite, `--suite NAME …`, `--changed [REV]`, or those of some areas or
  * nouns. Their journeys need a build, so they run only with `--journeys`. Drills run only as suites.
  */
 export function testsAskedFor(argv: readonly string[]): Asked {
-  if (argv.length === 0) return testsOfSuite("quick")
-  if (argv[0] === "--suite") return testsOfSuite(argv.slice(1).join(" "))
+  if (argv.length === 0) return testsOfSuites(["quick"])
+  if (argv[0] === "--suite") return testsOfSuites(argv.slice(1))
   if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD").filter(isInCi))
   const all = allTests().filter(isInCi)
   const nouns = [...new Set([...all.map(areaOf), ...all.map(nounOf)])].filter(Boolean).sort()
