@@ -12,7 +12,7 @@ const framework = {
   "next-intl/server": `${import.meta.dirname}/tests/support/framework/intl.ts`,
 }
 /** A machine may be busy with something else: only what hangs is ended (milliseconds). */
-const patient = { testTimeout: 300_000, hookTimeout: 300_000 }
+const patient = { testTimeout: 600_000, hookTimeout: 600_000 }
 
 const shared = {
   env: { TZ: "Asia/Kathmandu" },

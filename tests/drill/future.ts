@@ -9,10 +9,19 @@ import { runSuite } from "./suite"
 
 const AHEAD = "+400d"
 
+/**
+ * libfaketime gives the true time to a signal handler that interrupts its `epoll_wait`. PostgreSQL's timeouts would then never be due,
+ * and no deadlock found. This one is loaded before it.
+ */
+const PLAIN_WAIT = `#include <sys/syscall.h>
+#include <unistd.h>
+int epoll_wait(int fd, void *events, int most, int ms) { return syscall(SYS_epoll_pwait, fd, events, most, ms, 0L, 8L); }`
+
 /** Runs the tests of CI with the date 400 days ahead, in Node.js, Chromium and PostgreSQL. */
 export async function drill(): Promise<BenchLine[]> {
   const [bin] = systemFolders()
-  if (!bin || !isInstalled("faketime")) throw new Error("this needs: apt-get install faketime postgresql")
+  if (!bin || !["faketime", "gcc"].every(isInstalled))
+    throw new Error("this needs: apt-get install faketime postgresql gcc")
   const LD_PRELOAD = execFileSync("faketime", ["-f", AHEAD, "printenv", "LD_PRELOAD"], { encoding: "utf8" }).trim()
   // The "monotonic fix" makes every timed wait of a thread spin.
   const shifted = { LD_PRELOAD, FAKETIME: AHEAD, FAKETIME_DONT_FAKE_MONOTONIC: "1", FAKETIME_FORCE_MONOTONIC_FIX: "0" }
@@ -21,7 +30,11 @@ export async function drill(): Promise<BenchLine[]> {
   chmodSync(folder, 0o755)
   mkdirSync(path.join(folder, "bin"))
   symlinkSync(path.join(bin, "pg_config"), path.join(folder, "bin/pg_config"))
-  const settings = Object.entries(shifted).map(([name, value]) => `${name}='${value}'`)
+  const plainWait = path.join(folder, "plain-wait.so")
+  execFileSync("gcc", ["-shared", "-fPIC", "-x", "c", "-o", plainWait, "-"], { input: PLAIN_WAIT })
+  const settings = Object.entries({ ...shifted, LD_PRELOAD: `${plainWait}:${LD_PRELOAD}` }).map(
+    ([name, value]) => `${name}='${value}'`,
+  )
   for (const program of ["initdb", "postgres"])
     writeFileSync(
       path.join(folder, "bin", program),

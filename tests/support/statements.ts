@@ -16,7 +16,8 @@ export async function statementsOf(work: () => Promise<unknown>): Promise<string
   } finally {
     spy.mockRestore()
   }
-  return sent
+  // A connection that happens to open meanwhile sets its zone.
+  return sent.filter((text) => !text.startsWith("SET TimeZone"))
 }
 
 /**

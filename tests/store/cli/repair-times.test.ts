@@ -8,11 +8,11 @@ import { main } from "@/lib/cli/main"
 import { options } from "@/lib/cli/options"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { clock, followClock } from "@/lib/platform/clock"
 import { closeDb, db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { setClock } from "@/tests/support/clock"
 import { makeDatabase } from "@/tests/support/clone"
 import type { TestDatabase } from "@/tests/support/clone-database"
 import { commandOf } from "@/tests/support/command"
@@ -34,7 +34,7 @@ async function restore(name, zone, now = "2027-01-04T02:00:00Z") {
   await database?.drop()
   rmSync(path.join(data, "backups"), { recursive: true, force: true })
   forgetDatabase()
-  setClock(now)
+  followClock(Date.parse(now))
   database = await makeDatabase()
   await ask(database.url, `ALTER DATABASE ${new URL(database.url).pathname.slice(1)} SET timezone = '${zone}'`)
   vi.stubEnv("DATABASE_URL", database.url)
@@ -44,6 +44,7 @@ async function restore(name, zone, now = "2027-01-04T02:00:00Z") {
   return out
 }
 afterAll(async () => {
+  followClock(Date.now())
   await closeDb()
   await database.drop()
   vi.unstubAllEnvs()
@@ -137,11 +138,14 @@ describe.each([
     // The draft's move to 16:00 is not published with the correction.
     expect(starts((await published(SESSION)).snapshot.meetings)).toEqual(PUBLISHED)
     expect(await calendarOf("预算审查会")).toMatch(AT_NINE)
-    const { matters } = await untoldFor(await admin(), new Date(), (await eventCalled("预算审查会")).id)
+    const { matters } = await untoldFor(await admin(), clock.now(), (await eventCalled("预算审查会")).id)
     expect((await groupTextOf(matters[0])).text).toContain("09:00–10:30")
     const waiting = await db().handMessage.findMany({ where: { kind: "meals", toldAt: null } })
     expect(new Set(waiting.map(({ words }) => words.lines[0].text.includes("12:00")))).toEqual(new Set([true]))
-    const visit = await db().outboxMessage.findFirstOrThrow({ where: { kind: "visit" }, orderBy: { id: "desc" } })
+    const visit = await db().outboxMessage.findFirstOrThrow({
+      where: { kind: "visit" },
+      orderBy: { createdAt: "desc" },
+    })
     expect(visit.payload.text).toContain("09:00–10:00")
 
     expect((await huiwu("audit", "verify")).code).toBe(0)
@@ -151,7 +155,7 @@ describe.each([
 
 test("meetings that are over, also of an archived event, are corrected without notifying anybody", async () => {
   await restore("beijing", "Asia/Shanghai", "2027-02-01T02:00:00Z")
-  await db().event.updateMany({ where: { title: SESSION }, data: { archivedAt: new Date() } })
+  await db().event.updateMany({ where: { title: SESSION }, data: { archivedAt: clock.now() } })
   const counts = () =>
     Promise.all([db().notice.count(), db().outboxMessage.count(), db().handMessage.count(), db().planVersion.count()])
   const before = await counts()

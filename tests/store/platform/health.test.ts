@@ -3,11 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest"
 import { type Figures, health, troublesIn } from "@/lib/platform/health"
 import { countAnswers, metricsText, watcherAsks } from "@/lib/platform/metrics"
 import { knownMigrations } from "@/lib/platform/schema-version"
-import { useMachineClock } from "@/tests/support/clock"
 import { makeDatabase } from "@/tests/support/clone"
 import { expectConsole } from "@/tests/support/quiet"
-
-useMachineClock()
 
 const well: Figures = {
   diskMb: 50_000,
@@ -58,8 +55,11 @@ it("works while the database takes changes; what only reads is down", async () =
      INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, "createdAt") VALUES
        ('s', 'k', 's', '{}', 'sms', now() - interval '90 minutes'), ('w', 'k', 'w', '{}', 'wecom', now() - interval '8 hours')`,
   )
+  // The health check compares this machine's clock with the database's.
+  const { rows } = await client.query("SELECT now()")
+  const agreeing = vi.spyOn(Date, "now").mockReturnValue(rows[0].now.getTime())
   countAnswers()
-  const state = await health(0)
+  const state = await health(0).finally(() => agreeing.mockRestore())
   expect(state).toMatchObject({
     status: "ok",
     schema: knownMigrations().at(-1),

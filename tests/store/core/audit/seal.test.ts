@@ -7,10 +7,7 @@ import { anchorText } from "@/lib/core/audit/rules/chain"
 import { writeAudits } from "@/lib/core/audit/store"
 import { sealAudit } from "@/lib/core/audit/store/seal"
 import { db } from "@/lib/platform/db"
-import { useMachineClock } from "@/tests/support/clock"
 import { asOwner, freshDatabase } from "@/tests/support/database"
-
-useMachineClock()
 
 freshDatabase()
 
@@ -183,9 +180,12 @@ describe("somebody who may write to the database", () => {
 })
 
 describe("what has to leave the log", () => {
+  /** By the database's clock, which decides what is old enough. */
+  const daysAgo = async (days: number) => (await asOwner(`SELECT now() - interval '${days} days' AS at`))[0].at
+
   it("is kept for six months at least", async () => {
     await write(3)
-    await seal(new Date(Date.now() - 150 * 86_400_000))
+    await seal(await daysAgo(150))
     expect(await asOwner("SELECT audit_forget(now())::int AS gone")).toEqual([{ gone: 0 }])
   })
 
@@ -193,7 +193,7 @@ describe("what has to leave the log", () => {
     await write(3)
     await seal(new Date("2020-01-01T00:00:00Z"))
     await write(2)
-    await seal(new Date())
+    await seal(await daysAgo(0))
     expect(await asOwner("SELECT audit_forget(now() - interval '7 months')::int AS gone")).toEqual([{ gone: 3 }])
     expect(await db().auditEntry.findFirst({ where: { action: "audit.forget" } })).toMatchObject({
       after: { count: 3 },

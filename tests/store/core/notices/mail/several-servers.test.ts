@@ -1,12 +1,9 @@
 import { Client } from "pg"
 import { expect, test } from "vitest"
 import { migrate } from "@/lib/platform/migrate"
-import { useMachineClock } from "@/tests/support/clock"
 import { runScript } from "@/tests/support/crash"
 import { externalServer, mayServeOutside } from "@/tests/support/external-database"
 import { startMailServer } from "./mail-server"
-
-useMachineClock()
 
 const HOUR = 3_600_000
 const MAILS = 300
