@@ -165,14 +165,16 @@ test("without a connection the last state is shown, and says how old it is", asy
 
 test("on a phone the page needs no font of ours before it is shown, and little besides", async () => {
   const page = await openPage({ viewport: SMALL, hasTouch: true, isMobile: true })
-  let weight = 0
+  const bodies: Promise<Buffer | string>[] = []
   const fonts: string[] = []
-  page.on("response", async (answer) => {
+  page.on("response", (answer) => {
     if (answer.url().includes("woff2")) fonts.push(answer.url())
-    weight += (await answer.body().catch(() => "")).length
+    bodies.push(answer.body().catch(() => ""))
   })
   await page.goto(link())
-  await page.waitForLoadState("networkidle")
+  await page.waitForFunction(() => [...document.styleSheets].some(({ href }) => href?.endsWith("rare.css")))
+  // Laying the page out asks for the fonts that it needs.
+  await page.evaluate(() => document.body.offsetHeight && document.fonts.ready.then(() => true))
   // The rules of the font for rare characters are added by a script, when the page is shown.
   const sent = await (await page.request.get(link())).text()
   const blocking = [...sent.matchAll(/<link rel="stylesheet" href="([^"]+)"/g)].map(([, href]) => href ?? "")
@@ -180,7 +182,7 @@ test("on a phone the page needs no font of ours before it is shown, and little b
   const sheets = await Promise.all(blocking.map(async (href) => (await page.request.get(href)).text()))
   expect(sheets.filter((text) => text.includes("@font-face"))).toEqual([])
   expect(fonts).toEqual([])
-  expect(weight).toBeLessThan(200_000)
+  expect((await Promise.all(bodies)).reduce((sum, body) => sum + body.length, 0)).toBeLessThan(200_000)
 })
 
 test("a wrong link is a page that is not there, with a sentence what to do", async () => {
