@@ -36,6 +36,12 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
     "sweeps",
     [
       "journeys/app/every-page",
+      "journeys/app/manual",
+      "journeys/releases/read-back",
+      "store/app/actions",
+      "store/workflows/late-change/walk",
+      "store/workflows/privacy/readers",
+      "store/workflows/privacy/who-sees-what",
       "store/session/documents/sweep",
       "store/core/people/faults-import",
       "store/workflows/publishing/faults-publish",
