@@ -5,11 +5,14 @@ import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
 
 const NAMED = JSON.parse(readFileSync("package.json", "utf8")).browserslist.map((browser) => browser.replace(" ", ""))
 
+/** All named browsers parse these. The compiler would rewrite them for the newest Unicode tables, and for a bug in calls with spread arguments. */
+const supported = { "regexp-unicode-property-escapes": true, "optional-chain": true }
+
 /** A script parses in these browsers if the compiler finds nothing to rewrite for them. */
 function parses(code, browsers) {
   // Patterns are also built from strings, which no compiler looks into.
   const lookBehind = /\(\?<[=!]/.test(code) ? "\n;/(?<=a)b/.test(c)" : ""
-  const compiled = (target) => transformSync(code + lookBehind, { target, minifyWhitespace: true }).code
+  const compiled = (target) => transformSync(code + lookBehind, { target, supported, minifyWhitespace: true }).code
   return compiled(browsers) === compiled("esnext")
 }
 
