@@ -261,6 +261,8 @@ test("two at one board: changes arrive by themselves and are named, a stale move
   await one.keyboard.press("Enter")
   await one.keyboard.press("ArrowDown")
   await one.keyboard.press("Enter")
+  // The block moves before the server answers. Only the confirmation proves that this move was saved first.
+  await one.getByText(`已移动“${title}”。`).first().waitFor()
   await blockIn(one, "第二会议室", title).waitFor()
   await two.getByText(/刚刚修改了/).waitFor()
   await blockIn(two, "第一会议室", title).waitFor()
