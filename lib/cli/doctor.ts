@@ -17,7 +17,7 @@ import { checkPrinting } from "./doctor/printing"
 import { signIn } from "./doctor/sign-in"
 import { checkTimes } from "./doctor/times"
 import { type Options, options } from "./options"
-import { refuseShiftedTimes } from "./repair-times/detect"
+import { findShiftedTimes } from "./repair-times/detect"
 import { hasSecret, sessionSecret } from "./secret"
 
 function machine(data: string): Finding[] {
@@ -101,7 +101,8 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
     if (missing.length > 0)
       return [...findings, note(`待升级：${enumerated(missing)}`, "the next start upgrades the database")]
     findings.push(fine(`数据库结构 ${applied.at(-1)}`, "schema up to date"))
-    await refuseShiftedTimes(url)
+    const shifted = await findShiftedTimes(url)
+    if (shifted) findings.push(bad(shifted.zh, shifted.en))
     const guard = await count(
       client,
       "SELECT count(*) AS n FROM pg_constraint WHERE conname = 'occupancy_exclusive' AND contype = 'x'",
