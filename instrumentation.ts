@@ -5,6 +5,8 @@ export async function register(): Promise<void> {
     await boot()
     const { startFollowingClock } = await import("./lib/platform/clock-pump")
     await startFollowingClock()
+    const { startFollowingProfile } = await import("./lib/core/office/queries/profile")
+    await startFollowingProfile()
     const { nameSenders } = await import("./lib/platform/client-address")
     nameSenders()
     const { noteAskers } = await import("./lib/platform/asker")

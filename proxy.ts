@@ -3,7 +3,7 @@ import { KEEP_PRESSES } from "@/components/ui/keep-presses"
 import { isReadablePath, refuseParameters, unreadableParameters } from "@/lib/platform/address"
 import { awayPage } from "@/lib/platform/away-page"
 import { isDatabaseAway } from "@/lib/platform/database-presence"
-import { localeOfCookies } from "@/lib/platform/locale-cookie"
+import { requestLocale } from "@/lib/platform/locale-cookie"
 import { pagePolicy, policyHeaders, scriptHash } from "@/lib/platform/page-policy"
 import { LARGEST_FORM, refuseBody } from "@/lib/platform/request-body"
 import {
@@ -36,8 +36,7 @@ export async function proxy(request: NextRequest): Promise<Response> {
     return refuseBody(413, { bytes: LARGEST_FORM, seconds: 0 }, request.headers)
   const reads = request.method === "GET" || request.method === "HEAD"
   // The figures are wanted most while something is wrong.
-  if (reads && pathname !== "/metrics" && (await isDatabaseAway()))
-    return awayPage(localeOfCookies(request.headers.get("cookie")))
+  if (reads && pathname !== "/metrics" && (await isDatabaseAway())) return awayPage(requestLocale(request.headers))
   const policy = pagePolicy(FIXED_SCRIPTS)
   const response = await answer(request, open, policy)
   for (const [name, value] of Object.entries(policyHeaders(policy))) response.headers.set(name, value)

@@ -1,3 +1,4 @@
+import { officeProfile } from "@/lib/kernel/office-profile"
 import "./globals.css"
 import type { Metadata, Viewport } from "next"
 import { NextIntlClientProvider } from "next-intl"
@@ -19,7 +20,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   const [locale, { shell }] = await Promise.all([getLocale(), getMessages()])
   // Only the frame's own words go to every browser; the office's layouts add the rest, the delegates' page needs none.
   return (
-    <html lang={locale}>
+    <html lang={locale} data-office={JSON.stringify(officeProfile())}>
       <body>
         <EarlyPresses />
         <NextIntlClientProvider messages={{ shell }}>

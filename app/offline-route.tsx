@@ -5,6 +5,7 @@ import { z } from "zod"
 import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
 import { correctedTime } from "@/lib/kernel/device-clock"
 import { isLocale, type Locale } from "@/lib/kernel/locale"
+import { officeProfile } from "@/lib/kernel/office-profile"
 import { OFFLINE_BATCH, type OfflineAnswer, type Received } from "@/lib/kernel/offline"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -23,7 +24,7 @@ export async function emptyShell({ locale, title, page, words, bundle }: Shell):
   const { renderToStaticMarkup } = await import("react-dom/server")
   const { rareFont } = OWN_PAGE_FILES
   const html = renderToStaticMarkup(
-    <html lang={locale}>
+    <html lang={locale} data-office={JSON.stringify(officeProfile())}>
       <head>
         <meta charSet="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />

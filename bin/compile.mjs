@@ -11,6 +11,7 @@ const ENTRIES = [
   "lib/platform/aside/tasks",
   "lib/platform/asker",
   "lib/platform/clock",
+  "lib/kernel/office-profile",
 ]
 
 /** A command that scripts call often. It gets one file: as a hundred shared pieces it takes a tenth of a second longer to start. */

@@ -6,7 +6,10 @@ import { LanguageSwitch } from "@/components/shell/language-switch"
 
 /** The layout of the pages for signing in. */
 export default async function DoorLayout({ children }: { children: ReactNode }) {
-  const [t, { shell, accounts, refusals }] = await Promise.all([getTranslations("shell"), getMessages()])
+  const [t, { shell, accounts, refusals, office, events }] = await Promise.all([
+    getTranslations("shell"),
+    getMessages(),
+  ])
   return (
     <div className="flex min-h-screen flex-col px-4 py-6">
       <main className="m-auto w-full" style={{ maxWidth: 400 }}>
@@ -28,7 +31,9 @@ export default async function DoorLayout({ children }: { children: ReactNode }) 
           </div>
         </div>
         {/* Few words, sent with the page: its forms must answer at once, also on the very first visit. */}
-        <NextIntlClientProvider messages={{ shell, accounts, refusals }}>{children}</NextIntlClientProvider>
+        <NextIntlClientProvider messages={{ shell, accounts, refusals, office, events }}>
+          {children}
+        </NextIntlClientProvider>
       </main>
     </div>
   )

@@ -47,7 +47,12 @@ export async function OfficeShell({
         {t("skip")}
       </a>
       <MarksLoader eventId={event?.id} drawing={crypto.randomUUID()}>
-        <SideDrawer title={event?.shortTitle ?? t("product")} menuLabel={t("menu")} closeLabel={t("close")}>
+        <SideDrawer
+          title={event?.shortTitle ?? t("product")}
+          menuLabel={t("menu")}
+          closeLabel={t("close")}
+          barEnd={<LanguageSwitch />}
+        >
           <Link href="/today" className="mb-3 flex items-center gap-2.5 px-1 text-ink no-underline">
             <span
               aria-hidden="true"

@@ -9,11 +9,14 @@ export function SideDrawer({
   title,
   menuLabel,
   closeLabel,
+  barEnd,
   children,
 }: {
   title: string
   menuLabel: string
   closeLabel: string
+  /** Shown at the end of the phone's bar while the menu is closed. */
+  barEnd: ReactNode
   children: ReactNode
 }) {
   const [open, setOpen] = useState(false)
@@ -33,6 +36,7 @@ export function SideDrawer({
           {open ? closeLabel : menuLabel}
         </button>
         <span className="min-w-0 flex-1 truncate font-medium">{title}</span>
+        {open ? null : barEnd}
       </header>
       <aside
         id="side"

@@ -63,9 +63,12 @@ export async function openEmbedded(data: string): Promise<OpenDatabase> {
  */
 export async function onDatabase<T>(url: string, work: () => Promise<T>): Promise<T> {
   const { closeDb } = await import("@/lib/platform/db")
+  const { loadOfficeProfile } = await import("@/lib/core/office/queries/profile")
   const given = process.env.DATABASE_URL
   process.env.DATABASE_URL = url
   try {
+    // A database without tables has no profile, and `work` reports any other failure in its own words.
+    await loadOfficeProfile().catch(() => undefined)
     return await work()
   } finally {
     await closeDb()

@@ -1,4 +1,5 @@
 import { DEFAULT_LOCALE, LANGUAGES, type Locale } from "./locale"
+import { DEFAULT_PROFILE } from "./office-profile"
 import { offsetOf, wallClock } from "./zone-offset"
 
 /**
@@ -7,7 +8,7 @@ import { offsetOf, wallClock } from "./zone-offset"
  * for fields, files and the command line.
  */
 export type Zone = string
-export const DEFAULT_ZONE: Zone = "Asia/Shanghai"
+export const DEFAULT_ZONE: Zone = DEFAULT_PROFILE.zone
 
 /** The UTC instant of a wall-clock time ("2027-01-12", "08:30") in a zone. Null when either text is malformed. */
 export function instantOf(day: string, time: string, zone: Zone): Date | null {

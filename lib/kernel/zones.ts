@@ -1,20 +1,14 @@
-/** The time zones offered in forms. Any other zone the machine knows is accepted too. */
-export const ZONES: readonly string[] = [
-  "Asia/Shanghai",
-  "Asia/Urumqi",
-  "Asia/Hong_Kong",
-  "Asia/Macau",
-  "Asia/Taipei",
-  "Asia/Singapore",
-  "UTC",
-]
+const validated = new Set<string>()
 
 /** True when the machine knows a time zone of this name. */
 export function knownZone(zone: string): boolean {
-  if (ZONES.includes(zone)) return true
+  if (validated.has(zone.toLowerCase())) return true
   try {
-    return new Intl.DateTimeFormat("en", { timeZone: zone }).resolvedOptions().timeZone.length > 0
+    new Intl.DateTimeFormat("en", { timeZone: zone }).resolvedOptions()
   } catch {
     return false
   }
+  // Settings are validated on every read, and creating a formatter is slow.
+  validated.add(zone.toLowerCase())
+  return true
 }

@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os"
 import path from "node:path"
 import type { Tinypool } from "tinypool"
 import { type Unreadable, UnreadableRecord } from "@/lib/kernel/frozen"
+import { officeProfile } from "@/lib/kernel/office-profile"
 import { fairTurns } from "./aside/fair-turns"
 import type { Tasks } from "./aside/tasks"
 import { Undone } from "./aside/undone"
@@ -81,7 +82,7 @@ async function run(job: Job, toItsEnd: boolean): Promise<unknown> {
     if (!toItsEnd) gone?.addEventListener("abort", abort)
     try {
       return await pool.run(
-        { ...job, from: { user, address }, ahead: clockAhead(), longest: LONGEST },
+        { ...job, from: { user, address }, ahead: clockAhead(), profile: officeProfile(), longest: LONGEST },
         { signal: end.signal },
       )
     } catch (error) {

@@ -47,7 +47,7 @@ function cutOff(request: IncomingMessage, response: ServerResponse, bytes: numbe
   const { socket } = request
   if (socket.destroyed) return
   log.warn("body_refused", { method: request.method })
-  const words = bodySentence(413, { bytes, seconds: 0 }, request.headers.cookie)
+  const words = bodySentence(413, { bytes, seconds: 0 }, { get: (name) => request.headers[name]?.toString() ?? null })
   const head = `Connection: close\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Length: ${Buffer.byteLength(words)}`
   if (!response.headersSent) socket.write(`HTTP/1.1 413 Payload Too Large\r\n${head}\r\n\r\n${words}`)
   socket.destroySoon()

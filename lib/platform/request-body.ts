@@ -1,4 +1,4 @@
-import { localeOfCookies } from "./locale-cookie"
+import { type RequestHeaders, requestLocale } from "./locale-cookie"
 import { wordsFor } from "./messages"
 
 /** What a body may be: its size in bytes, and the seconds in which all of it must have arrived. */
@@ -60,19 +60,15 @@ export async function bodyWithin(
   }
 }
 
-/** Why a body is refused, with its limit, in the language of the sender's cookies. */
-export function bodySentence(
-  status: number,
-  { bytes, seconds }: BodyLimits,
-  cookies: string | null | undefined,
-): string {
-  const t = wordsFor(localeOfCookies(cookies), "refusals")
+/** Why a body is refused, with its limit, in the sender's language. */
+export function bodySentence(status: number, { bytes, seconds }: BodyLimits, headers: RequestHeaders): string {
+  const t = wordsFor(requestLocale(headers), "refusals")
   return status === 408 ? t("post_too_slow", { seconds }) : t("post_too_large", { most: bytes })
 }
 
 /** The answer to a body that is too large (413) or too slow (408). */
 export const refuseBody = (status: number, limits: BodyLimits, headers: Headers): Response =>
-  new Response(bodySentence(status, limits, headers.get("cookie")), {
+  new Response(bodySentence(status, limits, headers), {
     status,
     headers: { "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store" },
   })

@@ -1,15 +1,30 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { type FormEvent, useState } from "react"
+import { ProfileFields } from "@/components/core/office/profile-fields"
+import { type Regions, useRegions } from "@/components/core/office/use-regions"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { proposeProfile } from "@/lib/core/office/rules/propose-profile"
+import type { Locale } from "@/lib/kernel/locale"
+import { DEFAULT_PROFILE, type OfficeProfile } from "@/lib/kernel/office-profile"
 import { NewPasswordFields, readNewPassword } from "../new-password-fields"
 import { requestSignIn } from "../sign-in-request"
 import { claimAction } from "./actions"
+
+function proposeFromBrowser(language: Locale, regions: Regions | null): OfficeProfile {
+  if (!regions) return { ...DEFAULT_PROFILE, language }
+  const found = regions.getTimezone(Intl.DateTimeFormat().resolvedOptions().timeZone)
+  return proposeProfile(language, {
+    tag: navigator.language,
+    zone: found?.name ?? "UTC",
+    countries: found?.countries ?? [],
+  })
+}
 
 export function ClaimForm({ token }: { token: string }) {
   const t = useTranslations("accounts")
@@ -17,6 +32,9 @@ export function ClaimForm({ token }: { token: string }) {
   const { run, busy, refusal } = useAction(claimAction, { quiet: true })
   const [differ, setDiffer] = useState(false)
   const [leaving, setLeaving] = useState(false)
+  const proposed = proposeFromBrowser(useLocale(), useRegions())
+  const [chosen, setChosen] = useState<OfficeProfile | null>(null)
+  const profile = chosen ?? proposed
 
   async function submit(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()
@@ -25,7 +43,7 @@ export function ClaimForm({ token }: { token: string }) {
     setDiffer(password === null)
     if (password === null) return
     const loginName = String(given.get("loginName"))
-    const outcome = await run({ token, loginName, displayName: String(given.get("displayName")), password })
+    const outcome = await run({ token, loginName, displayName: String(given.get("displayName")), password, profile })
     if (!outcome?.ok) return
     setLeaving(true)
     const answer = await requestSignIn(loginName, password)
@@ -61,6 +79,7 @@ export function ClaimForm({ token }: { token: string }) {
           spellCheck={false}
         />
         <NewPasswordFields differ={differ} />
+        <ProfileFields value={profile} onChange={setChosen} />
         <Button type="submit" tone="primary" busy={busy || leaving}>
           {t("claim.do")}
         </Button>

@@ -6,7 +6,7 @@ import { claimIsOpen } from "@/lib/core/accounts/store/claim"
 import { ClaimForm } from "./claim-form"
 
 export async function generateMetadata(): Promise<Metadata> {
-  return { title: (await getTranslations("accounts"))("claim.title"), referrer: "no-referrer" }
+  return { title: (await getTranslations("accounts"))("claim.title") }
 }
 
 type Props = { searchParams: Promise<{ token?: string | string[] }> }

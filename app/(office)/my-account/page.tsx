@@ -7,7 +7,8 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { type OwnSession, ownSessions, recoveryCodesLeft } from "@/lib/core/accounts/queries/sessions"
-import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { stampOf } from "@/lib/kernel/zoned"
 import { requireActor, signedInUser } from "@/lib/platform/auth"
 import { EndOthers, EndSession } from "./end-session"
 
@@ -61,7 +62,7 @@ async function Sessions({ sessions, thisId }: { sessions: readonly OwnSession[];
       )
     return {
       key: id,
-      cells: [device, address ?? "—", stampOf(seenAt, DEFAULT_ZONE), stampOf(startedAt, DEFAULT_ZONE), end],
+      cells: [device, address ?? "—", stampOf(seenAt, officeZone()), stampOf(startedAt, officeZone()), end],
     }
   })
   const columns = [

@@ -1,6 +1,6 @@
 "use server"
 
-import { eventDetails } from "@/lib/core/events/schema"
+import { newEventInput } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -15,4 +15,4 @@ export const recogniseFileAction = timedAction("start.recognise", fileInput, (ac
   importUpload(file, (sent) => recognise(actor, sent, now)),
 )
 
-export const createSessionAction = formAction("start.create", eventDetails, createSession)
+export const createSessionAction = formAction("start.create", newEventInput, createSession)

@@ -11,7 +11,7 @@ import { FilesDrop } from "@/components/workflows/start/files-drop"
 import { handOver } from "@/components/workflows/start/hand-over"
 import { type DroppedFile, useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
 import type { EventDetails } from "@/lib/core/events/schema"
-import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
 import { fullestTitle } from "@/lib/workflows/start/rules/title"
 import { EventFields, readEventFields } from "../events/(list)/event-fields"
 import { createSessionAction, recogniseFileAction } from "./actions"
@@ -25,7 +25,7 @@ function proposalOf(files: readonly DroppedFile[]): EventDetails {
     shortTitle: "",
     startsOn: days[0] ?? "",
     endsOn: days[days.length - 1] ?? "",
-    zone: DEFAULT_ZONE,
+    zone: officeZone(),
   }
 }
 

@@ -5,7 +5,8 @@ import { useState } from "react"
 import { ActionForm } from "@/components/ui/action-form"
 import { Panel } from "@/components/ui/panel"
 import type { AreasInput } from "@/lib/core/office/schema"
-import { AREA_NEEDS, OPTIONAL_AREAS, type OptionalArea } from "@/lib/core/office/schema/areas"
+import { AREA_NEEDS, isAreaAvailable, OPTIONAL_AREAS, type OptionalArea } from "@/lib/core/office/schema/areas"
+import { officeProfile } from "@/lib/kernel/office-profile"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 /** `isProposal`: `on` is only offered, and until it is saved every area is on. */
@@ -20,6 +21,7 @@ type Props = {
 export function AreasForm({ on: stored, isProposal, save, className }: Props) {
   const t = useTranslations("office.areas")
   const [on, setOn] = useState([...stored])
+  const isAvailable = (area: OptionalArea): boolean => isAreaAvailable(area, officeProfile())
   const toggle = (area: OptionalArea): void =>
     setOn(
       on.includes(area)
@@ -39,11 +41,12 @@ export function AreasForm({ on: stored, isProposal, save, className }: Props) {
                 className="switch"
                 checked={on.includes(area)}
                 aria-checked={on.includes(area)}
+                disabled={!isAvailable(area)}
                 onChange={() => toggle(area)}
               />
               <span className="min-w-0">
                 <span className="block font-semibold">{t(`names.${area}`)}</span>
-                <span className="block text-ink-2 text-sm">{t(`holds.${area}`)}</span>
+                <span className="block text-ink-2 text-sm">{t(isAvailable(area) ? `holds.${area}` : "chinaOnly")}</span>
               </span>
             </label>
           ))}

@@ -9,7 +9,8 @@ import { EARLIEST_ARRIVAL, meetingAfter } from "@/lib/day/attendance/rules/door"
 import { entryTime } from "@/lib/day/attendance/rules/words"
 import type { DeviceCard } from "@/lib/day/attendance/schema/register"
 import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
-import { DEFAULT_ZONE, dayAndTime } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { DoorScreen } from "./door-screen"
 import { pairBrowser } from "./server"
 import type { DoorSession, DoorState } from "./session"
@@ -76,7 +77,7 @@ function MeetingChoice({ session, device }: { session: DoorSession; device: Devi
 
 function DoorHead({ session, state: { device, copy, online, pending, heardAt, meetingId } }: Props) {
   const t = useTranslations("checkIn")
-  const zone = device?.zone ?? DEFAULT_ZONE
+  const zone = device?.zone ?? officeZone()
   const Icon = online ? Wifi : WifiOff
   return (
     <header className="border-line border-b bg-paper-2 px-3 py-2">

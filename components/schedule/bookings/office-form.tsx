@@ -2,9 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { ProfileFields } from "@/components/core/office/profile-fields"
 import { RuleList, type SeverityChoices } from "@/components/core/severity/rule-list"
 import { Button } from "@/components/ui/button"
-import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { CheckField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { CheckLine } from "@/lib/core/findings/rules/find"
@@ -12,9 +13,9 @@ import { chosenDays, enteredNotices } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 import { hoursAreRight, readClock } from "@/lib/core/venues/rules/hours"
 import { clockText } from "@/lib/kernel/day-minutes"
-import { messageOfData } from "@/lib/kernel/sentence"
+import type { OfficeProfile } from "@/lib/kernel/office-profile"
+import { pick } from "@/lib/kernel/pick"
 import type { SeverityChoice } from "@/lib/kernel/severity"
-import { ZONES } from "@/lib/kernel/zones"
 import { KindNames } from "./kind-names"
 import { OwnDays } from "./own-days"
 import { monthsOf, type PrivacyChoice, PrivacyFields } from "./privacy-fields"
@@ -42,10 +43,9 @@ function SelfApprovalField({ allowed, onChange }: { allowed: boolean; onChange: 
 
 export function OfficeForm({ topic, settings, checks, save }: Props) {
   const t = useTranslations("bookings")
-  const events = useTranslations("events")
+  const [profile, setProfile] = useState<OfficeProfile>(pick(settings, ["language", "country", "zone", "organisation"]))
   const [fields, setFields] = useState({
     name: settings.name,
-    zone: settings.zone,
     dayFrom: clockText(settings.dayFrom),
     dayTo: clockText(settings.dayTo),
     bookAhead: String(settings.bookAhead),
@@ -70,7 +70,6 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
   const ahead = Number(fields.bookAhead)
   const aheadRight = Number.isInteger(ahead) && ahead >= 1 && ahead <= 1100
   const right = hoursRight && aheadRight && eraseMonths !== null && auditMonths !== null
-  const zones = ZONES.includes(fields.zone) ? ZONES : [fields.zone, ...ZONES]
   return (
     <form
       method="post"
@@ -78,12 +77,12 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
       onSubmit={(event) => {
         event.preventDefault()
         if (!right) return
-        const { name, zone } = fields
+        const { name } = fields
         const chosen: Record<string, SeverityChoice> = {}
         for (const [kind, severity] of Object.entries(severities)) if (severity !== "") chosen[kind] = severity
-        const kept = { ...privacy, eraseMonths, auditMonths }
+        const kept = { ...profile, ...privacy, eraseMonths, auditMonths }
         const hours = { dayFrom, dayTo, bookAhead: ahead }
-        void run({ ...settings, name, zone, ...hours, ownDays, severities: chosen, kindNames, selfApproval, ...kept })
+        void run({ ...settings, name, ...hours, ownDays, severities: chosen, kindNames, selfApproval, ...kept })
       }}
     >
       {topic === "office" && (
@@ -97,13 +96,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
               onChange={set("name")}
               className="sm:col-span-2"
             />
-            <SelectField label={t("office.zone")} value={fields.zone} onChange={set("zone")}>
-              {zones.map((zone) => (
-                <option key={zone} value={zone}>
-                  {events.has(`zone.${zone}`) ? messageOfData(events, `zone.${zone}`) : zone}
-                </option>
-              ))}
-            </SelectField>
+            <ProfileFields value={profile} onChange={setProfile} />
             <TextField
               label={t("office.bookAhead")}
               value={fields.bookAhead}

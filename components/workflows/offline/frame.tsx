@@ -4,7 +4,8 @@ import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
-import { DEFAULT_ZONE, dayAndTime } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Offline } from "./use-offline"
 
 type Props<View, Deed> = {
@@ -20,7 +21,7 @@ type Props<View, Deed> = {
 /** Whether there is a network, how many entries are unsent, and which were refused. */
 function QueueStatus<View, Deed>({
   offline,
-  zone = DEFAULT_ZONE,
+  zone = officeZone(),
   describe,
 }: Pick<Props<View, Deed>, "offline" | "zone" | "describe">) {
   const t = useTranslations("offline")

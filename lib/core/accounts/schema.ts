@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { profileInput } from "@/lib/core/office/schema"
 import { ROLES, type Role } from "@/lib/kernel/actor"
 import { MAX_ID_LENGTH } from "@/lib/kernel/ids"
 
@@ -25,6 +26,7 @@ export const claimInput = z.object({
   loginName: loginNameInput,
   displayName: displayNameInput,
   password: passwordInput,
+  profile: profileInput.optional(),
 })
 export type Claim = z.output<typeof claimInput>
 

@@ -6,11 +6,11 @@ import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { ChannelKind, ChannelSettings, SendingChannel } from "@/lib/kernel/channels"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale, officeZone } from "@/lib/kernel/office-profile"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { storable } from "@/lib/kernel/storable"
-import { DEFAULT_ZONE, shortDay, timeOf } from "@/lib/kernel/zoned"
+import { shortDay, timeOf } from "@/lib/kernel/zoned"
 import { readMailbox } from "@/lib/platform/channels/mailbox"
 import { isCertificates } from "@/lib/platform/channels/network"
 import { openChannel } from "@/lib/platform/channels/open"
@@ -80,10 +80,10 @@ async function sendTest(
   input: Pick<Mail, "to" | "kind">,
   name: string,
 ): Promise<string | null> {
-  const t = wordsFor(DEFAULT_LOCALE, "channels")
+  const t = wordsFor(officeLocale(), "channels")
   const text = t("testText")
   const now = clock.now()
-  const when = { date: shortDay(now, DEFAULT_ZONE, DEFAULT_LOCALE), time: timeOf(now, DEFAULT_ZONE) }
+  const when = { date: shortDay(now, officeZone(), officeLocale()), time: timeOf(now, officeZone()) }
   const transport = openChannel(kind, settings)
   const result = await transport.send({
     ...input,

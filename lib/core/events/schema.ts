@@ -30,6 +30,10 @@ export type EventKind = (typeof EVENT_KINDS)[number]
 /** The id of the one event of the kind "office", which holds the office's duty roster, contingency plans and incidents. */
 export const OFFICE_ID = "00000000-0000-7000-8000-0000000ff1ce"
 
+/** "congress": an event of a People's Congress or of one of its bodies. rules/assembly.ts says what follows from each type. */
+export const EVENT_TYPES = ["ordinary", "congress"] as const
+export type EventType = (typeof EVENT_TYPES)[number]
+
 export const EVEN_RULES = ["E1", "E2", "centerFixed"] as const
 export const TWO_PERSON_RULES = ["sameAsEven", "firstOnLeft"] as const
 export const STROKE_RULES = ["surname", "name", "published"] as const
@@ -51,6 +55,10 @@ export const DEFAULT_MEALS: MealTime[] = [
 
 /** The settings of one event. Customs that differ between places belong here, not in the code. */
 export const eventSettings = z.object({
+  /** The defaults here are those of stored events that lack a setting. New events start with `initialSettings`. */
+  eventType: z.enum(EVENT_TYPES).default("congress"),
+  /** Whether a second person must check versions and seating plans before they are published. */
+  secondCheck: z.boolean().default(true),
   /** How a rostrum row with an even number of people is ordered. */
   evenRule: z.enum(EVEN_RULES).default("E1"),
   twoPersonRule: z.enum(TWO_PERSON_RULES).default("sameAsEven"),
@@ -133,6 +141,10 @@ export const eventDetails = z.object({
   zone: z.string().max(60).refine(knownZone),
 })
 export type EventDetails = z.output<typeof eventDetails>
+
+/** Without a type, the event gets the usual one of the organisation. */
+export const newEventInput = eventDetails.extend({ eventType: z.enum(EVENT_TYPES).optional() })
+export type NewEventInput = z.output<typeof newEventInput>
 
 export const oneEventInput = z.object({ eventId: idInput })
 export const updateEventInput = oneEventInput.extend({ details: eventDetails })

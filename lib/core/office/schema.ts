@@ -1,4 +1,6 @@
 import { z } from "zod"
+import { LOCALES } from "@/lib/kernel/locale"
+import { DEFAULT_PROFILE, ORGANISATION_KINDS } from "@/lib/kernel/office-profile"
 import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { knownZone } from "@/lib/kernel/zones"
 import { OPTIONAL_AREAS } from "./schema/areas"
@@ -14,11 +16,21 @@ export type Holiday = z.output<typeof holiday>
 /** What the office has entered into its calendar: ISO day → the office works, and year → the holidays of that year's notice. */
 export type OwnDays = Readonly<Record<string, boolean | Holiday[]>>
 
+/** The organisation's language, region and kind (lib/kernel/office-profile.ts). */
+export const profileInput = z.object({
+  language: z.enum(LOCALES).default(DEFAULT_PROFILE.language),
+  country: z
+    .string()
+    .regex(/^[A-Z]{2}$/)
+    .default(DEFAULT_PROFILE.country),
+  zone: z.string().max(60).refine(knownZone).default(DEFAULT_PROFILE.zone),
+  organisation: z.enum(ORGANISATION_KINDS).default(DEFAULT_PROFILE.organisation),
+})
+
 /** The settings of the whole office, stored once. */
-export const officeSettings = z.object({
+export const officeSettings = profileInput.extend({
   /** Name of the office, the heading of the weekly list: 县人大常委会办公室 */
   name: z.string().trim().max(60).default(""),
-  zone: z.string().max(60).refine(knownZone).default("Asia/Shanghai"),
   /** Working hours in minutes after local midnight. Proposed times lie within them. */
   dayFrom: minuteOfDay.default(8 * 60),
   dayTo: minuteOfDay.default(18 * 60),

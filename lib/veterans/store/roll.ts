@@ -3,7 +3,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodySubject, insertBody, lockBody, writeKeepers } from "@/lib/core/directory/store/bodies"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -20,7 +20,7 @@ export const setUpRoll = (actor: Actor, { bodyId, keeperIds }: z.output<typeof s
     const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
     if (roll && !(await lockBody(tx, actor, roll.bodyId, "run")).ok) return refuse({ code: "not_allowed" })
     if ((await tx.round.count()) > 0) return refuse({ code: "roll_exists" })
-    const name = wordsFor(DEFAULT_LOCALE, "veterans")("title")
+    const name = wordsFor(officeLocale(), "veterans")("title")
     const body = bodyId
       ? await lockBody(tx, actor, bodyId, "run")
       : await insertBody(tx, actor, { name, kind: "list", term: "", keeperIds, restricted: true })

@@ -8,7 +8,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { instantOf, type Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -50,7 +50,7 @@ function needOf(round: Round, tour: readonly RoundLine[], baseName: string, zone
     riderIds: [leader.personId],
     groupName: groupCount > 0 ? [...others].slice(0, GROUP_NAME).join("") : "",
     groupCount,
-    purpose: `${wordsFor(DEFAULT_LOCALE, "veterans")(`kinds.${round.kind}`)} ${name}`,
+    purpose: `${wordsFor(officeLocale(), "veterans")(`kinds.${round.kind}`)} ${name}`,
   }
 }
 

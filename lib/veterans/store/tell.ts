@@ -1,7 +1,8 @@
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { instantOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { dayWords } from "../rules/day-words"
@@ -15,7 +16,7 @@ export async function tellLeader(
   { tx, actor, today, now }: OpenRoll,
   { leaderId, title, day, about, line }: News,
 ): Promise<void> {
-  const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
+  const topic = wordsFor(officeLocale(), "veterans")("title")
   const end = instantOf(day, "23:59", (await officeSettingsOf(tx)).zone)
   const whole = { about, until: end ? toMinutes(end) : undefined }
   const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)], whole })

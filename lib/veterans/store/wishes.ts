@@ -4,7 +4,7 @@ import { staffPlacesInOffice } from "@/lib/core/directory/store/office-list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { instantOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
@@ -44,7 +44,7 @@ export async function writeWish(
     tasks.value.tasks.find((candidate) => candidate.id === known?.taskId) ?? blankTask(newId()),
     {
       title: text,
-      standard: wordsFor(DEFAULT_LOCALE, "veterans")("wish.for", { name: veteran.name }),
+      standard: wordsFor(officeLocale(), "veterans")("wish.for", { name: veteran.name }),
       ownerId: owner,
       dueAt: instantOf(dueDay, DUE_AT, tasks.value.event.zone)?.toISOString(),
     },

@@ -3,7 +3,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { textIn } from "@/lib/kernel/worded"
 import { inTransaction } from "@/lib/platform/db"
@@ -19,7 +20,7 @@ async function columnsToChange(actor: UserActor, eventId: string, now: Date) {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
   const snapshot = await snapshotOf(access.event)
-  const all = await readColumns(access.event, snapshot, null, { now, locale: DEFAULT_LOCALE })
+  const all = await readColumns(access.event, snapshot, null, { now, locale: officeLocale() })
   const columns = all.filter(
     ({ column }) => column.fill && mayEditArea(actor, access.membership, rightFor(column.area)),
   )

@@ -45,6 +45,7 @@ async function begin(clock) {
   // What they keep in memory is of the last database.
   await Promise.all([...beside].map((child) => new Promise((gone) => child.once("exit", gone).kill("SIGKILL"))))
   globalThis.huiwuDatabaseSwaps = (globalThis.huiwuDatabaseSwaps ?? 0) + 1
+  globalThis.huiwuOfficeProfile = undefined
   globalThis.huiwuClockShift = Date.parse(clock) - Date.now()
   putOffJobs()
   return true

@@ -9,7 +9,8 @@ import { Panel } from "@/components/ui/panel"
 import { accountsFor, linkablePeople } from "@/lib/core/accounts/queries/accounts"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { listed } from "@/lib/kernel/listed"
-import { DEFAULT_ZONE, timeOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { AccountMenu } from "./account-menu"
 import { inviteColleaguesAction } from "./actions"
@@ -27,7 +28,7 @@ export default async function AccountsPage() {
   const people = mayOpenDirectory(actor) ? "/directory/find" : await linkablePeople(actor)
   const [roles, locale] = await Promise.all([getTranslations("shell.roles"), getLocale()])
   const rows = accounts.map((account) => {
-    const lockedUntil = account.lockedUntil ? timeOf(new Date(account.lockedUntil), DEFAULT_ZONE) : null
+    const lockedUntil = account.lockedUntil ? timeOf(new Date(account.lockedUntil), officeZone()) : null
     return {
       key: account.id,
       cells: [

@@ -5,7 +5,8 @@ import type { Paged } from "@/components/ui/list/tools"
 import { auditWords } from "@/lib/core/audit/queries/words"
 import type { AuditLine } from "@/lib/core/audit/schema"
 import { colonOf } from "@/lib/kernel/listed"
-import { DEFAULT_ZONE, dayOf, timeOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 
 type Props = { lines: readonly AuditLine[]; paged: Paged; filters: ReactNode; exportTo: string }
 
@@ -17,8 +18,8 @@ export async function AuditTable({ lines, ...list }: Props) {
     key: line.id,
     cells: [
       <time key="at" dateTime={line.at}>
-        <span className="whitespace-nowrap">{dayOf(new Date(line.at), DEFAULT_ZONE)}</span>{" "}
-        <span className="whitespace-nowrap">{timeOf(new Date(line.at), DEFAULT_ZONE)}</span>
+        <span className="whitespace-nowrap">{dayOf(new Date(line.at), officeZone())}</span>{" "}
+        <span className="whitespace-nowrap">{timeOf(new Date(line.at), officeZone())}</span>
       </time>,
       <div key="who" className="md:whitespace-nowrap">
         {words.actor(line.actorName)}

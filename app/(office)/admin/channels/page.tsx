@@ -9,7 +9,8 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { channelsFor } from "@/lib/core/channels/queries"
 import { failureWords } from "@/lib/core/channels/rules"
 import { TEMPLATE_KINDS } from "@/lib/kernel/channels"
-import { DEFAULT_ZONE, momentLabel } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -70,10 +71,10 @@ export default async function ChannelsPage() {
               <p className="m-0 text-[14px]">{t(`about.${kind}`)}</p>
               {unreadable ? <Callout tone="seal" title={t("unreadable")} /> : null}
               {downSince ? (
-                <Callout tone="amber" title={t("down", { time: momentLabel(downSince, DEFAULT_ZONE, locale) })}>
+                <Callout tone="amber" title={t("down", { time: momentLabel(downSince, officeZone(), locale) })}>
                   <p className="m-0 break-words">{failureWords(lastError, t)}</p>
                   {pausedUntil && pausedUntil > clock.now() ? (
-                    <p className="m-0">{t("pausedUntil", { time: momentLabel(pausedUntil, DEFAULT_ZONE, locale) })}</p>
+                    <p className="m-0">{t("pausedUntil", { time: momentLabel(pausedUntil, officeZone(), locale) })}</p>
                   ) : null}
                 </Callout>
               ) : null}

@@ -2,7 +2,7 @@ import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Callout, Panel } from "@/components/ui/panel"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { openSince } from "@/lib/workflows/by-hand/rules/lines"
@@ -20,7 +20,7 @@ export async function CallsPanel({ actor, now, since, firstIds }: Props): Promis
   if (lines.length === 0) return <Callout tone="pine" title={t("none")} />
   for (const matter of matters.filter(({ open }) => open.some((line) => lines.includes(line))))
     await noteNumbersShown(actor, matter, matter.open, now)
-  const words = wordsFor(DEFAULT_LOCALE, "byHand")
+  const words = wordsFor(officeLocale(), "byHand")
   return (
     <Panel title={t("title")}>
       <ul className="m-0 list-none p-0">

@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { usualSettings } from "@/lib/core/events/rules/next-session"
-import { eventDetails, oneEventInput } from "@/lib/core/events/schema"
+import { newEventInput, oneEventInput } from "@/lib/core/events/schema"
 import { createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
@@ -13,8 +13,8 @@ import { copyEvent, uploadEvent } from "@/lib/workflows/event-file/store/import"
 
 export const createEventAction = formAction(
   "event.create",
-  eventDetails,
-  (actor, input) => createEvent(actor, input, usualSettings(input.title)),
+  newEventInput,
+  (actor, { eventType, ...details }) => createEvent(actor, details, usualSettings(details.title, eventType)),
   refresh,
 )
 

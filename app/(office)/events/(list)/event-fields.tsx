@@ -1,17 +1,17 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { SelectField, TextField } from "@/components/ui/field"
+import { useState } from "react"
+import { ZoneField } from "@/components/core/office/zone-field"
+import { TextField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
 import type { EventDetails } from "@/lib/core/events/schema"
-import { messageOfData } from "@/lib/kernel/sentence"
-import { ZONES } from "@/lib/kernel/zones"
+import { officeProfile, officeZone } from "@/lib/kernel/office-profile"
 
 /** The title, days and zone of an event, for creating and changing it. */
 export function EventFields({ event }: { event?: EventDetails }) {
   const t = useTranslations("events")
-  const zone = event?.zone ?? "Asia/Shanghai"
-  const zones = ZONES.includes(zone) ? ZONES : [zone, ...ZONES]
+  const [zone, setZone] = useState(event?.zone ?? officeZone())
   return (
     <div className="grid gap-4 sm:grid-cols-2">
       <TextField
@@ -33,13 +33,7 @@ export function EventFields({ event }: { event?: EventDetails }) {
       />
       <DayField name="startsOn" endField="endsOn" label={t("field.startsOn")} defaultValue={event?.startsOn} required />
       <DayField name="endsOn" label={t("field.endsOn")} defaultValue={event?.endsOn} required />
-      <SelectField name="zone" label={t("field.zone")} hint={t("field.zoneHint")} defaultValue={zone}>
-        {zones.map((name) => (
-          <option key={name} value={name}>
-            {t.has(`zone.${name}`) ? messageOfData(t, `zone.${name}`) : name}
-          </option>
-        ))}
-      </SelectField>
+      <ZoneField country={officeProfile().country} hint={t("field.zoneHint")} value={zone} onChange={setZone} />
     </div>
   )
 }

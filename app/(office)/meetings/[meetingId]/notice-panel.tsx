@@ -8,6 +8,7 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -124,7 +125,7 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
               <span className="text-ink-2">{t("to", { count: names.length })}</span> {listed(names, locale)}
             </p>
             <div
-              lang="zh-CN"
+              lang={officeLocale()}
               className="whitespace-pre-line break-words rounded-md border border-line-2 bg-paper-2 px-4 py-3"
             >
               <p className="m-0 mb-1 font-semibold">{title}</p>

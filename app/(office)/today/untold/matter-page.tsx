@@ -8,7 +8,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { groupTextOf, unitsOf } from "@/lib/workflows/by-hand/queries/texts"
 import { isKnown, isLapsed, isWaiting } from "@/lib/workflows/by-hand/rules/lines"
@@ -37,7 +37,7 @@ export async function MatterPage({ actor, matter, search, now }: Props): Promise
   await noteNumbersShown(actor, matter, lines.slice(0, SHOWN), now)
   const inGroup = new Set(shared?.covers)
   const say = (line: HandLine): string =>
-    sayTo(line, wordsFor(DEFAULT_LOCALE, "byHand"), inGroup.has(line) ? shared?.common : undefined)
+    sayTo(line, wordsFor(officeLocale(), "byHand"), inGroup.has(line) ? shared?.common : undefined)
   const more = (count: number): ReactNode =>
     count > SHOWN ? <li className={`${ROW} text-ink-2`}>{t("more", { count: count - SHOWN })}</li> : null
   const known = rest.filter(isKnown).length

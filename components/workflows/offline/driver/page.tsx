@@ -3,7 +3,8 @@ import { useRef, useState } from "react"
 import { inListOrder, nextTrip, unclosedTrips, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
 import type { DriverDeed, DriverView } from "@/lib/cars/car-accounts/schema/driver"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_ZONE, dayLabel, dayOf, midnightOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayLabel, dayOf, midnightOf } from "@/lib/kernel/zoned"
 import { OfflineFrame } from "../frame"
 import { useOffline } from "../use-offline"
 import { Call } from "./doors"
@@ -25,7 +26,7 @@ export function DriverPage() {
   const lastIn = useRef(Number.NEGATIVE_INFINITY)
   const lastTick = useRef(Number.NEGATIVE_INFINITY)
   const { view } = offline
-  const zone = view?.zone ?? DEFAULT_ZONE
+  const zone = view?.zone ?? officeZone()
   const now = new Date(offline.now())
   const unsent = offline.pending.map(({ deed }) => deed)
   const trips = withDeeds(view?.trips ?? [], unsent)

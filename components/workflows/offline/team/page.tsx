@@ -3,7 +3,8 @@ import { useState } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { Callout } from "@/components/ui/panel"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { DEFAULT_ZONE, dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { dayWords, resultWords } from "@/lib/veterans/rules/day-words"
 import { nextStop, reportedWith, withDeeds } from "@/lib/veterans/rules/phone"
 import { teamCarWords } from "@/lib/veterans/rules/team-car"
@@ -57,7 +58,7 @@ export function TeamPage() {
   const stops = (view?.stops ?? []).map((card) => withDeeds(card, deeds))
   const checkUp = view?.checkUp ?? false
   const now = new Date(offline.now())
-  const zone = view?.zone ?? DEFAULT_ZONE
+  const zone = view?.zone ?? officeZone()
   const today = dayOf(now, zone)
   const open = stops.filter(({ result }) => result === "")
   const current = stops.find(({ personId }) => personId === chosen) ?? nextStop(stops, today)

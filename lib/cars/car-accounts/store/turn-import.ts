@@ -4,7 +4,7 @@ import { rowOf, valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import type { Reverse } from "@/lib/core/undo-steps/store/turn"
 import { unchangedPart } from "@/lib/core/undo-steps/store/unchanged-part"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
@@ -56,7 +56,7 @@ export async function turnImport(
   made: readonly RowChange[],
 ): Promise<Outcome<null>> {
   const { tx, actor, now } = writing
-  const words = wordsFor(DEFAULT_LOCALE, "carAccounts")
+  const words = wordsFor(officeLocale(), "carAccounts")
   const reasons = { CANCELLED: words("import.undone"), DONE: words("import.redone") }
   const isRedo = made.some(({ table, becomes }) => table === "Trip" && becomes?.state === "CANCELLED")
   const state = isRedo ? "DONE" : "CANCELLED"

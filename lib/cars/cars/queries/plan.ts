@@ -5,7 +5,7 @@ import type { OwnDays } from "@/lib/core/office/schema"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -40,7 +40,7 @@ export async function holdsIn(tx: Tx, spans: readonly Interval[]): Promise<Hold[
   const drivers = away.length === 0 ? [] : await tx.driver.findMany({ select: { id: true, personId: true } })
   for (const { subjectId, from, to } of away) {
     const driver = drivers.find(({ personId }) => personId === subjectId)
-    const title = wordsFor(DEFAULT_LOCALE, "cars")("absent")
+    const title = wordsFor(officeLocale(), "cars")("absent")
     if (driver) rows.push({ subjectId: driver.id, cause: OUTAGE, causeId: "", title, from, to })
   }
   return rows.map((row) => ({ ...row, from: toMinutes(row.from), to: toMinutes(row.to) }))

@@ -1,6 +1,7 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { type CarRoles, mayApproveCars, mayDispatch } from "../policy"
@@ -35,7 +36,7 @@ export type CarReader = {
 }
 
 /** The caller has checked that the actor sees trips. */
-export async function carReaderOf(actor: Actor, locale: Locale = DEFAULT_LOCALE): Promise<CarReader> {
+export async function carReaderOf(actor: Actor, locale: Locale = officeLocale()): Promise<CarReader> {
   const rule = await carRuleOf()
   const t = wordsFor(locale, "cars")
   const dispatches = mayDispatch(actor, rule)

@@ -7,7 +7,8 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -51,7 +52,7 @@ export function tellAboutCars(
     whole,
     lines: lines(locale, personId),
   })
-  const topic = wordsFor(DEFAULT_LOCALE, "cars")("mail.sender")
+  const topic = wordsFor(officeLocale(), "cars")("mail.sender")
   return tellPersons(tx, { noun: NOUN, topic, personIds, words, urgentBy }, now)
 }
 

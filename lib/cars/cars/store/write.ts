@@ -3,7 +3,7 @@ import { TRIP } from "@/lib/core/holds/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -18,7 +18,7 @@ import { withTripsTold } from "./tell"
 
 /** The rows of the ledger for a trip. Its driver and its riders are busy for the conflict engine; `role` is the meeting that a ride serves. */
 function ledgerRows(plan: CarPlan, trip: PlannedTrip, ticket: string) {
-  const t = wordsFor(DEFAULT_LOCALE, "cars")
+  const t = wordsFor(officeLocale(), "cars")
   const { id: causeId, vehicleId, driverId, from, to } = trip
   const cause = { cause: TRIP, causeId, eventId: null }
   const busy = (subjectId: string, since: number, until: number, title: string, role = "") => ({

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/core/audit/store"
 import { beginNewOffice } from "@/lib/core/office/store/settings"
+import { DEFAULT_PROFILE, setOfficeProfile } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx, transaction } from "@/lib/platform/db"
@@ -52,7 +53,8 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
   const decision = decidePassword(input.password, input, passwordLength)
   if (!decision.ok) return decision
   const passwordHash = await hashPassword(input.password)
-  return inTransaction(async (tx) => {
+  const { profile = DEFAULT_PROFILE } = input
+  const claimed = await inTransaction(async (tx): Promise<Outcome<{ userId: string }, ClaimRefusal>> => {
     await oneAtATime(tx)
     const now = clock.now()
     const taken = await tx.claimToken.updateMany({
@@ -71,14 +73,16 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
         createdAt: clock.now(),
       },
     })
-    await beginNewOffice(tx)
+    await beginNewOffice(tx, profile)
     const actor = { kind: "user", id: user.id, name: displayName, role: "ADMINISTRATOR" } as const
     const subject = { kind: "account", id: user.id, title: loginName }
     await writeAudit(tx, actor, {
       action: "account.claim",
       subject,
-      after: { loginName, displayName, role: user.role },
+      after: { loginName, displayName, role: user.role, ...input.profile },
     })
     return accept({ userId: user.id })
   })
+  if (claimed.ok) setOfficeProfile(profile)
+  return claimed
 }

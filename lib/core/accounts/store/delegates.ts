@@ -1,5 +1,6 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { type Locale, localeOf } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { readerLocale } from "@/lib/kernel/office-profile"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
@@ -50,7 +51,7 @@ export async function delegateByToken(token: string, { polled = false } = {}): P
   // The office waits to hear who has seen a notice. Other visits are noted now and then.
   const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS
   if (due && !polled) await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
-  return { kind: "delegate", ...delegate, language: localeOf(language) }
+  return { kind: "delegate", ...delegate, language: readerLocale(language) }
 }
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */

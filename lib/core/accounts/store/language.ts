@@ -1,4 +1,5 @@
-import { type Locale, localeOf } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { readerLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import type { LinkedDelegate } from "./delegates"
 
@@ -13,7 +14,7 @@ export async function chooseDelegateLanguage({ participationId }: LinkedDelegate
 }
 
 /**
- * The languages that the people of an event chose on their own pages: participation id → language, the first language for
+ * The languages that the people of an event chose on their own pages: participation id → language, the organisation's for
  * everybody else.
  */
 export async function delegateLanguages(tx: Tx, eventId: string): Promise<(participationId: string) => Locale> {
@@ -22,7 +23,7 @@ export async function delegateLanguages(tx: Tx, eventId: string): Promise<(parti
     select: { participationId: true, language: true },
   })
   const chosen = new Map(links.map((link) => [link.participationId, link.language]))
-  return (participationId) => localeOf(chosen.get(participationId))
+  return (participationId) => readerLocale(chosen.get(participationId))
 }
 
 /** The language a person chose last on the page of any event. */
@@ -32,5 +33,5 @@ export async function personLanguage(personId: string): Promise<Locale> {
     orderBy: [{ lastOpenedAt: { sort: "desc", nulls: "last" } }, { createdAt: "desc" }],
     select: { language: true },
   })
-  return localeOf(link?.language)
+  return readerLocale(link?.language)
 }

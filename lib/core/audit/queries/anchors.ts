@@ -1,5 +1,6 @@
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { mayReadAudit } from "../policy"
 import { anchorText } from "../rules/chain"
@@ -20,10 +21,10 @@ export async function anchorsFor(actor: Actor, days = 31): Promise<Anchor[] | nu
   const rows = await db().$queryRaw<{ sealedAt: Date; number: number; hash: Uint8Array; entries: number }[]>`
     SELECT last."sealedAt", last.number, last.hash, day.entries
     FROM (SELECT max(number) AS number, sum(count)::int AS entries FROM "AuditSeal"
-      GROUP BY ("sealedAt" AT TIME ZONE ${DEFAULT_ZONE})::date ORDER BY 1 DESC LIMIT ${days}) day
+      GROUP BY ("sealedAt" AT TIME ZONE ${officeZone()})::date ORDER BY 1 DESC LIMIT ${days}) day
     JOIN "AuditSeal" last ON last.number = day.number ORDER BY last.number DESC`
   return rows.map(({ sealedAt, number, hash, entries }) => ({
-    day: dayOf(sealedAt, DEFAULT_ZONE),
+    day: dayOf(sealedAt, officeZone()),
     entries,
     seal: number,
     code: anchorText(hash),

@@ -1,6 +1,7 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_ZONE, instantOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { mayReadAudit } from "../policy"
 import { differences } from "../rules/differences"
@@ -11,8 +12,8 @@ const AUDIT_PAGE = 50
 export const AUDIT_EXPORT = 20_000
 
 function whereOf(filter: AuditFilter): Prisma.AuditEntryWhereInput {
-  const from = filter.from ? instantOf(filter.from, "00:00", DEFAULT_ZONE) : null
-  const to = filter.to ? instantOf(filter.to, "24:00", DEFAULT_ZONE) : null
+  const from = filter.from ? instantOf(filter.from, "00:00", officeZone()) : null
+  const to = filter.to ? instantOf(filter.to, "24:00", officeZone()) : null
   return {
     ...(filter.who ? { actorName: { contains: filter.who, mode: "insensitive" } } : {}),
     ...(filter.what ? { action: { startsWith: filter.what } } : {}),

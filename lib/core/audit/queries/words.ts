@@ -2,7 +2,8 @@ import { clockText } from "@/lib/kernel/day-minutes"
 import { itemsOf, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Words } from "@/lib/kernel/message-files"
-import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { stampOf } from "@/lib/kernel/zoned"
 import { messagesOf, wordsFor } from "@/lib/platform/messages"
 import type { Difference } from "../schema"
 
@@ -25,6 +26,8 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   ladder: ["channels.steps"],
   method: ["seatChange.methods"],
   openDays: ["venues.booking.openDaysOf"],
+  organisation: ["office.profile.organisations"],
+  eventType: ["events.types"],
   priority: ["tasks.priorities"],
   role: ["shell.roles"],
   sex: ["people.sex"],
@@ -111,7 +114,7 @@ export function auditWords(locale: Locale) {
 
   function valueText(name: string, value: string): string {
     const { last, keyed } = partsOf(name)
-    if (INSTANT.test(value)) return stampOf(new Date(value), DEFAULT_ZONE)
+    if (INSTANT.test(value)) return stampOf(new Date(value), officeZone())
     if (CLOCKS.has(last) && /^\d+$/.test(value)) return clockText(Number(value))
     const places = keyed ? keyed.values.flatMap((place) => [`${place}.${last}`, place]) : (VALUES[last] ?? [])
     const wordOf = (code: string): string => firstAt([...places, "audit.values"], code) ?? code

@@ -9,6 +9,7 @@ import { personData } from "@/lib/core/people/store/person-data"
 import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/shared-details"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Precondition, Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -25,7 +26,7 @@ import { deleteUnusedPersons } from "./unused"
 
 /** The list that a program's new people join when it names no body. The released API promises that, and programs end these memberships. */
 export async function otherContacts(tx: Tx, actor: Actor): Promise<Outcome<BodyHead>> {
-  const name = wordsFor("zh-CN", "directory")("otherContacts")
+  const name = wordsFor(officeLocale(), "directory")("otherContacts")
   const known = (await bodiesOf(actor, tx)).find((body) => body.name === name)
   return known
     ? lockBody(tx, actor, known.id, "keep")

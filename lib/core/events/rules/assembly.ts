@@ -1,13 +1,65 @@
-import { type EventHead, isSmallMeeting } from "../schema"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
+import { type EventHead, type EventSettings, type EventType, eventSettings, isSmallMeeting } from "../schema"
 
-/** Whose meeting it is, as far as words go: its people are 代表, 组成人员 or 参加人员. Messages select by it as `assembly`. */
-export type Assembly = "congress" | "committee" | "meeting"
+/**
+ * What kind of gathering an event is: a congress's session, a meeting of one of its bodies, a small meeting of its office, or an
+ * ordinary event. Messages select their words by it, as `assembly`.
+ */
+export type Assembly = "congress" | "committee" | "meeting" | "ordinary"
+
+/** What differs between the kinds. Code asks for one of these traits instead of comparing kinds. */
+type AssemblyTraits = {
+  /** It has deputies, delegations and a presidium. */
+  readonly hasPresidium: boolean
+  /** The law and customs of People's Congresses apply: quorums, notice periods, absence rules, mandates, titles and scripts. */
+  readonly followsCongressRules: boolean
+  /** Forms and lists ask for sex and ethnicity. */
+  readonly recordsEthnicity: boolean
+  /** The menu and the overview show the five main jobs, and leave out the gates of a large session. */
+  readonly hasShortMenu: boolean
+}
+
+const OF_CONGRESS_OFFICE: AssemblyTraits = {
+  hasPresidium: false,
+  followsCongressRules: true,
+  recordsEthnicity: true,
+  hasShortMenu: false,
+}
+
+export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
+  congress: { ...OF_CONGRESS_OFFICE, hasPresidium: true },
+  committee: OF_CONGRESS_OFFICE,
+  meeting: OF_CONGRESS_OFFICE,
+  ordinary: { hasPresidium: false, followsCongressRules: false, recordsEthnicity: false, hasShortMenu: true },
+}
+
+/** Where a new event of each type differs from the schema's defaults. */
+const INITIAL_SETTINGS: Readonly<Record<EventType, object>> = {
+  congress: {},
+  ordinary: {
+    secondCheck: false,
+    leaveNeedsSecondPerson: false,
+    meals: [],
+    absences: { ruleSets: [] },
+    attendance: { leaveDays: 0 },
+  },
+}
 
 type Held = Pick<EventHead, "kind" | "settings">
 
 /** Every body but a congress counts as a committee. A small meeting is never a session of the congress. */
-export const assemblyOf = (event: Held): Assembly =>
-  event.settings.attendance.body === "committee" ? "committee" : isSmallMeeting(event) ? "meeting" : "congress"
+export function assemblyOf(event: Held): Assembly {
+  if (event.settings.eventType === "ordinary") return "ordinary"
+  if (event.settings.attendance.body === "committee") return "committee"
+  return isSmallMeeting(event) ? "meeting" : "congress"
+}
 
-/** Only a congress has delegations, a presidium and deputies. */
-export const isOfCongress = (event: Held): boolean => assemblyOf(event) === "congress"
+export const eventTraits = (event: Held): AssemblyTraits => ASSEMBLIES[assemblyOf(event)]
+
+export const isOfCongress = (event: Held): boolean => eventTraits(event).hasPresidium
+
+/** The type of a new event, unless its organiser chooses another. */
+export const usualEventType = (): EventType => (isCongressOffice() ? "congress" : "ordinary")
+
+export const initialSettings = (eventType: EventType = usualEventType()): EventSettings =>
+  eventSettings.parse({ ...INITIAL_SETTINGS[eventType], eventType })

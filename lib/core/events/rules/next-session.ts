@@ -1,5 +1,6 @@
 import { numberOf } from "@/lib/kernel/chinese-number"
-import { type EventDetails, type EventSettings, eventSettings } from "../schema"
+import type { EventDetails, EventSettings, EventType } from "../schema"
+import { initialSettings, isOfCongress } from "./assembly"
 
 const NUMERAL = "[\\d一二三四五六七八九十]{1,3}"
 const TERM = new RegExp(`${NUMERAL}(?=\\s*届)`)
@@ -49,7 +50,10 @@ export function nextSettings(settings: EventSettings, title: string): EventSetti
 }
 
 /** The settings with which an event of this title begins. A session of a congress is called a month ahead. */
-export function usualSettings(title: string): EventSettings {
+export function usualSettings(title: string, eventType?: EventType): EventSettings {
   const isSession = /人民代表大会|人大|congress/i.test(title) && sessionIn(title) !== null
-  return eventSettings.parse(isSession ? { limits: { noticeMonths: 1 } } : {})
+  const settings = initialSettings(eventType)
+  return isSession && isOfCongress({ settings })
+    ? { ...settings, limits: { ...settings.limits, noticeMonths: 1 } }
+    : settings
 }

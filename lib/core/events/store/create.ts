@@ -5,8 +5,9 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayCreateEvent } from "../policy"
+import { initialSettings } from "../rules/assembly"
 import { type DaysRefusal, decideDays } from "../rules/days"
-import { type EventDetails, type EventSettings, eventSettings } from "../schema"
+import type { EventDetails, EventSettings } from "../schema"
 
 export type CreateEventRefusal = { readonly code: "not_allowed" } | DaysRefusal
 
@@ -34,7 +35,7 @@ async function insertEvent(tx: Tx, actor: Actor, details: EventDetails, settings
 export async function createEvent(
   actor: Actor,
   details: EventDetails,
-  settings: EventSettings = eventSettings.parse({}),
+  settings: EventSettings = initialSettings(),
 ): Promise<Outcome<{ eventId: string }, CreateEventRefusal>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   const days = decideDays(details.startsOn, details.endsOn)

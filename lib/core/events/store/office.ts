@@ -1,5 +1,5 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { OFFICE_ID } from "../schema"
@@ -10,7 +10,7 @@ const NO_DAY = "2000-01-01"
 /** Makes the office's container if there is none, and keeps its name and zone those of the office. Returns its id. */
 export async function openOffice(): Promise<string> {
   const { name, zone } = await officeSettingsOf()
-  const shortTitle = wordsFor(DEFAULT_LOCALE, "events")("officeDuty")
+  const shortTitle = wordsFor(officeLocale(), "events")("officeDuty")
   const head = { title: name || shortTitle, shortTitle, zone }
   const id = OFFICE_ID
   if ((await db().event.count({ where: { id, ...head } })) > 0) return id

@@ -1,5 +1,6 @@
 import { fromMinutes } from "@/lib/kernel/interval"
 import { clauses, enumerated } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, WaitsFor } from "../schema"
 import { usualWord } from "../schema/kinds"
@@ -61,7 +62,7 @@ export function summaryOf(
     minutes: meeting.minutes ?? null,
     equipment: enumerated(meeting.equipment ?? []),
     allowedDays: enumerated(meeting.allowedDays ?? []),
-    waitsFor: clauses(names.waitsFor ?? [], "zh-CN"),
+    waitsFor: clauses(names.waitsFor ?? [], officeLocale()),
     pinned: meeting.pinned ?? false,
   }
 }

@@ -2,7 +2,8 @@ import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, PREPARED } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { publishedWords } from "../rules/published"
@@ -50,7 +51,7 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
   const barred = isAway ? await barredAbsences({ participationIds: [delegate.participationId] }) : null
   return rows.map(({ ofSmallMeeting, ...row }) => {
     const words =
-      row.versionNumber === null || ofSmallMeeting || locale === DEFAULT_LOCALE
+      row.versionNumber === null || ofSmallMeeting || locale === officeLocale()
         ? {}
         : publishedWords(row.versionNumber, t)
     // Somebody who may not attend is asked nothing.

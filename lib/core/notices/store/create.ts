@@ -1,7 +1,8 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { AsksAbout, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { perLanguage } from "@/lib/platform/messages"
@@ -57,7 +58,7 @@ export async function createNotice(
   copies: readonly NoticeCopy[],
 ): Promise<SentNotice> {
   const { event, now, kind, versionId, meetingId, asksAbout, wantsAnswer, answerBy } = draft
-  const about = { kind, versionId, meetingId, asksAbout, ...draft.words(DEFAULT_LOCALE), wantsAnswer, answerBy }
+  const about = { kind, versionId, meetingId, asksAbout, ...draft.words(officeLocale()), wantsAnswer, answerBy }
   const author = { authorId: actorId(actor), authorName: actor.name, createdAt: now }
   const notice = await tx.notice.create({ data: { eventId: event.id, ...about, ...author }, select: { id: true } })
   const rows = copies.map(({ participationId, changes }) => ({ id: newId(), participationId, changes }))

@@ -5,7 +5,8 @@ import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { ShortKind } from "@/lib/core/events/schema/notices"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -171,7 +172,7 @@ export async function tellPeople(
       title: content.title,
       detail: shortDetail(shortLines(content, gist), t),
       // An approved SMS template is Chinese, whatever language its reader has chosen.
-      ...(at && { date: shortDay(at, zone, "zh-CN"), time: timeOf(at, zone) }),
+      ...(at && { date: shortDay(at, zone, officeLocale()), time: timeOf(at, zone) }),
       ...(where && { place: where }),
     }
     const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
@@ -208,17 +209,17 @@ export async function tellPeople(
   }
   const toCall = people.filter(({ route }) => !hasOpenChannel(open, route))
   const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
-  const signature = [contact && wording(DEFAULT_LOCALE)("meeting.contact", { contact }), office].filter(Boolean)
+  const signature = [contact && wording(officeLocale())("meeting.contact", { contact }), office].filter(Boolean)
   const byHand = ({ id }: { id: string }): NewHandMessage => ({
     key: keyOf?.(id) ?? `${key}:${id}`,
     round: key,
     kind: round.kind,
     participationId: id,
     urgent: urgentBy !== undefined,
-    ...handWordsOf(shortTitle, signature, words(DEFAULT_LOCALE, id)),
+    ...handWordsOf(shortTitle, signature, words(officeLocale(), id)),
   })
   await withdrawReplaced(tx, { round: key, to: people.map(({ id }) => id) }, (id) => {
-    const { about = [], whole } = words(DEFAULT_LOCALE, id)
+    const { about = [], whole } = words(officeLocale(), id)
     return [...about, whole?.about]
   })
   await inChunks(toCall, byHand, (some) => listByHand(tx, some, now))

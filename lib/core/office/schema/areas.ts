@@ -1,3 +1,5 @@
+import { isInChina, type OfficeProfile } from "@/lib/kernel/office-profile"
+
 /** What an office can switch off, in the order of its settings. Stored settings hold these names. */
 export const OPTIONAL_AREAS = [
   "follow-up",
@@ -32,6 +34,12 @@ export const AREA_NEEDS: Readonly<Partial<Record<OptionalArea, OptionalArea>>> =
 
 /** What a new installation is offered as switched on. */
 export const USUAL_AREAS: readonly OptionalArea[] = ["follow-up", "duty"]
+
+/** These rest on Chinese law, on Chinese official papers or on amounts in yuan. */
+const CHINA_ONLY: readonly OptionalArea[] = ["follow-up", "deputies", "logistics", "cars", "veterans", "year"]
+
+export const isAreaAvailable = (area: OptionalArea, office: Pick<OfficeProfile, "country">): boolean =>
+  isInChina(office) || !CHINA_ONLY.includes(area)
 
 export const isNounOff = (noun: string, off: AreasOff): boolean =>
   off.some((area) => NOUNS_OF_AREA[area].includes(noun))

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
+import { type OfficeProfile, setOfficeProfile } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -8,6 +9,7 @@ import { mayEditOffice } from "../policy"
 import { officeSettingsOf } from "../queries/settings"
 import { chosenDays, enteredNotices } from "../rules/working-day"
 import type { OfficeSettings } from "../schema"
+import { type AreasOff, isAreaAvailable, OPTIONAL_AREAS, type OptionalArea } from "../schema/areas"
 
 export type OfficeRefusal = { readonly code: "not_allowed" } | { readonly code: "room_hours_wrong" }
 
@@ -29,19 +31,30 @@ export async function storeOfficeSettings(tx: Tx, settings: OfficeSettings): Pro
   await tx.officeSettings.upsert({ where: { id: "office" }, create: { id: "office", settings }, update: { settings } })
 }
 
-/** A new installation shares and checks phones from the start, and leads its administrator through setting up. Until then all areas are on. */
-export const beginNewOffice = async (tx: Tx): Promise<void> =>
-  storeOfficeSettings(tx, {
+const switchOffUnavailable = (off: AreasOff, profile: OfficeProfile): OptionalArea[] =>
+  OPTIONAL_AREAS.filter((area) => off.includes(area) || !isAreaAvailable(area, profile))
+
+/**
+ * A new installation shares and checks phones from the start, and leads its administrator through setting up. A congress has all
+ * areas on until it chooses. Any other organisation starts without them.
+ */
+export async function beginNewOffice(tx: Tx, profile: OfficeProfile): Promise<void> {
+  const isCongress = profile.organisation === "congress"
+  await storeOfficeSettings(tx, {
     ...(await lockOfficeSettings(tx)),
-    asksForAreas: true,
+    ...profile,
+    areasOff: switchOffUnavailable(isCongress ? [] : OPTIONAL_AREAS, profile),
+    asksForAreas: isCongress,
+    selfApproval: !isCongress,
     settingUp: true,
     sharing: "on",
     asksDigits: true,
   })
+}
 
 /** Saves the office's settings. Refusals: not_allowed, room_hours_wrong (the day ends before it begins). */
-export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promise<Outcome<null, OfficeRefusal>> =>
-  inTransaction(async (tx): Promise<Outcome<null, OfficeRefusal>> => {
+export async function updateOfficeSettings(actor: Actor, asked: OfficeSettings): Promise<Outcome<null, OfficeRefusal>> {
+  const saved = await inTransaction(async (tx): Promise<Outcome<null, OfficeRefusal>> => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
     if (asked.dayTo <= asked.dayFrom) return refuse({ code: "room_hours_wrong" })
     const before = await lockOfficeSettings(tx)
@@ -51,7 +64,7 @@ export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promi
       ...asked,
       ownDays,
       meetingCheckerId: before.meetingCheckerId,
-      areasOff: before.areasOff,
+      areasOff: switchOffUnavailable(before.areasOff, asked),
       asksForAreas: before.asksForAreas,
       sharing: before.sharing,
       settingUp: before.settingUp,
@@ -66,3 +79,6 @@ export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promi
     })
     return accept(null)
   })
+  if (saved.ok) setOfficeProfile(asked)
+  return saved
+}

@@ -3,7 +3,7 @@ import { raiseDraft } from "@/lib/core/events/store/draft"
 import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -75,7 +75,7 @@ export async function recordBarred(
 ): Promise<Outcome<{ presenceId: string }, RecordRefusal>> {
   const person = await lockPresence(tx, eventId, participationId)
   if (!person) return refuse({ code: "no_such_person" })
-  const fields = answerFields.parse({ answer: "LEAVE", reason: wordsFor(DEFAULT_LOCALE, "presence")(`bars.${bar}`) })
+  const fields = answerFields.parse({ answer: "LEAVE", reason: wordsFor(officeLocale(), "presence")(`bars.${bar}`) })
   const about = { ...scope, noticeId: null }
   const receipt = await writeAnswer(tx, actor, person, { about, fields, seenVersion: null }, now)
   if (!receipt.ok) return receipt

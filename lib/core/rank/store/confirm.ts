@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { inTransaction } from "@/lib/platform/db"
@@ -42,7 +43,7 @@ export const confirmLeaderOrder = (actor: Actor, input: ConfirmRankInput, now: D
     if (gone) return refuse({ code: "rank_person_gone", name: gone.name })
     await writeAudit(tx, actor, {
       action: "rank.confirm",
-      subject: { kind: "office", id: "office", title: wordsFor("zh-CN", "rank")("title") },
+      subject: { kind: "office", id: "office", title: wordsFor(officeLocale(), "rank")("title") },
       before: seen.state === "proposed" ? null : { names: leaders.map(({ name }) => name) },
       after: { names: found.map(({ name }) => name) },
     })

@@ -1,4 +1,4 @@
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { textIn } from "@/lib/kernel/worded"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -25,7 +25,7 @@ type Step = { id: bigint; eventId: string; touched: readonly string[] }
 async function subjectOf(step: { id: bigint; at: Date; words: unknown }, tx: Tx): Promise<string[]> {
   const [{ title = "", who = [], act } = {}] = await headsOf([step], tx)
   if (title !== "") return [title]
-  return act ? [textIn(act, DEFAULT_LOCALE)] : who
+  return act ? [textIn(act, officeLocale())] : who
 }
 
 /** The newest later change that still stands and has touched the same. Null when there is none. */

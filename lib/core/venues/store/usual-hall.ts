@@ -1,6 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatTotal } from "../rules/hall-check"
@@ -11,7 +11,7 @@ import type { RoomDto } from "../schema"
 export async function drawUsualHall(tx: Tx, actor: Actor, room: RoomDto): Promise<void> {
   const [usual] = room.layouts
   if (room.hallId !== null || !usual) return
-  const description = usualHall(room.name, wordsFor(DEFAULT_LOCALE, "venues")("hall.firstFloor"), usual)
+  const description = usualHall(room.name, wordsFor(officeLocale(), "venues")("hall.firstFloor"), usual)
   const data = { roomId: room.id, name: room.name, description }
   if ((await tx.hall.createMany({ data, skipDuplicates: true })).count === 0) return
   await writeAudit(tx, actor, {

@@ -1,7 +1,7 @@
 import type { OnChange } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept } from "@/lib/kernel/outcome"
 import { type Post, postOfKey, postsHeld, postsPassed } from "@/lib/session/tasks/store/posts"
 import { incidentFactsOf } from "../queries"
@@ -23,7 +23,7 @@ const plans = passingRoles({
     const before = (await incidentFactsOf(event.id, tx)).plans.find(({ id }) => id === postOfKey(passing.key).id)
     const after = before && postsPassed(before, passing)
     if (!after) return accept(false)
-    const when = { now, locale: DEFAULT_LOCALE }
+    const when = { now, locale: officeLocale() }
     const written = await writeVersion(tx, actor, event.id, contingencyFields.parse(after), when, before)
     return written.ok ? accept(true) : written
   },

@@ -9,6 +9,7 @@ import type { HeadFigures } from "@/lib/day/attendance/schema/head-count"
 import { inRegister, type OpenRegister } from "@/lib/day/attendance/store/open"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { enumerated } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayTypeSheets } from "../policy"
@@ -230,7 +231,7 @@ export const followElection = electionStep<z.output<typeof followInput>>(
       return refuse({ code: "no_such_meeting" })
     const inMeeting = await electionsOf({ eventId, meetingId }, tx)
     const colour = freeColour([...open.all, ...inMeeting, election, ...heldBeside(inMeeting, null)])
-    const title = roundName(posts, { t: wordsFor("zh-CN", "votes"), locale: "zh-CN" }).slice(0, 100)
+    const title = roundName(posts, { t: wordsFor(officeLocale(), "votes"), locale: officeLocale() }).slice(0, 100)
     const setup = forTheBallot({ ...election.setup, posts }, { ...open, roll })
     await tx.election.create({
       data: { eventId, meetingId, title, colour, setup, followsId: election.id },

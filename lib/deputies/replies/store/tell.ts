@@ -5,7 +5,8 @@ import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { aboutState, tellSigners } from "@/lib/deputies/suggestions/store/tell"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { handlingsWhere } from "../queries/handlings"
 import { isLateOpinion } from "../rules/state"
@@ -79,7 +80,7 @@ export async function tellOfLateOpinions({ tx, now, handling }: OpenHandling, pa
       lines: [t("lateOpinionMail", { unit: handling.unitName, items: named })],
     }
   }
-  const topic = wordsFor(DEFAULT_LOCALE, "suggestions")("title")
+  const topic = wordsFor(officeLocale(), "suggestions")("title")
   await tellPersons(tx, { noun: "suggestions", topic, personIds, words }, now)
 }
 

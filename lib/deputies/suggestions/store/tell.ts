@@ -2,7 +2,8 @@ import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { Words } from "../rules/words"
@@ -22,7 +23,7 @@ type News = {
  * none, because a person's messages are joined on their home and on the list 待通知.
  */
 async function tellNews({ tx, now }: Moment, news: readonly News[]): Promise<void> {
-  const topic = wordsFor(DEFAULT_LOCALE, "suggestions")("title")
+  const topic = wordsFor(officeLocale(), "suggestions")("title")
   for (const [eventId, some] of groupedBy(news, ({ item }) => item.intake.eventId)) {
     const addressed = some.flatMap((line) =>
       line.signers.flatMap(({ personId }) => (personId ? { ...line, personId } : [])),

@@ -6,7 +6,8 @@ import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { wholeItemsWhere } from "../queries/items"
 import { type Lamp, lampOf } from "../rules/lamp"
@@ -43,7 +44,7 @@ export async function tellAboutItems({ tx, now, today }: Books, notices: readonl
         about: [...items.values()],
       }
     }
-    const topic = wordsFor(DEFAULT_LOCALE, "followUp")(isOfSuggestion ? "ofSuggestion.word" : "word")
+    const topic = wordsFor(officeLocale(), "followUp")(isOfSuggestion ? "ofSuggestion.word" : "word")
     const noun = isOfSuggestion ? "suggestions" : "follow-up"
     await tellPersons(tx, { noun, topic, personIds: [...byPerson.keys()], words }, now)
   }

@@ -4,7 +4,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
@@ -70,6 +70,6 @@ export async function busyCalendar(neighbourId: string, now: Date) {
       }),
     ),
   )
-  const title = wordsFor(DEFAULT_LOCALE, "neighbours")("share.calendarName", { office: office.name }).trim()
+  const title = wordsFor(officeLocale(), "neighbours")("share.calendarName", { office: office.name }).trim()
   return { title, people: people.length, text: writeIcs(title, entries, { [BUSY_MARK]: utcStamp(toMinutes(now)) }) }
 }

@@ -3,7 +3,7 @@ import { NEIGHBOUR } from "@/lib/core/holds/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { sourceLabel } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -11,7 +11,7 @@ import { nameablePeople } from "@/lib/schedule/bookings/queries/people"
 import { mayAskForTime } from "../policy"
 
 /** When neighbours have our people, for readers who may plan with those. */
-export const calendar: OfficeCalendar = async (actor, { from, to }, locale = DEFAULT_LOCALE) => {
+export const calendar: OfficeCalendar = async (actor, { from, to }, locale = officeLocale()) => {
   if (!mayAskForTime(actor)) return []
   const holds = await db().occupancy.findMany({
     where: { cause: NEIGHBOUR, from: { lt: fromMinutes(to) }, to: { gt: fromMinutes(from) } },

@@ -9,7 +9,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
@@ -35,9 +35,9 @@ async function writeRequest(
   if (!from.ok) return from
   const to = await placeNamed(tx, actor, destination)
   if (!to.ok) return to
-  const t = wordsFor(DEFAULT_LOCALE, "buses")
+  const t = wordsFor(officeLocale(), "buses")
   const riderIds = arrivals.flatMap(({ participationId }) => listedAs(participants, participationId)?.personId ?? [])
-  const services = listed([...new Set(arrivals.flatMap(({ service }) => service || []))], DEFAULT_LOCALE)
+  const services = listed([...new Set(arrivals.flatMap(({ service }) => service || []))], officeLocale())
   const groupCount = heads - riderIds.length
   const wish = {
     at,

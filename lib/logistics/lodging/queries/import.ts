@@ -6,7 +6,8 @@ import type { Participant } from "@/lib/core/people/schema"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
-import { DEFAULT_LOCALE, LOCALES } from "@/lib/kernel/locale"
+import { LOCALES } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { db, type Tx } from "@/lib/platform/db"
@@ -38,7 +39,7 @@ export async function plannedImport(
     kept: await keptOfLodging(event.id, tx),
     participants: lodging.participants,
     away: new Set(absent.map(({ participationId }) => participationId)),
-    unnamedHotel: wordsFor(DEFAULT_LOCALE, "lodging")("hotel"),
+    unnamedHotel: wordsFor(officeLocale(), "lodging")("hotel"),
     exportedGroups: (person: Participant) => namers.map((groupOf) => groupOf(person)),
   }
   const context = { today: situation.tonight, when: whenReader(), event, seen: {} }

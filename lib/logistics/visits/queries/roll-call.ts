@@ -1,6 +1,6 @@
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import type { EventHead } from "@/lib/core/events/schema"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { LeaderView } from "@/lib/logistics/buses/schema"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -19,7 +19,7 @@ export async function calledDepartures(
   ])
   const ofStops = new Map(stops.map(({ id, rollCall }) => [id, rollCallMarks.parse(rollCall)]))
   const ofCars = rollCallMarks.parse(own?.rollCall ?? {})
-  const home = wordsFor(DEFAULT_LOCALE, "visits")("rollCall.home")
+  const home = wordsFor(officeLocale(), "visits")("rollCall.home")
   return [...departuresOf(visit.stops, zone, home, bookedDrives(requests)), ...departuresOfCars(visit, zone, requests)]
     .sort((a, b) => a.from - b.from)
     .map((ride) => {

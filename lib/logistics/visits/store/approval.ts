@@ -4,8 +4,9 @@ import { maySeeEvent } from "@/lib/core/events/policy"
 import { admit } from "@/lib/core/events/store/admit"
 import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale, localeOf } from "@/lib/kernel/locale"
+import { type Locale, localeOf } from "@/lib/kernel/locale"
 import { MOST_FEN } from "@/lib/kernel/money"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { checkGaps } from "@/lib/kernel/official/gaps"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -120,7 +121,7 @@ export const settleVisit = (actor: UserActor, input: z.output<typeof settleVisit
     const gapsIn = (locale: Locale) => visitGaps(event.id, visit, requests, locale)
     const accepted = checkGaps(gapsIn(localeOf(input.locale)), input.acceptedGaps)
     if (!accepted.ok) return accepted
-    const note = gapsIn(DEFAULT_LOCALE)
+    const note = gapsIn(officeLocale())
       .map(({ sentence }) => sentence)
       .join("")
     const figures = { people: visit.visitors.length, personDays: 0, quota: null, lines: visit.lines }

@@ -6,7 +6,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { type DelegateActor, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { LeaderView } from "@/lib/logistics/buses/schema"
@@ -32,7 +32,7 @@ export const saveBusLeader = (actor: UserActor, { eventId, leaderId }: z.output<
     const known = await tx.bus.findFirst({ where: { eventId } })
     const before = people.find(({ id }) => id === known?.leaderId)
     if (before === leader) return accept(null)
-    const name = wordsFor(DEFAULT_LOCALE, "visits")("rollCall.bus")
+    const name = wordsFor(officeLocale(), "visits")("rollCall.bus")
     if (known) await tx.bus.update({ where: { id: known.id }, data: { leaderId: leaderId || null } })
     else await tx.bus.create({ data: { eventId, name, leaderId, seats: people.length } })
     await audit("visit.bus_leader", { before: { name: before?.name ?? "" }, after: { name: leader?.name ?? "" } })

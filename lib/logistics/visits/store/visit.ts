@@ -7,7 +7,7 @@ import { admit } from "@/lib/core/events/store/admit"
 import { deleteEvent } from "@/lib/core/events/store/remove"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -29,7 +29,7 @@ import { inVisit } from "./open"
 const SENT_TWICE = 60_000
 
 function eventColumns(kind: VisitKind, { title: given, unit, startsOn, endsOn: last }: VisitFields) {
-  const title = given || wordsFor(DEFAULT_LOCALE, "visits")(`titleOf.${kind}`, { unit })
+  const title = given || wordsFor(officeLocale(), "visits")(`titleOf.${kind}`, { unit })
   const endsOn = last || startsOn
   const days = decideDays(startsOn, endsOn)
   if (days.ok) return accept({ title, shortTitle: [...title].slice(0, 40).join(""), startsOn, endsOn })
@@ -67,7 +67,7 @@ export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisit
     if (await isOutdated(tx, { kind: "visit", id: event.id }, visit.revision, input.revision))
       return refuse({ code: "changed_meanwhile" })
     const { eventId, unit, purpose, contact, handlerName } = input
-    const usual = wordsFor(DEFAULT_LOCALE, "visits")(`titleOf.${visit.kind}`, { unit: visit.unit })
+    const usual = wordsFor(officeLocale(), "visits")(`titleOf.${visit.kind}`, { unit: visit.unit })
     // A title that was made of the unit's name follows it.
     const columns = eventColumns(visit.kind, { ...input, title: input.title === usual ? "" : input.title })
     if (!columns.ok) return columns

@@ -2,7 +2,8 @@ import { enqueue, type OutgoingMail } from "@/lib/core/notices/store/outbox"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { type Locale, localeOf } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { readerLocale } from "@/lib/kernel/office-profile"
 import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
@@ -51,7 +52,7 @@ const accounts = async (tx: Tx, where: object): Promise<Address[]> =>
   (await tx.user.findMany({ where: { disabledAt: null, ...where }, orderBy: { id: "asc" } })).map((user) => ({
     name: user.displayName,
     email: user.email,
-    language: localeOf(user.language),
+    language: readerLocale(user.language),
   }))
 
 /**

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept } from "@/lib/kernel/outcome"
 import { textIn } from "@/lib/kernel/worded"
 import { closeRoom, removeClosure } from "./closures"
@@ -16,7 +16,7 @@ const closure: Responder = {
     return {
       lines: [{ key: "closure", words: say((t) => t("onChange.closed", { room: subject.name })) }],
       async apply({ actor, now }) {
-        const title = textIn(closure.title(), DEFAULT_LOCALE)
+        const title = textIn(closure.title(), officeLocale())
         const closed = await closeRoom(actor, { ...lostRoom, title, note: "", confirmed: true }, now)
         return accept(closed.ok ? closed.value.id : null)
       },

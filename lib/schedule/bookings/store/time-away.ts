@@ -8,7 +8,8 @@ import { checkNoneClosed } from "@/lib/core/presence/queries/closed-since"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { answerFields } from "@/lib/core/presence/schema"
 import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -64,7 +65,7 @@ export async function beginTimeAway(
   }: Pick<AppointmentFields, "title" | "confidential"> & { readonly approvedBy?: string },
 ): Promise<void> {
   const { tx, actor, now } = reporting
-  const reason = confidential ? wordsFor(DEFAULT_LOCALE, "bookings")("tabs.appointments") : title
+  const reason = confidential ? wordsFor(officeLocale(), "bookings")("tabs.appointments") : title
   const fields = answerFields.parse({ answer: "LEAVE", reason })
   const about = { meetingId: null, from: away.from, to: away.to, noticeId: null }
   const counts = { approved: 0, waiting: 0 }
@@ -101,7 +102,7 @@ async function tellOfReturn({ tx, now }: Reporting, personId: string, from: Date
     ]
     return { title: t("appointments.leave.endedTitle"), body: "", lines }
   }
-  const topic = wordsFor(DEFAULT_LOCALE, "bookings")("appointments.leave.title")
+  const topic = wordsFor(officeLocale(), "bookings")("appointments.leave.title")
   await tellPersons(tx, { noun: "bookings", topic, personIds: [personId], words }, now)
 }
 

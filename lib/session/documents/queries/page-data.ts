@@ -2,7 +2,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
@@ -38,7 +39,7 @@ export async function printPageData(
   eventId: string,
   wanted: DocumentInput["version"],
   meetingId?: string,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<PrintPageData | null> {
   const access = await eventFor(actor, eventId)
   if (!access) return null

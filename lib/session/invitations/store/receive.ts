@@ -3,7 +3,7 @@ import { noteChannel } from "@/lib/core/channels/store"
 import { takeBounce } from "@/lib/core/notices/store/settle"
 import { answerFields } from "@/lib/core/presence/schema"
 import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { refuse } from "@/lib/kernel/outcome"
 import { storable } from "@/lib/kernel/storable"
@@ -29,7 +29,7 @@ async function takeReply({ uid, sequence, email, state, comment }: CalendarReply
     const person = await lockPresence(tx, eventId, participationId)
     if (!person || (await tx.meeting.count({ where: { id: meetingId } })) === 0)
       return refuse({ code: "no_such_meeting" })
-    const reason = storable(comment.trim().slice(0, 500)) || wordsFor(DEFAULT_LOCALE, "notices")("invitation.declined")
+    const reason = storable(comment.trim().slice(0, 500)) || wordsFor(officeLocale(), "notices")("invitation.declined")
     const fields = answerFields.parse({ answer: state === "ACCEPTED" ? "ATTEND" : "LEAVE", reason })
     return sayPresence(
       tx,

@@ -1,5 +1,5 @@
 import type { ArchivePaper } from "@/lib/core/contracts/archive"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SignedVersion } from "../schema/scan"
@@ -24,5 +24,5 @@ type Annex = NonNullable<ArchivePaper["annexes"]>[number]
 /** Where the archive gets a scan, the set text is filed with it, because only that can be searched. */
 export const setTextAnnex = async (signed: SignedVersion, file: Annex["file"]): Promise<Annex[]> =>
   (await scanOf(signed))?.isRecord
-    ? [{ key: `text:${signed.id}`, title: wordsFor(DEFAULT_LOCALE, "letters")("scan.text"), file }]
+    ? [{ key: `text:${signed.id}`, title: wordsFor(officeLocale(), "letters")("scan.text"), file }]
     : []

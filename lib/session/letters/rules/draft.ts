@@ -40,7 +40,7 @@ const numbered = (lines: readonly string[]): string =>
   lines
     .map((text, at) => (lines.length > 1 ? `${at + 1}．${text}` : text) + (at === lines.length - 1 ? "。" : "；"))
     .join("\n")
-const MEMBERS = { congress: "代表", committee: "组成人员", meeting: "参加人员" }
+const MEMBERS = { congress: "代表", committee: "组成人员", meeting: "参加人员", ordinary: "参加人员" }
 const ANY_OBSERVERS = "列席：有关单位负责同志"
 const rolesIn = ({ event }: LetterContext) => ({
   DEPUTY: `出席：全体${MEMBERS[assemblyOf(event)]}`,

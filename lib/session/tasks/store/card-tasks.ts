@@ -3,7 +3,7 @@ import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing }
 import { successorOf } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -114,7 +114,7 @@ async function raise(
     ...blankTask(newId()),
     meetingId,
     area: "cards" as const,
-    title: textIn(title, DEFAULT_LOCALE),
+    title: textIn(title, officeLocale()),
     ownerId: owner && idOf(owner.id),
     assignedAt: now.toISOString(),
     dueAt: dueAt?.toISOString() ?? null,

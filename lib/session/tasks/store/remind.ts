@@ -6,7 +6,8 @@ import { listedPeople } from "@/lib/core/people/queries/participants"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -45,7 +46,7 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   const byPerson = groupedBy(due, ({ to }) => to)
   // A task of the office has no event or meeting to say what it is for, and is no part of the duty after which that list is named.
   const ofOffice = eventId === OFFICE_ID
-  const head = ofOffice ? { ...event, shortTitle: wordsFor(DEFAULT_LOCALE, "tasks")("remind.ofOffice") } : event
+  const head = ofOffice ? { ...event, shortTitle: wordsFor(officeLocale(), "tasks")("remind.ofOffice") } : event
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "tasks")
     const byTask = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)]

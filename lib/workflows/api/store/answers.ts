@@ -1,6 +1,7 @@
 import { STATUS_CODES } from "node:http"
-import { DEFAULT_LOCALE, LOCALES, type Locale, languageOf } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Refusal } from "@/lib/kernel/outcome"
+import { acceptedLocale } from "@/lib/platform/locale-cookie"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { statusOf } from "../rules/status"
 import type { Fault } from "../schema/common"
@@ -12,17 +13,6 @@ export type Answer = {
   readonly headers?: Readonly<Record<string, string>>
 }
 
-/** The first language of Accept-Language that we speak. */
-function localeAsked(request: Request): Locale {
-  const languages = (request.headers.get("accept-language") ?? "")
-    .toLowerCase()
-    .split(",")
-    .map((range) => range.trim().split(/[-;]/)[0])
-  return (
-    languages.flatMap((language) => LOCALES.filter((locale) => languageOf(locale) === language))[0] ?? DEFAULT_LOCALE
-  )
-}
-
 type More = { readonly status?: number; readonly errors?: Fault[]; readonly headers?: Answer["headers"] }
 
 /** A refusal as a problem after RFC 9457. */
@@ -31,7 +21,7 @@ export function problemOf(
   refusal: Refusal,
   { status = statusOf(refusal.code), errors, headers }: More = {},
 ): Answer {
-  const locale = localeAsked(request)
+  const locale = acceptedLocale(request.headers) ?? officeLocale()
   const { code, ...data } = refusal
   const detail = refusalWords(refusal, locale)
   const named = Array.isArray(data.fields) ? data.fields.map((field) => ({ field, detail })) : undefined

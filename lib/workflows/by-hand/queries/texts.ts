@@ -1,4 +1,4 @@
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { groupText, numbersIn, unitTexts, withoutNumbers } from "../rules/texts"
@@ -6,7 +6,7 @@ import type { Matter, SharedText, UnitOfMatter } from "../schema"
 
 /** The text for a group, without the number of anybody on the event's list. Callers check permissions. */
 export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<SharedText | null> {
-  const shared = groupText(matter, wordsFor(DEFAULT_LOCALE, "byHand"))
+  const shared = groupText(matter, wordsFor(officeLocale(), "byHand"))
   const numbers = numbersIn(shared?.text ?? "")
   if (!shared || numbers.length === 0) return shared
   const rows = await tx.$queryRaw<{ digits: string }[]>`
@@ -21,7 +21,7 @@ export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<Shared
 
 /** The units that have a contact, or more than one person to tell. The event's liaison comes before the directory's. Callers check permissions. */
 export async function unitsOf(matter: Matter, tx: Tx = db()): Promise<UnitOfMatter[]> {
-  const texts = unitTexts(matter, wordsFor(DEFAULT_LOCALE, "byHand"))
+  const texts = unitTexts(matter, wordsFor(officeLocale(), "byHand"))
   if (texts.length === 0) return []
   const names = { in: texts.map(({ unit }) => unit) }
   const person = { select: { name: true, phone: true } }

@@ -2,7 +2,7 @@ import type { Translator } from "next-intl"
 import type { HandMessage, HandWords } from "@/lib/core/notices/schema/by-hand"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { HandLine, Matter, SharedText } from "../schema"
 import { isOutset, namerOf } from "./lines"
 
@@ -95,7 +95,7 @@ function sharedPart({ open, rest }: Matter, t: Say): Shared | null {
 }
 
 type Namer = (line: HandLine) => string
-const namesOf = (lines: readonly HandLine[], nameOf: Namer): string => listed(lines.map(nameOf), DEFAULT_LOCALE)
+const namesOf = (lines: readonly HandLine[], nameOf: Namer): string => listed(lines.map(nameOf), officeLocale())
 
 /** Each sentence once, after the names of those whom it concerns. */
 function byName(readers: readonly HandLine[], textsTo: (line: HandLine) => string[], nameOf: Namer, t: Say): string[] {

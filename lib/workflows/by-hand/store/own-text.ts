@@ -4,7 +4,7 @@ import { recordHandOutOnce } from "@/lib/core/audit/store"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { baseUrl } from "@/lib/platform/base-url"
 import { transaction } from "@/lib/platform/db"
@@ -33,7 +33,7 @@ async function signatureOf({ eventId, participationId, personId, kind, words }: 
     eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId, personId, kind) : null
   if (!found) return words.signature
   const contact = `${found.name} ${found.phone}`.trim()
-  return [...new Set([wordsFor(DEFAULT_LOCALE, "notices")("meeting.contact", { contact }), ...words.signature])]
+  return [...new Set([wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), ...words.signature])]
 }
 
 /** The private message for one line. Its address counts as shown to the actor. Refusals: no_such_notice, line_gone. */
@@ -48,7 +48,7 @@ export async function ownTextOf(
   if (!line) return refuse({ code: "line_gone" })
   const path = await pathFor(actor, line, now)
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }
-  return accept(personText(own, path && baseUrl() + path, wordsFor(DEFAULT_LOCALE, "byHand")))
+  return accept(personText(own, path && baseUrl() + path, wordsFor(officeLocale(), "byHand")))
 }
 
 /** Records that the actor is shown the numbers of these people, once an hour. */

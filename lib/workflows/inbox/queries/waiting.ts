@@ -3,7 +3,8 @@ import { currentEvents } from "@/lib/core/events/queries/current"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
 import { waiting as erasure } from "@/lib/workflows/privacy/queries/waiting"
@@ -14,7 +15,7 @@ export type ListedItem = WaitingItem & { readonly event: string }
 const deadlineOf = ({ due }: WaitingItem): number => due?.getTime() ?? Number.MAX_SAFE_INTEGER
 
 /** 等我办理: all that waits for this user, the nearest deadline first. */
-export async function waitingFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE): Promise<ListedItem[]> {
+export async function waitingFor(actor: UserActor, now: Date, locale: Locale = officeLocale()): Promise<ListedItem[]> {
   const [events, { zone }, user] = await Promise.all([
     isOfficer(actor.role) ? [] : currentEvents(actor, now),
     officeSettingsOf(),

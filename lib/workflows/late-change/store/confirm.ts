@@ -1,7 +1,8 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import { actorId, type UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
@@ -30,7 +31,7 @@ export async function confirmChange(
   actor: UserActor,
   input: ConfirmChange,
   now: Date,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<Outcome<Confirmed>> {
   return changeTransaction<Confirmed>(actor, input.eventId, async (tx, opened) => {
     const { event } = opened
@@ -52,7 +53,7 @@ export async function confirmChange(
     if (!first.ok) return first
     const seats = await writeSeats(tx, actor, event.id, worked, newcomerId)
     if (!seats.ok) return seats
-    const reason = wordsFor(DEFAULT_LOCALE, "lateChange")("problems.waiver")
+    const reason = wordsFor(officeLocale(), "lateChange")("problems.waiver")
     for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })
     const rest = await applyAnswers(applying, worked.afterSeats)
     if (!rest.ok) return rest

@@ -10,7 +10,8 @@ import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import { endPresence, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askAs, askFirst } from "@/lib/platform/editing"
@@ -35,7 +36,7 @@ export async function undoChange(
   actor: UserActor,
   { eventId, changeId }: { eventId: string; changeId: string },
   now: Date,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<Outcome<Undone>> {
   return changeTransaction<Undone>(actor, eventId, async (tx, opened) => {
     const change = await tx.lateChange.findFirst({ where: { id: changeId, eventId } })

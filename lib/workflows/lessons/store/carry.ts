@@ -4,7 +4,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { leadDeadline } from "@/lib/core/events/rules/lead-time"
 import type { Actor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
@@ -29,7 +29,7 @@ export const carryLessons = (actor: Actor, { eventId, toId }: z.output<typeof ca
     const lessons = (await decidedLessons(eventId, tx)).filter(({ state, carriedTo }) => state === "kept" && !carriedTo)
     const context = await leadContextOf(event, tx)
     const leads = await areaLeadsOf(toId, tx)
-    const t = wordsFor(DEFAULT_LOCALE, "lessons")
+    const t = wordsFor(officeLocale(), "lessons")
     const put: TaskRecord[] = []
     for (const { source, key, text: title, cause, area, form, leadDays } of lessons) {
       const known = [...tasks, ...put].find((task) => task.title === title)

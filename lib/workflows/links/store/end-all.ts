@@ -6,7 +6,8 @@ import { visibleEvents } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { NO_GUEST } from "@/lib/core/people/queries/joinable"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { EndedLinks } from "../schema"
@@ -23,7 +24,7 @@ export function tellNewAddress(
     const t = wordsFor(locale, "links")
     return { title: t("message.title"), body: t("message.body"), lines: [] }
   }
-  const topic = event?.title ?? wordsFor(DEFAULT_LOCALE, "links")("message.topic")
+  const topic = event?.title ?? wordsFor(officeLocale(), "links")("message.topic")
   return tellPersons(tx, { noun: "links", topic, personIds, words, eventId: event?.id }, now)
 }
 

@@ -6,6 +6,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { forgetPerson } from "@/lib/core/undo-steps/store/erase"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import { eraseLookups } from "@/lib/platform/channels/members"
@@ -164,5 +165,5 @@ const eraseSteps = (
 /** 已删除人员 7: each number is given once. */
 async function nextPseudonym(tx: Tx): Promise<string> {
   const [next] = await tx.$queryRaw<{ number: number }[]>`SELECT nextval('erased_person')::int AS number`
-  return wordsFor("zh-CN", "privacy")("pseudonym", { number: next?.number ?? 0 })
+  return wordsFor(officeLocale(), "privacy")("pseudonym", { number: next?.number ?? 0 })
 }

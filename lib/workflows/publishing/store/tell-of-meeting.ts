@@ -1,6 +1,6 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { changeKey, changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { firstLinesOf, isInFirstLines } from "../queries/first-lines"
@@ -33,8 +33,8 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
     const isChange = occasion === "changed" || occasion === "informed"
     const first = occasion === "changed" && {
       words: meetingNoticeWords("invited", publishing, sender, {
-        locale: DEFAULT_LOCALE,
-        t: wordsFor(DEFAULT_LOCALE, "notices"),
+        locale: officeLocale(),
+        t: wordsFor(officeLocale(), "notices"),
       }),
       linesOf: await firstLinesOf({ tx, event, plan, now }),
     }
@@ -49,7 +49,7 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
         changes: [...changes],
         afresh:
           first && !away.has(participationId)
-            ? { ...first.words, lines: first.linesOf(participationId, entries, DEFAULT_LOCALE).map(({ text }) => text) }
+            ? { ...first.words, lines: first.linesOf(participationId, entries, officeLocale()).map(({ text }) => text) }
             : undefined,
         about: firstLines ? [] : own.map(changeKey),
         audience: firstLines ? [] : own.map(({ code }) => (code === "late_change" ? "own" : undefined)),

@@ -1,7 +1,8 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { Recent } from "@/lib/kernel/recent"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -52,8 +53,8 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
   const opening = openingOf(plan, now)
   const deadline = number === 1 ? null : await standingDeadline(tx, event.id, now)
   const outset = {
-    body: firstBody(plan, opening, DEFAULT_LOCALE, notices(DEFAULT_LOCALE)),
-    answerBy: deadline ? dayAndTime(deadline, event.zone, DEFAULT_LOCALE) : "",
+    body: firstBody(plan, opening, officeLocale(), notices(officeLocale())),
+    answerBy: deadline ? dayAndTime(deadline, event.zone, officeLocale()) : "",
   }
   const audienceOf = audiencesIn(publishing)
   const copies = [...addressees].map(([participationId, changes]): NoticeCopy => {
@@ -64,7 +65,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
     const firstMeeting = (locale: Locale): string[] =>
       next && next.meetingId !== named?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []
     const essentials = (locale: Locale): string[] => [dates(locale), ...firstMeeting(locale)]
-    const copy = { participationId, changes: [...changes], outset: { ...outset, lines: essentials(DEFAULT_LOCALE) } }
+    const copy = { participationId, changes: [...changes], outset: { ...outset, lines: essentials(officeLocale()) } }
     const linesOf = (some: readonly Change[], locale: Locale) => some.map((change) => lineOf(change, entries, locale))
     if (!firstLines || !isNewcomer(changes))
       return {
@@ -76,7 +77,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
       }
     const remarks = changes.slice(1).filter((change) => !isInFirstLines(change))
     const about = [
-      ...firstLines(participationId, entries, DEFAULT_LOCALE).map((line) => line.about),
+      ...firstLines(participationId, entries, officeLocale()).map((line) => line.about),
       ...remarks.map(changeKey),
     ]
     return {
@@ -84,7 +85,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
       about,
       audience: [
         number === 1 ? "all" : "own",
-        ...[...firstMeeting(DEFAULT_LOCALE), ...about].map(() => "own" as const),
+        ...[...firstMeeting(officeLocale()), ...about].map(() => "own" as const),
       ],
       // They have had no earlier version that could have changed.
       words:

@@ -3,7 +3,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { SEARCHES } from "@/lib/workflows/nouns/answers/search"
 import { best } from "../rules/best"
 
@@ -14,7 +15,7 @@ export async function searchFor(
   actor: UserActor,
   eventId: string | null,
   query: string,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<SearchHit[]> {
   if (query === "") return []
   const access = eventId === null ? null : await eventFor(actor, eventId)

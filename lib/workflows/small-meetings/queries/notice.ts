@@ -4,7 +4,7 @@ import { authorsOf, mayCheckVersion, maySeePersonalData } from "@/lib/core/event
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -107,7 +107,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   })
   const addressees = await addresseesOf(reading, version)
   const occasions = occasionsOf(before, after, version.changes)
-  const wording = { locale: DEFAULT_LOCALE, t: wordsFor(DEFAULT_LOCALE, "notices") }
+  const wording = { locale: officeLocale(), t: wordsFor(officeLocale(), "notices") }
   const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
     const people = after.people
       .filter(({ id }) => addressees.has(id) && occasions.get(id) === occasion)

@@ -8,7 +8,8 @@ import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { sourceLabel } from "@/lib/kernel/sentence"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
@@ -103,7 +104,7 @@ export async function previewMeeting(
   actor: UserActor,
   input: PreviewInput,
   now: Date,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<Outcome<MeetingPreview>> {
   if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
   const settings = await officeSettingsOf()

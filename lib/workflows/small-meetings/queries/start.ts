@@ -7,7 +7,7 @@ import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { UserActor } from "@/lib/kernel/actor"
 import { chineseNumber } from "@/lib/kernel/chinese-number"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -57,7 +57,7 @@ export async function nextNumberOf(tx: Tx, bodyId: string): Promise<number> {
 export async function nextTitleOf({ id: bodyId, name, term }: BodyHead, lastTitle?: string): Promise<string> {
   const number = await nextNumberOf(db(), bodyId)
   if (lastTitle) return withOrdinal(lastTitle, number)
-  const t = wordsFor(DEFAULT_LOCALE, "smallMeetings")
+  const t = wordsFor(officeLocale(), "smallMeetings")
   return t(name.endsWith("会议") ? "series.titleOfMeeting" : "series.titleOfBody", {
     body: withTerm(name, term),
     number: chineseNumber(number),

@@ -3,13 +3,14 @@ import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { withBodyRules } from "@/lib/core/directory/rules/event-settings"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
+import { initialSettings } from "@/lib/core/events/rules/assembly"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { officeSettingsOf, officeShares } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { instantOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -69,7 +70,12 @@ function settingsFor(
   isChecked: boolean,
 ): EventSettings {
   const base =
-    earlier ?? eventSettings.parse({ meals: [], severities: body?.kind === "standing" ? QUIET : QUIET_AT_SHORT_NOTICE })
+    earlier ??
+    eventSettings.parse({
+      ...initialSettings(),
+      meals: [],
+      severities: body?.kind === "standing" ? QUIET : QUIET_AT_SHORT_NOTICE,
+    })
   const customs = body ? withBodyRules({ ...base, ...body.settings.customs }, body) : base
   const { contactName, contactPhone } = input
   return {
@@ -96,7 +102,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     keepNoSteps(tx)
     const earlier = input.after === "" ? null : await smallMeetingFor(actor, input.after, tx)
     if (input.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })
-    const note = wordsFor(DEFAULT_LOCALE, "smallMeetings")("booking.became")
+    const note = wordsFor(officeLocale(), "smallMeetings")("booking.became")
     const booked =
       input.bookingId === "" ? accept(undefined) : await handOverBooking(tx, actor, { ...input, note }, now)
     if (!booked.ok) return booked

@@ -6,7 +6,7 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { inOfficeHours } from "@/lib/core/office/rules/deadline"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -75,7 +75,7 @@ export async function writeKeyTasks(
 ): Promise<Outcome<unknown>> {
   const open = await openTasks(tx, actor, eventId)
   if (!open.ok) return open
-  const t = wordsFor(DEFAULT_LOCALE, "tasks")
+  const t = wordsFor(officeLocale(), "tasks")
   const { event } = open.value
   const works = worksFor(event, (await officeSettingsOf(tx)).ownDays)
   const half = Math.max(0, Math.floor((from - toMinutes(now)) / 20) * 10)

@@ -9,8 +9,9 @@ import { parseHall, seatTotal } from "@/lib/core/venues/rules/hall-check"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { HallDescription } from "@/lib/core/venues/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { officeZone } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
-import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
+import { dayOf } from "@/lib/kernel/zoned"
 import { aside } from "@/lib/platform/aside"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { recogniseDocument, recogniseTables } from "../rules/recognise"
@@ -21,7 +22,7 @@ export async function recogniseFile(actor: Actor, file: SpreadsheetFile, now: Da
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   if (isProgramme({ name: "", bytes: file.bytes })) return accept(recogniseDocument(file.bytes))
   const tables = await aside("readTables", file, { passBigSheets: true })
-  return tables.ok ? accept(recogniseTables(tables.value, dayOf(now, DEFAULT_ZONE), file.name)) : tables
+  return tables.ok ? accept(recogniseTables(tables.value, dayOf(now, officeZone()), file.name)) : tables
 }
 
 /** `notes`: what was passed over in a JSON file. `unread`: the cells of a drawing that are no seats, or hold a formula. */

@@ -12,9 +12,10 @@ import { parseHall } from "@/lib/core/venues/rules/hall-check"
 import { VENUES, venueSheetOf } from "@/lib/core/venues/rules/import/list"
 import { decoded } from "@/lib/kernel/decoded"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
+import { officeZone } from "@/lib/kernel/office-profile"
 import { isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
-import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { FilePart, ListKind, RecognisedFile } from "../schema"
 import { bodyOfList } from "./body-of-list"
 import { fullestTitle, headingsOf, titleIn } from "./title"
@@ -38,7 +39,7 @@ function asSchedule(table: Table, today: string): AsSchedule {
   const read = readList(list, file, { when, isRoom: () => false }, new Doubts({}, new Map(), undefined, true))
   const { sheets } = scheduleSheets(read.ok ? read.value.records : [], when)
   const { rows, notes } = readSchedule(sheets, {
-    zone: DEFAULT_ZONE,
+    zone: officeZone(),
     startsOn: null,
     endsOn: null,
     today,
@@ -118,7 +119,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
     title: fullestTitle(read.map(({ title }) => title)),
     days: daysOf(
       read.flatMap(({ times }) => times),
-      DEFAULT_ZONE,
+      officeZone(),
     ),
   }
 }
@@ -132,7 +133,7 @@ export function recogniseDocument(bytes: Uint8Array): RecognisedFile {
   if (hall.ok) return { parts: whole("hall", hall.value.name), title: "", days: null }
   // A hall with a fault is still a hall, whose import then names the fault.
   if (/"sections"\s*:/.test(decoded(bytes)?.text ?? "")) return { parts: whole("hall", ""), title: "", days: null }
-  const { title, meetings } = readProgramme(bytes, { zone: DEFAULT_ZONE, window: null }).programme
+  const { title, meetings } = readProgramme(bytes, { zone: officeZone(), window: null }).programme
   if (meetings.length === 0) return { parts: whole(null, ""), title: "", days: null }
-  return { parts: whole("schedule", title), title: title.slice(0, 120), days: daysOf(meetings, DEFAULT_ZONE) }
+  return { parts: whole("schedule", title), title: title.slice(0, 120), days: daysOf(meetings, officeZone()) }
 }

@@ -1,6 +1,6 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { sessionIn, usualSettings } from "@/lib/core/events/rules/next-session"
-import type { EventDetails, EventSettings } from "@/lib/core/events/schema"
+import type { EventSettings, NewEventInput } from "@/lib/core/events/schema"
 import { createEvent } from "@/lib/core/events/store/create"
 import { updateSettings } from "@/lib/core/events/store/update"
 import type { Actor } from "@/lib/kernel/actor"
@@ -17,8 +17,11 @@ const withOrdinal = (settings: EventSettings, { term, sessionOfTerm }: Ordinal):
 })
 
 /** Creates an event whose term and ordinal are read from its name. Refusals: those of createEvent. */
-export function createSession(actor: Actor, details: EventDetails): Promise<Outcome<{ eventId: string }>> {
-  const usual = usualSettings(details.title)
+export function createSession(
+  actor: Actor,
+  { eventType, ...details }: NewEventInput,
+): Promise<Outcome<{ eventId: string }>> {
+  const usual = usualSettings(details.title, eventType)
   return createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
 }
 

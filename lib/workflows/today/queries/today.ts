@@ -7,7 +7,8 @@ import { answersInUse } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
 import { dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -44,7 +45,7 @@ async function eventsAhead(actor: UserActor, today: string, parts: readonly Toda
 const SATURDAY = 5
 
 /** All of the first screen but what waits: today's meetings, the leaders' day, the events ahead, and the week from Monday. */
-export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE) {
+export async function todayFor(actor: UserActor, now: Date, locale: Locale = officeLocale()) {
   const parts = await answersInUse(TODAY_PARTS)
   const { zone } = await officeSettingsOf()
   const today = dayOf(now, zone)

@@ -14,7 +14,8 @@ import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
 import type { RowSteps, StoredStep } from "@/lib/core/undo-steps/store/turn"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
@@ -45,7 +46,7 @@ const keepRemoved = (tx: Tx, id: bigint): Promise<number> => tx.$executeRaw`
 export const undoOrRedo = (
   actor: UserActor,
   input: UndoOrRedoInput,
-  locale: Locale = DEFAULT_LOCALE,
+  locale: Locale = officeLocale(),
 ): Promise<Outcome<Turned>> => ledgerTransaction((tx) => turnIn(tx, actor, input, locale))
 
 type Opened = { readonly event: EventHead; readonly area: StepArea; readonly rowSteps?: RowSteps }

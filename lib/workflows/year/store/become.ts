@@ -7,7 +7,7 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { openItemAs } from "@/lib/follow-up/follow-up/store/items"
 import type { UserActor } from "@/lib/kernel/actor"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import type { Tx } from "@/lib/platform/db"
@@ -140,7 +140,7 @@ export const followLine = (actor: UserActor, input: z.output<typeof followLineIn
         demand: note,
         sourceKind: "plan",
         sourceId: id,
-        sourceText: wordsFor(DEFAULT_LOCALE, "year")("planOf", { year: String(year) }),
+        sourceText: wordsFor(officeLocale(), "year")("planOf", { year: String(year) }),
         sourcePath: `/year?span=${span === "day" ? "month" : span}&day=${day}`,
         unit,
         ownerName: owner,

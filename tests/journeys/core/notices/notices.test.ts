@@ -42,7 +42,7 @@ test("the notices of 368 people are short, say who was reached, and hand out lin
   await lookAt(page, "reminder")
   await page.keyboard.press("Escape")
 
-  const phone = await signedIn("zuzhi", path, { viewport: PHONE, locale: "en" })
+  const phone = await signedIn("zuzhi", path, { viewport: PHONE })
   expect(await heightOf(phone)).toBeLessThan(3600)
   await phone.getByRole("button", { name: /\*{4}/ }).first().scrollIntoViewIfNeeded()
   await lookAt(phone, "receipt-phones-narrow")

@@ -6,7 +6,8 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { anchorsFor } from "@/lib/core/audit/queries/anchors"
-import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { stampOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 
@@ -48,7 +49,7 @@ export default async function AnchorsPage() {
         )}
       </Panel>
       <p className="mt-3 text-[13px] text-ink-2">
-        {t("printed", { time: stampOf(clock.now(), DEFAULT_ZONE), name: actor.name })}
+        {t("printed", { time: stampOf(clock.now(), officeZone()), name: actor.name })}
       </p>
     </>
   )

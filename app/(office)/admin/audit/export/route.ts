@@ -5,7 +5,8 @@ import { auditFilter, type Difference } from "@/lib/core/audit/schema"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { disposition } from "@/lib/kernel/download-name"
 import { clauses, colonOf } from "@/lib/kernel/listed"
-import { DEFAULT_ZONE, dayOf, stampOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { dayOf, stampOf } from "@/lib/kernel/zoned"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -40,7 +41,7 @@ export const GET = route({}, async (request: Request) => {
           { header: t("column.change"), width: 80 },
         ],
         rows: page.lines.map((line) => [
-          stampOf(new Date(line.at), DEFAULT_ZONE),
+          stampOf(new Date(line.at), officeZone()),
           words.actor(line.actorName),
           ...(withAddress ? [line.address] : []),
           words.action(line.action),
@@ -59,7 +60,7 @@ export const GET = route({}, async (request: Request) => {
     version: null,
     facts: { count: page.lines.length },
   })
-  const name = `${t("title")}-${dayOf(clock.now(), DEFAULT_ZONE)}.xlsx`
+  const name = `${t("title")}-${dayOf(clock.now(), officeZone())}.xlsx`
   return new Response(new Uint8Array(book), {
     headers: {
       "Content-Type": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",

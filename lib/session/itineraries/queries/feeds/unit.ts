@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { entriesFormat } from "../../schema/itinerary"
 import type { PersonFeed } from "./person"
@@ -30,5 +30,5 @@ export async function unitFeed(linkId: string, unit: string, eventIds: readonly 
       return { participationId: linkId, event, publishedAt, entries }
     })
   })
-  return { kind: "PERSON", title: unit, language: DEFAULT_LOCALE, parts, bookings: [] }
+  return { kind: "PERSON", title: unit, language: officeLocale(), parts, bookings: [] }
 }

@@ -3,7 +3,8 @@ import { buttonClass } from "@/components/ui/button"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { auditWords } from "@/lib/core/audit/queries/words"
-import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { officeZone } from "@/lib/kernel/office-profile"
+import { stampOf } from "@/lib/kernel/zoned"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import type { WholePerson } from "@/lib/workflows/privacy/queries/person"
 import type { PersonInput } from "@/lib/workflows/privacy/schema"
@@ -16,7 +17,7 @@ export async function PersonalData({ person, target }: { person: WholePerson; ta
   const copies = await handOutsAbout(person.participations.map(({ id }) => id))
   const lines = copies.map(({ id, at, who, action, title }) => ({
     id,
-    at: stampOf(at, DEFAULT_ZONE),
+    at: stampOf(at, officeZone()),
     who,
     what: `${words.action(action)} ${title}`,
   }))
