@@ -1,10 +1,11 @@
+import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import type { Change, ItineraryEntry, PlanSnapshot, SeatLabel } from "../schema"
 import { itinerariesOf, touchedPeople } from "./itineraries"
 import { speechChanges } from "./speeches"
 
 /** The place as text: venue and room, without repeating the venue. */
 export const placeOf = (entry: Pick<ItineraryEntry, "venue" | "room">): string =>
-  entry.room.startsWith(entry.venue) ? entry.room : `${entry.venue}${entry.room}`
+  roomInVenue(entry.venue, entry.room)
 
 const live = (entries: readonly ItineraryEntry[]): ItineraryEntry[] => entries.filter((entry) => !entry.removed)
 

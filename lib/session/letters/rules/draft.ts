@@ -1,3 +1,4 @@
+import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import type { z } from "zod"
 import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
@@ -27,7 +28,7 @@ export type LetterContext = PlanPart & EventPart
 export function placeOfMeeting({ plan }: PlanPart, { roomId }: MeetingPlan): string {
   const room = plan.rooms.find(({ id }) => id === roomId)
   return room
-    ? room.venueName + (room.name.startsWith(room.venueName) ? room.name.slice(room.venueName.length) : room.name)
+    ? roomInVenue(room.venueName, room.name)
     : ""
 }
 
