@@ -60,7 +60,7 @@ export function StartForm() {
       {dropped.hasLists || typedInto !== null ? (
         <Panel title={t("event.title")} aside={t("event.lead")} padded>
           <form method="post" onSubmit={submit} onInput={() => setTypedInto(shown)} className="grid gap-4">
-            <EventFields key={shown} event={proposal} />
+            <EventFields key={shown} event={proposal} isNew />
             {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
             <div>
               <Button type="submit" tone="primary" busy={busy || created || dropped.reading !== null}>

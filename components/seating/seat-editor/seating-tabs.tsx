@@ -6,29 +6,31 @@ import { Tabs } from "@/components/ui/tabs"
 
 /**
  * The pages about one meeting's seats, in working order. `segment`: the path below the meeting. `only`: shown only for
- * halls that have these things.
+ * meetings that have these things.
  */
-const TABS: readonly { segment: string; label: MessageKey<"seating.tabs">; only?: "tables" }[] = [
+const TABS: readonly { segment: string; label: MessageKey<"seating.tabs">; only?: "tables" | "releases" }[] = [
   { segment: "", label: "map" },
   { segment: "tables", label: "tables", only: "tables" },
   { segment: "constraints", label: "constraints" },
   { segment: "changeover", label: "changeover" },
-  { segment: "releases", label: "releases" },
+  { segment: "releases", label: "releases", only: "releases" },
 ]
 
 export function SeatingTabs({
   eventId,
   meetingId,
   hasTables,
+  hasReleases,
 }: {
   eventId: string
   meetingId: string
   hasTables: boolean
+  hasReleases: boolean
 }) {
   const t = useTranslations("seating")
   const path = usePathname()
   const base = `/events/${eventId}/seating/${meetingId}`
-  const tabs = TABS.filter(({ only }) => only !== "tables" || hasTables)
+  const tabs = TABS.filter(({ only }) => !only || { tables: hasTables, releases: hasReleases }[only])
   if (tabs.length < 2) return null
   return (
     <Tabs

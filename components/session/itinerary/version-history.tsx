@@ -56,7 +56,9 @@ export async function VersionHistory({ eventId, zone, history }: Props) {
         {t(`status.${status}`)}
       </Badge>,
       who(version.authorName, version.proposedAt),
-      who(version.checkerName, version.checkedAt),
+      status === "PUBLISHED" && version.checkerName === null
+        ? t("unchecked")
+        : who(version.checkerName, version.checkedAt),
       when(version.publishedAt),
       version.returnReason ?? version.note,
       number !== null && number > 1 ? (

@@ -120,6 +120,10 @@ export type EventHead = {
 /** Whether the event only carries one small meeting. Its users meet neither the event nor its versions. */
 export const isSmallMeeting = ({ kind }: Pick<EventHead, "kind">): boolean => kind === "meeting"
 
+/** Whether one person publishes the event without a check. A small meeting follows its body's setting instead. */
+export const publishesDirectly = (event: Pick<EventHead, "kind" | "settings">): boolean =>
+  !event.settings.secondCheck && !isSmallMeeting(event)
+
 /** Whether the event only carries a visit (lib/logistics/visits). It has no meetings and is never published. */
 export const isVisit = ({ kind }: Pick<EventHead, "kind">): boolean => kind === "visit"
 

@@ -30,3 +30,9 @@ export const versionInput = z.object({ versionId: idInput })
 export const returnInput = versionInput.extend({ reason: z.string().trim().min(2).max(1000) })
 /** answerBy: the deadline for answers (UTC). */
 export const publishInput = versionInput.extend({ answerBy: z.coerce.date().nullable().default(null) })
+
+/** `draftRevision` and `number`: the draft and the version number that the preview showed. */
+export const publishDraftInput = publishInput
+  .pick({ answerBy: true })
+  .extend({ eventId: idInput, draftRevision: z.int().min(0), number: z.int().min(1) })
+export type PublishDraftInput = z.output<typeof publishDraftInput>

@@ -39,6 +39,7 @@ export const otherInputs: Record<string, Trial> = {
   // Whoever checks is a second person: here the checker of the event.
   checkAction: { input: { versionId }, allowedFor: ["checker"] },
   returnAction: { input: { versionId, reason: "座位未定" }, allowedFor: ["checker"] },
+  publishDraftAction: { input: { eventId, draftRevision: 0, number: 1 }, mayRefuse: ["check_comes_first"] },
   withdrawAction: { input: { versionId } },
   publishAction: { input: { versionId, answerBy: null }, mayRefuse: ["not_yet_checked"] },
 

@@ -2,14 +2,16 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { EventTypeField } from "@/components/core/events/event-type-field"
 import { ZoneField } from "@/components/core/office/zone-field"
 import { TextField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
-import type { EventDetails } from "@/lib/core/events/schema"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
+import { EVENT_TYPES, type EventDetails, type NewEventInput } from "@/lib/core/events/schema"
 import { officeProfile, officeZone } from "@/lib/kernel/office-profile"
 
 /** The title, days and zone of an event, for creating and changing it. */
-export function EventFields({ event }: { event?: EventDetails }) {
+export function EventFields({ event, isNew }: { event?: EventDetails; isNew?: boolean }) {
   const t = useTranslations("events")
   const [zone, setZone] = useState(event?.zone ?? officeZone())
   return (
@@ -18,7 +20,7 @@ export function EventFields({ event }: { event?: EventDetails }) {
         className="sm:col-span-2"
         name="title"
         label={t("field.title")}
-        hint={t("field.titleHint")}
+        hint={t("field.titleHint", { assembly: usualEventType() })}
         defaultValue={event?.title}
         required
         maxLength={120}
@@ -34,11 +36,12 @@ export function EventFields({ event }: { event?: EventDetails }) {
       <DayField name="startsOn" endField="endsOn" label={t("field.startsOn")} defaultValue={event?.startsOn} required />
       <DayField name="endsOn" label={t("field.endsOn")} defaultValue={event?.endsOn} required />
       <ZoneField country={officeProfile().country} hint={t("field.zoneHint")} value={zone} onChange={setZone} />
+      {isNew ? <EventTypeField /> : null}
     </div>
   )
 }
 
-export function readEventFields(given: FormData): EventDetails {
+export function readEventFields(given: FormData): NewEventInput {
   const text = (name: string) => String(given.get(name) ?? "")
   return {
     title: text("title"),
@@ -46,5 +49,6 @@ export function readEventFields(given: FormData): EventDetails {
     startsOn: text("startsOn"),
     endsOn: text("endsOn"),
     zone: text("zone"),
+    eventType: EVENT_TYPES.find((type) => type === text("eventType")),
   }
 }

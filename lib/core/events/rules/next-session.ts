@@ -36,7 +36,9 @@ export function sessionIn(title: string): Pick<EventSettings, "term" | "sessionO
 }
 
 /** The settings of an event's successor, with the term and the number of the session that its title names. */
-export function nextSettings(settings: EventSettings, title: string): EventSettings {
+export function nextSettings(last: EventSettings, title: string): EventSettings {
+  // Turning off the check of a session is recorded by name, so the next session does not inherit it.
+  const settings = { ...last, secondCheck: last.secondCheck || initialSettings(last.eventType).secondCheck }
   const session = sessionIn(title)?.sessionOfTerm
   if (session === undefined) return settings
   const [term] = TERM.exec(title) ?? []

@@ -1,6 +1,6 @@
 import type { Change } from "@/lib/core/contracts/change"
 import { authorsOf } from "@/lib/core/events/policy"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { REACH } from "@/lib/core/notices/queries/receipts"
 import type { Reach } from "@/lib/core/notices/rules/reach"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
@@ -54,8 +54,9 @@ async function versionLines(event: EventHead, version: ChangeHead["version"], si
         : { key: "check", step: "checked", done: true, by }
   if (number === null || publishedAt === null) return [check, { key: "published", step: "toPublish", done: false }]
   const seconds = Math.max(1, Math.round((publishedAt.getTime() - since.getTime()) / 1000))
-  // A small meeting without a checker is not waiting for one.
-  const unchecked = isSmallMeeting(event) && check.step === "toCheck" && check.checkers.length === 0
+  // A version that went out where nobody checks is not waiting for a check.
+  const unchecked =
+    check.step === "toCheck" && (publishesDirectly(event) || (isSmallMeeting(event) && check.checkers.length === 0))
   return [
     ...(unchecked ? [] : [check]),
     { key: "published", step: "published", done: true, number, seconds },

@@ -6,12 +6,12 @@ import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
-/** A version that was published ahead of its check. In a small meeting, one without a reason for that went out where nobody checks. */
+/** A version that was published ahead of its check. One without a reason for that went out where nobody checks. */
 export const AWAITS_LATER_CHECK = {
   status: "PUBLISHED",
   urgent: true,
   checkedAt: null,
-  NOT: { event: { kind: "meeting" }, note: "" },
+  NOT: { note: "" },
 } as const
 
 const PLACES = {

@@ -33,18 +33,28 @@ export const proposeVersion = (
   inTransaction(async (tx) => {
     const locked = await lockEventToRun(tx, actor, eventId)
     if (!locked.ok) return locked
-    const { event } = locked.value
-    const read = await readPlan(event, tx)
-    const snapshot = await draftPlan(tx, event, read)
-    if (snapshot.meetings.length === 0) return refuse({ code: "nothing_to_publish" })
-    const { blockers } = readinessOf((await findingStream(event, tx)).findings)
-    if (blockers.length > 0) return refuse({ code: "not_ready", count: blockers.length })
+    const proposed = await proposeDraft(tx, actor, locked.value.event, note, now)
+    if (!proposed.ok) return proposed
     const admitted = await admitChecker(tx, actor, eventId, checkerId)
-    if (!admitted.ok) return admitted
-    const lateChangeIds = await unpublishedChanges(tx, eventId)
-    const proposal = { snapshot, note, draftRevision: event.draftRevision, lateChangeIds }
-    return accept(await writeProposal(tx, actor, event, proposal, now))
+    return admitted.ok ? proposed : admitted
   })
+
+/** Freezes the whole draft as a proposal, in a transaction that has locked the event. */
+export async function proposeDraft(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  note: string,
+  now: Date,
+): Promise<Outcome<{ versionId: string }, ProposeRefusal>> {
+  const snapshot = await draftPlan(tx, event, await readPlan(event, tx))
+  if (snapshot.meetings.length === 0) return refuse({ code: "nothing_to_publish" })
+  const { blockers } = readinessOf((await findingStream(event, tx)).findings)
+  if (blockers.length > 0) return refuse({ code: "not_ready", count: blockers.length })
+  const lateChangeIds = await unpublishedChanges(tx, event.id)
+  const proposal = { snapshot, note, draftRevision: event.draftRevision, lateChangeIds }
+  return accept(await writeProposal(tx, actor, event, proposal, now))
+}
 
 type Proposal = {
   snapshot: PlanSnapshot

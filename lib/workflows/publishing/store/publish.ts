@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { followPublished } from "@/lib/core/meetings/store/published-holds"
 import { maySendNotices } from "@/lib/core/notices/policy"
@@ -15,12 +15,13 @@ import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { PlanSnapshot, PublishDraftInput } from "@/lib/session/itineraries/schema"
 import { addresseesOf } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
 import { followVersion } from "./at-once"
 import { checkLocked, type StepRefusal } from "./check"
-import { lockVersion } from "./lock"
+import { lockEventToRun, lockVersion } from "./lock"
+import { proposeDraft } from "./propose"
 import { followDelegations } from "./regrouped"
 import { tellOfMeeting } from "./tell-of-meeting"
 import { tellOfSession } from "./tell-of-session"
@@ -47,6 +48,25 @@ export const publishVersion = (
     if (!mayRunEvent(actor, membership)) return refuse({ code: "not_allowed" })
     const step = decideStep(version, "publish", actorId(actor))
     return step.ok ? accept(await publish(tx, actor, event, versionId, now, answerBy)) : step
+  })
+
+/**
+ * Publishes the draft, seats included, in an event without a second person's check. Refuses a draft that changed after the
+ * preview, and a second press of the button.
+ */
+export const publishDraft = (actor: Actor, input: PublishDraftInput, now: Date): Promise<Outcome<Published>> =>
+  inTransaction(async (tx): Promise<Outcome<Published>> => {
+    const locked = await lockEventToRun(tx, actor, input.eventId)
+    if (!locked.ok) return locked
+    const { event } = locked.value
+    if (!publishesDirectly(event)) return refuse({ code: "check_comes_first" })
+    const number = (await latestPublished(tx, event.id))?.number ?? 0
+    if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
+    if (number >= input.number) return refuse({ code: "already_published", number })
+    const proposed = await proposeDraft(tx, actor, event, "", now)
+    return proposed.ok
+      ? accept(await publish(tx, actor, event, proposed.value.versionId, now, input.answerBy))
+      : proposed
   })
 
 /**
@@ -87,7 +107,7 @@ export async function publish(
   const version = await tx.planVersion.update({
     where: { id: versionId },
     data,
-    select: { urgent: true, meetingIds: true },
+    select: { urgent: true, meetingIds: true, checkedAt: true },
   })
   await followPublished(tx, event.id)
   const step = {
@@ -114,7 +134,7 @@ export async function publish(
     eventId: event.id,
     action: "version.publish",
     subject,
-    after: { number, affected },
+    after: { number, affected, ...(version.checkedAt === null && { unchecked: true }) },
   })
   return { eventId: event.id, number, affected, mails }
 }
@@ -125,15 +145,17 @@ async function checkClosed(tx: Tx, plan: PlanSnapshot, published: PlanSnapshot):
   return changed ? refuse({ code: "version_changes_closed", title: changed.title }) : accept(null)
 }
 
-/** What publishing the proposed version would send and cost. Nothing is kept. Refusals: nobody_chosen, and those of `lockForDay`. */
+/** What publishing the proposal, or a draft that needs no check, would send and cost. Nothing is kept. Refusals: nobody_chosen, and those of `lockForDay`. */
 export const tryPublishing = (actor: Actor, { eventId, name }: { eventId: string; name: string }, now: Date) =>
   dryRun(async (tx) => {
     const access = await lockForDay(tx, actor, eventId, maySendNotices)
     if (!access.ok) return access
-    const version = await tx.planVersion.findFirst({
-      where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
-      select: { id: true },
-    })
+    const where = { eventId, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
+    if (publishesDirectly(access.value.event) && (await tx.planVersion.count({ where })) === 0) {
+      const proposed = await proposeDraft(tx, actor, access.value.event, "", now)
+      if (!proposed.ok) return proposed
+    }
+    const version = await tx.planVersion.findFirst({ where, select: { id: true } })
     const done = version && (await publish(tx, actor, access.value.event, version.id, now, null))
     const notice = version && (await tx.notice.findFirst({ where: { versionId: version.id } }))
     return done && notice

@@ -1,7 +1,7 @@
 import { bodyHeadOf } from "@/lib/core/directory/queries/bodies"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Meeting } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
@@ -56,9 +56,9 @@ export async function checkerOfEvent(tx: Tx, eventId: string, senderId: string):
   return checkerFor(tx, bodyId, senderId)
 }
 
-/** Whether what the actor changes in this event goes out without a check: it is a small meeting, and nobody checks it. */
+/** Whether what the actor changes in this event goes out without a check. */
 export const goesOutUnchecked = async (actor: UserActor, event: EventHead): Promise<boolean> =>
-  isSmallMeeting(event) && (await checkerOfEvent(db(), event.id, actor.id)) === null
+  publishesDirectly(event) || (isSmallMeeting(event) && (await checkerOfEvent(db(), event.id, actor.id)) === null)
 
 /** Why people cannot be called to the room yet: it waits for approval, was refused, or somebody else has it. */
 export async function roomObstacle(tx: Tx, meeting: Meeting): Promise<"requested" | "declined" | "taken" | null> {

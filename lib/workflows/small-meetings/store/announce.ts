@@ -1,5 +1,5 @@
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
@@ -79,7 +79,7 @@ export async function announce(
   return accept({ people: affected, checkerName: "" })
 }
 
-/** What a late change has proposed for a small meeting goes out at once, or to the checker where there is one. Large events are left alone. */
+/** What a late change has proposed goes out at once where nobody checks. Otherwise a small meeting's checker is admitted to it. */
 export async function passProposal(
   tx: Tx,
   actor: Actor,
@@ -87,6 +87,7 @@ export async function passProposal(
   versionId: string,
   now: Date,
 ): Promise<void> {
+  if (publishesDirectly(event)) await publish(tx, actor, event, versionId, now, null)
   if (!isSmallMeeting(event)) return
   const checker = await checkerOfEvent(tx, event.id, actorId(actor))
   if (checker === null) await publish(tx, actor, event, versionId, now, null)

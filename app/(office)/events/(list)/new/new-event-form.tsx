@@ -26,7 +26,7 @@ export function NewEventForm() {
   return (
     <form method="post" onSubmit={submit} className="grid gap-4">
       {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
-      <EventFields />
+      <EventFields isNew />
       <div className="flex flex-wrap gap-2">
         <Button type="submit" tone="primary" busy={busy}>
           {t("new.make")}

@@ -1,12 +1,18 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { formAction } from "@/lib/platform/action"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { proposeInput, publishInput, returnInput, versionInput } from "@/lib/session/itineraries/schema"
+import {
+  proposeInput,
+  publishDraftInput,
+  publishInput,
+  returnInput,
+  versionInput,
+} from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
-import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { publishDraft, publishVersion } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
 
@@ -40,3 +46,4 @@ export const publishAction = formAction(
   (actor, input) => publishVersion(actor, input.versionId, clock.now(), input.answerBy),
   again,
 )
+export const publishDraftAction = timedAction("version.publish_draft", publishDraftInput, publishDraft, again)

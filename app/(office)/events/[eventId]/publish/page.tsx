@@ -14,6 +14,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import { publishesDirectly } from "@/lib/core/events/schema"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { textIn } from "@/lib/kernel/worded"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -25,11 +26,20 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { tryPublishingAction } from "../notices/actions"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
+import { PublishDraftPanel } from "./publish-draft-panel"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ from?: string; to?: string }> }
 
 /** A first version has no differences to show, so its checker reads these pages. */
 const FIRST_LOOK = ["schedule", "people", "seating"] as const
+
+const ACTIONS = {
+  propose: proposeAction,
+  check: checkAction,
+  giveBack: returnAction,
+  withdraw: withdrawAction,
+  publish: publishAction,
+}
 
 const pair = z.object({ from: z.coerce.number().int().min(1), to: z.coerce.number().int().min(1) })
 
@@ -49,6 +59,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
   const later = open ? (await draftSince(event, open)).changes : 0
   const { blockers, warnings, waived } = pageData.readiness
   const { zone } = event
+  const isDirect = publishesDirectly(event) && !open
   const nextNumber = (published?.number ?? 0) + 1
   const lead = published?.publishedAt
     ? t("lead", { number: published.number ?? 0, time: momentLabel(published.publishedAt, zone, locale) })
@@ -64,7 +75,9 @@ export default async function PublishPage({ params, searchParams }: Props) {
     <>
       <PageHead
         title={t("title")}
-        lead={open || blockers.length === 0 ? lead : `${lead} · ${t("blocked", { count: blockers.length })}`}
+        lead={
+          open || isDirect || blockers.length === 0 ? lead : `${lead} · ${t("blocked", { count: blockers.length })}`
+        }
         actions={
           <PublishButtons
             eventId={eventId}
@@ -73,20 +86,15 @@ export default async function PublishPage({ params, searchParams }: Props) {
             nextNumber={nextNumber}
             affected={pageData.toTell}
             blockers={blockers.length}
-            mayRun={mayRun}
+            mayRun={mayRun && !isDirect}
             mayCheck={mayCheck}
             checkers={mayRun && !open ? await checkerChoices(actor, eventId) : []}
-            actions={{
-              propose: proposeAction,
-              check: checkAction,
-              giveBack: returnAction,
-              withdraw: withdrawAction,
-              publish: publishAction,
-            }}
+            actions={ACTIONS}
           />
         }
       />
       <div className="flex flex-col gap-4">
+        {isDirect && mayRun ? <PublishDraftPanel actor={actor} pageData={pageData} /> : null}
         {open ? <OpenProposal version={open} zone={zone} own={actor.id === open.authorId} later={later} /> : null}
         {open && maySendNotices(actor, (await eventFor(actor, eventId))?.membership ?? null) ? (
           <div>

@@ -1,13 +1,15 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type FormEvent, useState } from "react"
+import { type FormEvent, type ReactElement, useState } from "react"
+import { EventTypeField } from "@/components/core/events/event-type-field"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import {
   EVEN_RULES,
   type EventSettings,
@@ -16,6 +18,7 @@ import {
   STROKE_TIES,
   TWO_PERSON_RULES,
 } from "@/lib/core/events/schema"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { updateSettingsAction } from "./actions"
 import { TermFields } from "./term-fields"
@@ -27,30 +30,12 @@ const CHOICES = {
   strokeTie: STROKE_TIES,
 } as const
 
-/** The customs of the place. Each choice says in the field's own words what it does. */
-export function CustomsForm({ eventId, settings }: { eventId: string; settings: EventSettings }) {
+type Props = { eventId: string; settings: EventSettings }
+
+/** The Chinese customs for the order of the rostrum and of names. */
+function OrderFields({ eventId, settings }: Props): ReactElement {
   const t = useTranslations("events")
-  const words = useRefusalWords()
-  const { run, busy, refusal } = useAction(updateSettingsAction, { done: t("settings.saved"), quiet: true })
   const [evenRule, setEvenRule] = useState<string>(settings.evenRule)
-
-  const submit = (submitted: FormEvent<HTMLFormElement>) => {
-    submitted.preventDefault()
-    const given = Object.fromEntries(new FormData(submitted.currentTarget))
-    const inOffice = String(given.deputiesInOffice).trim()
-    const wanted = eventSettings.safeParse({
-      ...settings,
-      ...given,
-      sessionOfTerm: Number(given.sessionOfTerm),
-      sessionsInTerm: Number(given.sessionsInTerm),
-      arriveEarlyMinutes: Number(given.arriveEarlyMinutes),
-      deputiesInOffice: inOffice === "" ? null : Number(inOffice),
-      leaveNeedsSecondPerson: given.leaveNeedsSecondPerson !== undefined,
-      checkAfterwards: given.checkAfterwards !== undefined,
-    })
-    if (wanted.success) void run({ eventId, settings: wanted.data })
-  }
-
   const choice = (name: keyof typeof CHOICES) => (
     <SelectField
       key={name}
@@ -69,19 +54,51 @@ export function CustomsForm({ eventId, settings }: { eventId: string; settings: 
   )
 
   return (
+    <>
+      {choice("evenRule")}
+      {choice("twoPersonRule")}
+      {choice("strokeRule")}
+      {choice("strokeTie")}
+      <p className="m-0 text-[14px] sm:col-span-2">
+        <Link href={`/events/${eventId}/people/order`} className="text-blue">
+          {t("customs.toNameOrder")}
+        </Link>
+      </p>
+    </>
+  )
+}
+
+/** The customs of the place. Each choice says in the field's own words what it does. */
+export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: boolean }) {
+  const t = useTranslations("events")
+  const words = useRefusalWords()
+  const { run, busy, refusal } = useAction(updateSettingsAction, { done: t("settings.saved"), quiet: true })
+  const { followsCongressRules } = eventTraits({ settings })
+
+  const submit = (submitted: FormEvent<HTMLFormElement>) => {
+    submitted.preventDefault()
+    const given = Object.fromEntries(new FormData(submitted.currentTarget))
+    const inOffice = String(given.deputiesInOffice ?? "").trim()
+    const wanted = eventSettings.safeParse({
+      ...settings,
+      ...given,
+      sessionOfTerm: Number(given.sessionOfTerm ?? settings.sessionOfTerm),
+      sessionsInTerm: Number(given.sessionsInTerm ?? settings.sessionsInTerm),
+      arriveEarlyMinutes: Number(given.arriveEarlyMinutes),
+      deputiesInOffice: inOffice === "" ? null : Number(inOffice),
+      leaveNeedsSecondPerson: given.leaveNeedsSecondPerson !== undefined,
+      secondCheck: isSmall ? settings.secondCheck : given.secondCheck !== undefined,
+      checkAfterwards: given.checkAfterwards !== undefined,
+    })
+    if (wanted.success) void run({ eventId, settings: wanted.data })
+  }
+
+  return (
     <form method="post" onSubmit={submit} className="grid gap-4">
       {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
       <div className="grid gap-4 sm:grid-cols-2">
-        {choice("evenRule")}
-        {choice("twoPersonRule")}
-        {choice("strokeRule")}
-        {choice("strokeTie")}
-        <p className="m-0 text-[14px] sm:col-span-2">
-          <Link href={`/events/${eventId}/people/order`} className="text-blue">
-            {t("customs.toNameOrder")}
-          </Link>
-        </p>
-        <TermFields settings={settings} />
+        {isInChina() ? <OrderFields eventId={eventId} settings={settings} /> : null}
+        {followsCongressRules ? <TermFields settings={settings} /> : null}
         <TextField
           name="arriveEarlyMinutes"
           type="number"
@@ -92,15 +109,17 @@ export function CustomsForm({ eventId, settings }: { eventId: string; settings: 
           hint={t("customs.arriveEarlyHint")}
           defaultValue={settings.arriveEarlyMinutes}
         />
-        <TextField
-          name="deputiesInOffice"
-          type="number"
-          min={0}
-          max={10000}
-          label={t("customs.deputiesInOffice")}
-          hint={t("customs.deputiesInOfficeHint")}
-          defaultValue={settings.deputiesInOffice ?? ""}
-        />
+        {followsCongressRules ? (
+          <TextField
+            name="deputiesInOffice"
+            type="number"
+            min={0}
+            max={10000}
+            label={t("customs.deputiesInOffice")}
+            hint={t("customs.deputiesInOfficeHint")}
+            defaultValue={settings.deputiesInOffice ?? ""}
+          />
+        ) : null}
         <TextField
           name="contactName"
           maxLength={50}
@@ -115,16 +134,29 @@ export function CustomsForm({ eventId, settings }: { eventId: string; settings: 
           label={t("customs.contactPhone")}
           defaultValue={settings.contactPhone}
         />
+        {isSmall ? null : (
+          <>
+            <EventTypeField value={settings.eventType} />
+            <CheckField
+              className="sm:col-span-2"
+              name="secondCheck"
+              label={t("customs.secondCheck")}
+              defaultChecked={settings.secondCheck}
+            />
+          </>
+        )}
         <CheckField
           name="leaveNeedsSecondPerson"
           label={t("customs.leaveNeedsSecondPerson")}
           defaultChecked={settings.leaveNeedsSecondPerson}
         />
-        <CheckField
-          name="checkAfterwards"
-          label={t("customs.checkAfterwards")}
-          defaultChecked={settings.checkAfterwards}
-        />
+        {settings.secondCheck ? (
+          <CheckField
+            name="checkAfterwards"
+            label={t("customs.checkAfterwards")}
+            defaultChecked={settings.checkAfterwards}
+          />
+        ) : null}
       </div>
       <div>
         <Button type="submit" busy={busy}>

@@ -7,7 +7,7 @@ import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { eventAdministration } from "@/lib/core/events/queries/settings"
 import { isRestricted } from "@/lib/core/events/queries/sharing"
-import { isVisit } from "@/lib/core/events/schema"
+import { isSmallMeeting, isVisit } from "@/lib/core/events/schema"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -73,7 +73,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
         )}
         {topic === "customs" && (
           <Panel title={t("settings.customs")} aside={t("settings.customsAside")} padded>
-            <CustomsForm eventId={event.id} settings={event.settings} />
+            <CustomsForm isSmall={isSmallMeeting(event)} eventId={event.id} settings={event.settings} />
           </Panel>
         )}
         {topic === "limits" && <LimitsPanel event={event} />}

@@ -104,7 +104,7 @@ export function SumPanel({
         >
           {t(!published ? "confirmOnly" : unchecked ? "confirmAndTell" : "confirm")}
         </Button>
-        {published && mayPublishAhead ? (
+        {published && mayPublishAhead && !unchecked ? (
           <Button busy={busy} disabled={nowhere.length > 0} onClick={() => setAsking(true)}>
             {t("ahead.button")}
           </Button>

@@ -5,6 +5,7 @@ import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { SeatingTabs } from "@/components/seating/seat-editor/seating-tabs"
 import { RostrumNotice } from "@/components/seating/seat-release/rostrum-notice"
 import { LinkButton } from "@/components/ui/button"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { meetingTitle } from "@/lib/core/meetings/queries/title"
 import { requireActor } from "@/lib/platform/auth"
@@ -26,12 +27,13 @@ export default async function MeetingSeatingLayout({ params, children }: Props) 
   const hasTables = await meetingHasTables(actor, eventId, meetingId)
   const isSeen = (await meetingTitle(actor, eventId, meetingId)) !== null
   const isClosed = isSeen && (await stateOfMeeting(meetingId)).phase === "closed"
+  const hasReleases = (await eventFor(actor, eventId))?.event.settings.secondCheck ?? true
   const t = await getTranslations("releases")
   return (
     <>
-      <SeatingTabs eventId={eventId} meetingId={meetingId} hasTables={hasTables} />
+      <SeatingTabs eventId={eventId} meetingId={meetingId} hasTables={hasTables} hasReleases={hasReleases} />
       {isClosed ? <ClosedNote meetingId={meetingId} /> : null}
-      {alarm && !isClosed ? (
+      {alarm && hasReleases && !isClosed ? (
         <div className="no-print mb-4">
           <RostrumNotice
             alarm={alarm}
