@@ -4,6 +4,7 @@ import { usePathname } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { type MenuPage, pageAt } from "./menu"
 
 type Props = { shown: readonly MenuPage[]; all: readonly MenuPage[]; maySwitch: boolean }
@@ -16,7 +17,7 @@ export function AreaOff({ shown, all, maySwitch }: Props) {
   const settings = maySwitch ? <LinkButton href="/rooms/settings?topic=areas">{t("toSettings")}</LinkButton> : undefined
   return (
     <div className="no-print mb-4">
-      <Callout tone="amber" title={t("isOff")} action={settings} />
+      <Callout tone="amber" title={t(isInChina() ? "isOff" : "isOffAbroad")} action={settings} />
     </div>
   )
 }

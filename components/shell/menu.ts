@@ -5,6 +5,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import {
   EVENT_PAGES,
   type EventPage,
+  entryOfPage,
   eventPagesOf,
   type MenuEntry,
   OFFICE_PAGES,
@@ -27,7 +28,7 @@ export const eventMenuOf = (
 ): MenuPage[] =>
   eventPagesOf(actor, membership, off, assembly).map((key) => ({
     key,
-    entry: EVENT_PAGES[key].entry,
+    entry: entryOfPage(key, assembly) ?? "overview",
     href: `/events/${eventId}${EVENT_PAGES[key].path}`,
   }))
 

@@ -9,7 +9,7 @@ import type { EventStage } from "@/lib/core/events/rules/stage"
 import { helpAddress } from "./help-address"
 import { Marks } from "./marks"
 import { type MenuPage, pageAt } from "./menu"
-import { EVENT_MENU, OFFICE_MENU } from "./pages"
+import type { MenuEntry } from "./pages"
 
 export type NavEvent = { shortTitle: string; days: string; stage: EventStage }
 
@@ -19,16 +19,18 @@ type Props = {
   event?: NavEvent
   /** Gives each page an entry of its own, for those who have little else than settings. */
   flat: boolean
+  /** The entries, in order. */
+  menu: readonly MenuEntry[]
 }
 
 /** The menu of the office or of an event, with settings and help at its foot. */
-export function OfficeNav({ pages, event, flat }: Props) {
+export function OfficeNav({ pages, event, flat, menu }: Props) {
   const t = useTranslations("shell")
   const path = usePathname()
   const current = pageAt(pages, path)
   const entries = flat
     ? pages.map((page) => ({ name: t(`nav.${page.key}`), parts: [page] }))
-    : (event ? EVENT_MENU : OFFICE_MENU).map((entry) => ({
+    : menu.map((entry) => ({
         name: t(`entries.${entry}`),
         parts: pages.filter((page) => page.entry === entry),
       }))

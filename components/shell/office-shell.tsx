@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { Membership } from "@/lib/core/events/schema"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { AreasOff } from "@/lib/core/office/schema/areas"
@@ -11,6 +11,7 @@ import { LanguageSwitch } from "./language-switch"
 import { MarksLoader } from "./marks"
 import { eventMenuOf, officeMenuOf } from "./menu"
 import { type NavEvent, OfficeNav } from "./office-nav"
+import { EVENT_MENU, OFFICE_MENU, SHORT_MENU } from "./pages"
 import { PartTabs } from "./part-tabs"
 import { SearchEverywhere } from "./search-everywhere"
 import { SideDrawer } from "./side-drawer"
@@ -36,6 +37,7 @@ export async function OfficeShell({
   const menuOf = (off: AreasOff) =>
     event ? eventMenuOf(actor, event.id, event.membership, off, event.assembly) : officeMenuOf(actor, off)
   const pages = menuOf(areasOff)
+  const menu = event ? (ASSEMBLIES[event.assembly].hasShortMenu ? SHORT_MENU : EVENT_MENU) : OFFICE_MENU
   const flat = isOfficer(actor.role)
   const named = event && { shortTitle: event.shortTitle, days: event.days, stage: event.stage }
   return (
@@ -65,7 +67,7 @@ export async function OfficeShell({
             </span>
           </Link>
           <SearchEverywhere eventId={event?.id ?? null} />
-          <OfficeNav pages={pages} event={named} flat={flat} />
+          <OfficeNav pages={pages} event={named} flat={flat} menu={menu} />
           <div className="mt-2 border-line border-t pt-2 text-[14px] text-ink-2">
             <Link href="/my-account" className="flex min-h-7 items-center text-ink-2 underline">
               {actor.name} · {t(`roles.${actor.role}`)}

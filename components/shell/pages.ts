@@ -1,5 +1,5 @@
 import { mayEditArea } from "@/lib/core/events/policy"
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { Area, Membership } from "@/lib/core/events/schema"
 import type { AreasOff, OptionalArea } from "@/lib/core/office/schema/areas"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
@@ -22,6 +22,20 @@ export const EVENT_MENU = [
   "print",
   "readiness",
 ] as const
+/** The menu of an ordinary event. The last three entries have pages only when their areas are switched on. */
+export const SHORT_MENU = [
+  "overview",
+  "schedule",
+  "people",
+  "seating",
+  "notices",
+  "tasks",
+  "checkIn",
+  "print",
+  "logistics",
+  "onSite",
+  "after",
+] as const
 export const OFFICE_MENU = [
   "today",
   "meetings",
@@ -36,7 +50,7 @@ export const OFFICE_MENU = [
   "year",
 ] as const
 /** "settings" stands at the foot of either menu, and "change" is the button under an event's. */
-export type MenuEntry = (typeof EVENT_MENU | typeof OFFICE_MENU)[number] | "settings" | "change"
+export type MenuEntry = (typeof EVENT_MENU | typeof SHORT_MENU | typeof OFFICE_MENU)[number] | "settings" | "change"
 
 type Page = {
   entry: MenuEntry
@@ -87,6 +101,26 @@ export const EVENT_PAGES = {
   settings: { entry: "settings", path: "/settings", runs: true },
 } as const satisfies Record<string, Page>
 export type EventPage = keyof typeof EVENT_PAGES
+
+/** Where the short menu differs. Null leaves a page out; the overview links to those that an ordinary event can use. */
+const IN_SHORT_MENU: Readonly<Partial<Record<EventPage, MenuEntry | null>>> = {
+  publish: "notices",
+  notices: "notices",
+  change: "notices",
+  attendance: "checkIn",
+  meetingList: null,
+  coverage: null,
+  materials: null,
+  command: null,
+  runSheets: null,
+  absences: null,
+  readiness: null,
+}
+
+export function entryOfPage(page: EventPage, assembly: Assembly = "congress"): MenuEntry | null {
+  const entry = ASSEMBLIES[assembly].hasShortMenu ? IN_SHORT_MENU[page] : undefined
+  return entry === undefined ? EVENT_PAGES[page].entry : entry
+}
 
 type OfficeEntry = {
   entry: MenuEntry
@@ -181,7 +215,8 @@ export const eventPagesOf = (
 ): EventPage[] =>
   (Object.keys(EVENT_PAGES) as EventPage[]).filter((key) => {
     const { area, office, runs, congress }: Page = EVENT_PAGES[key]
-    if (isOff(key, off) || (congress && assembly !== "congress")) return false
+    if (isOff(key, off) || (congress && !ASSEMBLIES[assembly].hasPresidium)) return false
+    if (entryOfPage(key, assembly) === null) return false
     if (runs) return isRunning(actor)
     if (office && actor.role === "DOOR") return false
     return !area || actor.role !== "CLERK" || (membership?.areas.includes(area) ?? false)

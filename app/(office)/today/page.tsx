@@ -5,13 +5,13 @@ import { officerHome } from "@/components/shell/pages"
 import { LinkButton } from "@/components/ui/button"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { PageHead } from "@/components/ui/page-head"
-import { EmptyState, Panel } from "@/components/ui/panel"
 import { getsDriverReports } from "@/lib/cars/car-accounts/queries/reports"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { USUAL_AREAS } from "@/lib/core/office/schema/areas"
 import { isOfficer } from "@/lib/kernel/actor"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -25,6 +25,7 @@ import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
 import { StepButtons } from "../history/step-buttons"
 import { FirstStepsPanel } from "./_set-up/first-steps"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
+import { BeginPanel } from "./begin-panel"
 import { LeadersPanel, MeetingsPanel } from "./day-panels"
 import { DemoGuide } from "./demo-guide"
 import { SharingQuestion } from "./sharing-question"
@@ -70,6 +71,8 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const waiting = (
     <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
   )
+  // A congress sets up its directory first. Others can plan an event at once.
+  const begin = isEmpty ? <BeginPanel mayCreate={mayCreate} newMeeting={steps ? null : newMeeting} /> : null
   const waitingLeads = items.some(({ goesFirst }) => goesFirst)
   return (
     <>
@@ -90,6 +93,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
       {waitingLeads ? <div className="mb-4">{waiting}</div> : null}
       {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
       <UntoldPanel actor={actor} now={now} />
+      {isCongressOffice() ? null : begin}
       {steps || asksForAreas ? (
         <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
           {steps ? (
@@ -102,25 +106,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           ) : null}
         </div>
       ) : null}
-      {isEmpty ? (
-        <Panel className="mb-4">
-          {mayCreate ? (
-            <EmptyState
-              title={t("begin.title")}
-              action={
-                <>
-                  {steps ? null : newMeeting}
-                  <LinkButton href="/start">{t("begin.fromFiles")}</LinkButton>
-                </>
-              }
-            >
-              {t("begin.body")}
-            </EmptyState>
-          ) : (
-            <EmptyState title={t("begin.noMember")}>{t("begin.noMemberBody")}</EmptyState>
-          )}
-        </Panel>
-      ) : null}
+      {isCongressOffice() ? begin : null}
       <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
         <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5] xl:empty:hidden">
           {waitingLeads || (keepsDoors && items.length === 0) ? null : waiting}

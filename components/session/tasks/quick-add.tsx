@@ -13,8 +13,12 @@ import { type LineChoices, type LinePart, readTaskLine } from "@/lib/session/tas
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskScene } from "./types"
 
+type Scene = Pick<TaskScene, "eventId" | "zone" | "staff" | "meetings" | "now" | "leadGround"> & {
+  actions: Pick<TaskScene["actions"], "create">
+}
+
 /** Adds a task from one line, and shows what it has understood while it is typed. */
-export function QuickAdd({ scene }: { scene: TaskScene }) {
+export function QuickAdd({ scene }: { scene: Scene }) {
   const t = useTranslations("tasks")
   const locale = useLocale()
   const list = useList()

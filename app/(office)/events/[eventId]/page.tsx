@@ -6,19 +6,20 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { containedMeeting } from "@/lib/core/events/queries/container"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { isVisit } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { blocksPublishing } from "@/lib/kernel/severity"
-import { instantOf } from "@/lib/kernel/zoned"
+import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { overviewFor } from "@/lib/workflows/readiness/queries/overview"
+import { type Overview, overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { guideFor } from "@/lib/workflows/start/queries/guide"
 import { DayStrip } from "./_overview/day-strip"
 import { DoorsPanel } from "./_overview/doors-panel"
 import { DuePanel } from "./_overview/due-panel"
@@ -26,6 +27,25 @@ import { GuideLink } from "./_overview/guide-link"
 import { NextPanel } from "./_overview/next-panel"
 import { OutdatedPrints } from "./_overview/outdated-prints"
 import { ReceiptsPanel } from "./_overview/receipts-panel"
+import { ShortOverview } from "./_overview/short-overview"
+
+async function describeEvent(found: Overview, daysLeft: number): Promise<string> {
+  const t = await getTranslations("overview")
+  const { event, quorum, majority } = found
+  const people = CATEGORIES.flatMap((category) =>
+    found.byCategory[category]
+      ? [`${t(`categories.${category}`, { assembly: assemblyOf(event) })} ${found.byCategory[category]}`]
+      : [],
+  )
+  const hasQuorum = found.byCategory.DEPUTY && eventTraits(event).followsCongressRules
+  return [
+    daysLeft > 0 && t("daysLeft", { days: daysLeft }),
+    ...people,
+    hasQuorum && t("thresholds", { quorum, majority }),
+  ]
+    .filter(Boolean)
+    .join(" · ")
+}
 
 export default async function OverviewPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
@@ -41,13 +61,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
   const { event, findings, hasMeetings, version } = found
   const now = clock.now()
   const base = `/events/${eventId}`
-  const start = instantOf(event.startsOn, "00:00", event.zone)
-  const daysLeft = start ? Math.ceil((start.getTime() - now.getTime()) / 86_400_000) : 0
-  const people = CATEGORIES.flatMap((category) =>
-    found.byCategory[category]
-      ? [`${t(`categories.${category}`, { assembly: assemblyOf(event) })} ${found.byCategory[category]}`]
-      : [],
-  )
+  const daysLeft = (Date.parse(event.startsOn) - Date.parse(dayOf(now, event.zone))) / 86_400_000
   const waiting = (await waitingFor(actor, now, await currentLocale())).filter((item) => item.eventId === eventId)
   const blocking = findings.filter(blocksPublishing).length
   const words = findingWords(await currentLocale(), event.zone)
@@ -59,18 +73,20 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
   const outdated = lines.slice(blocking).filter(({ finding }) => finding.mendedAt === "print")
   const reminders = lines.slice(blocking).filter(({ finding }) => finding.mendedAt !== "print")
 
+  const guide = eventTraits(event).hasShortMenu && found.stage !== "archived" ? await guideFor(actor, eventId) : null
+  if (guide)
+    return (
+      <ShortOverview guide={guide} overview={found} daysLeft={daysLeft}>
+        {waiting.length > 0 ? <NextPanel base={base} steps={[]} waiting={waiting} /> : null}
+        <OutdatedPrints base={base} sentences={outdated.map(({ text }) => text)} />
+      </ShortOverview>
+    )
   return (
     <>
       <PageHead
         serif
         title={event.title}
-        lead={[
-          daysLeft > 0 ? t("daysLeft", { days: daysLeft }) : "",
-          ...people,
-          found.byCategory.DEPUTY ? t("thresholds", { quorum: found.quorum, majority: found.majority }) : "",
-        ]
-          .filter(Boolean)
-          .join(" · ")}
+        lead={await describeEvent(found, daysLeft)}
         actions={
           actor.role === "DOOR" || found.stage === "archived" ? null : (
             <LinkButton href={`${base}/publish`}>

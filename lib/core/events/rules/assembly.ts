@@ -17,6 +17,8 @@ type AssemblyTraits = {
   readonly recordsEthnicity: boolean
   /** The menu and the overview show the five main jobs, and leave out the gates of a large session. */
   readonly hasShortMenu: boolean
+  /** A secretariat prepares it: only staff own tasks, and every plenary needs the key tasks. */
+  readonly hasSecretariat: boolean
 }
 
 const OF_CONGRESS_OFFICE: AssemblyTraits = {
@@ -24,13 +26,20 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   followsCongressRules: true,
   recordsEthnicity: true,
   hasShortMenu: false,
+  hasSecretariat: true,
 }
 
 export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
   congress: { ...OF_CONGRESS_OFFICE, hasPresidium: true },
   committee: OF_CONGRESS_OFFICE,
   meeting: OF_CONGRESS_OFFICE,
-  ordinary: { hasPresidium: false, followsCongressRules: false, recordsEthnicity: false, hasShortMenu: true },
+  ordinary: {
+    hasPresidium: false,
+    followsCongressRules: false,
+    recordsEthnicity: false,
+    hasShortMenu: true,
+    hasSecretariat: false,
+  },
 }
 
 /** Where a new event of each type differs from the schema's defaults. */
@@ -40,6 +49,8 @@ const INITIAL_SETTINGS: Readonly<Record<EventType, object>> = {
     secondCheck: false,
     leaveNeedsSecondPerson: false,
     meals: [],
+    notices: { ladder: [{ hours: 24, step: "remind" }] },
+    limits: { noticeDays: 0 },
     absences: { ruleSets: [] },
     attendance: { leaveDays: 0 },
   },

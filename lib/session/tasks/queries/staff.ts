@@ -1,5 +1,6 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
@@ -15,11 +16,21 @@ import { db } from "@/lib/platform/db"
 /** `unit` is the work group or delegation, and `post` the duty in it. */
 type StaffChoice = Candidate & { readonly unit: string; readonly post: string }
 
+/** False when anybody on the event's list may own a task. */
+export async function hasSecretariat(eventId: string, tx: Tx = db()): Promise<boolean> {
+  const access = await eventFor(THE_PROGRAM, eventId, tx)
+  return access === null || eventTraits(access.event).hasSecretariat
+}
+
 /** Whom forms offer. `leaders` has the staff, everybody with a rank, and `named`. Callers check permissions. */
 export async function staffChoices(eventId: string, named: readonly (string | null)[] = [], tx: Tx = db()) {
   const ids = [...new Set(named.flatMap((id) => id ?? []))]
+  const staffOnly = await hasSecretariat(eventId, tx)
   const wanted = await tx.participation.findMany({
-    where: { eventId, OR: [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: ids } }] },
+    where: {
+      eventId,
+      OR: staffOnly ? [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: ids } }] : undefined,
+    },
     select: { id: true },
   })
   const people = await participantsOf(
@@ -38,7 +49,7 @@ export async function staffChoices(eventId: string, named: readonly (string | nu
   })
   return {
     nameOf,
-    staff: people.filter(({ category }) => category === "STAFF").map(choice),
+    staff: people.filter(({ category }) => !staffOnly || category === "STAFF").map(choice),
     leaders: people.map(choice),
   }
 }

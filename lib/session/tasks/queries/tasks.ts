@@ -10,7 +10,7 @@ import { mayReadTasks } from "../policy"
 import { keyTaskGaps } from "../rules/key-tasks"
 import { isCalledOff, peopleOfTask, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
-import { staffChoices } from "./staff"
+import { hasSecretariat, staffChoices } from "./staff"
 
 const iso = (column: string) =>
   Prisma.raw(`to_char("${column}" AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "${column}"`)
@@ -75,7 +75,7 @@ export async function taskPageData(eventId: string) {
       files: filesOf.get(task.id) ?? [],
     }),
   )
-  const gaps = keyTaskGaps(meetings, tasks)
+  const gaps = (await hasSecretariat(eventId)) ? keyTaskGaps(meetings, tasks) : []
   return {
     tasks: tasks.filter((task) => !isCalledOff(task, meetingOf(task))),
     calledOff: tasks.filter((task) => isCalledOff(task, meetingOf(task))),

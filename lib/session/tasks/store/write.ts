@@ -10,6 +10,7 @@ import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { hasSecretariat } from "../queries/staff"
 import { taskRecords } from "../queries/tasks"
 import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask, workersOf } from "../rules/task"
@@ -52,7 +53,7 @@ const AUDITED = [
   "result",
 ] as const
 
-/** Refuses people who are not of this event, and `workers` who are not of its staff. */
+/** Refuses people who are not of this event, and `workers` who are not of its secretariat, where it has one. */
 export async function checkTaskPeople(
   tx: Tx,
   eventId: string,
@@ -66,11 +67,10 @@ export async function checkTaskPeople(
   })
   if (found.length !== ids.length) return refuse({ code: "no_such_person" })
   // Whoever prepares a small meeting often takes part in it too.
-  return found.some(
+  const hasOutsider = found.some(
     ({ id, category, event }) => category !== "STAFF" && event.kind !== "meeting" && workers.includes(id),
   )
-    ? refuse({ code: "owner_not_staff" })
-    : accept(null)
+  return hasOutsider && (await hasSecretariat(eventId, tx)) ? refuse({ code: "owner_not_staff" }) : accept(null)
 }
 
 async function checkChange(

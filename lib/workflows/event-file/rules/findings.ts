@@ -1,3 +1,4 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
 import { coverAmong, inForce } from "@/lib/core/findings/rules/cover"
 import { findAll } from "@/lib/core/findings/rules/find"
@@ -5,7 +6,13 @@ import { officeSettings } from "@/lib/core/office/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { chosenFor } from "@/lib/kernel/severity"
 import { dated } from "@/lib/kernel/tables/rows"
-import { CHECKS, type EventSnapshot, FACTS, type Given, snapshotBegun } from "@/lib/workflows/readiness/rules/registry"
+import {
+  checksInUse,
+  type EventSnapshot,
+  FACTS,
+  type Given,
+  snapshotBegun,
+} from "@/lib/workflows/readiness/rules/registry"
 import type { EventFile } from "../schema/file"
 import { signedFromFile } from "./signed"
 
@@ -25,7 +32,11 @@ function snapshotOfFile({ tables, office }: EventFile, around: Surroundings): Ev
 /** All findings of the event in a file, the gravest first, with the severities and the waivers that the file holds. */
 export function findingsOfFile(file: EventFile, around: Surroundings) {
   const snapshot = snapshotOfFile(file, around)
-  const found = findAll(CHECKS, snapshot, chosenFor(file.office, snapshot.event.settings))
+  const found = findAll(
+    checksInUse([], assemblyOf(snapshot.event)),
+    snapshot,
+    chosenFor(file.office, snapshot.event.settings),
+  )
   const waivers = file.tables.Waiver.length > 0 ? signedFromFile(file.tables, found).Waiver : []
   const waiverOf = coverAmong(waivers.filter((waiver) => inForce(dated(waiver, "until"), around.now)))
   return { snapshot, findings: found.map((finding) => ({ ...finding, waived: waiverOf(finding) !== undefined })) }

@@ -16,6 +16,7 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
+import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { type AtTheDoor, atTheDoor } from "../rules/at-the-door"
 import { dayLines } from "../rules/day-lines"
 import { preparationSteps } from "../rules/next-steps"
@@ -96,6 +97,7 @@ export async function overviewFor(
   return {
     event,
     stage,
+    preparation,
     steps: preparationSteps(preparation, stage),
     days: days(event).map(
       (day): OverviewDay => ({ iso: day.iso, lines: dayLines(meetings, blocked, day.from, day.to) }),
@@ -114,6 +116,8 @@ export async function overviewFor(
     receipts,
     /** The delegations with most missing answers. */
     slowest: mostOpen(tallies, SLOWEST),
+    taskCounts: { open: tasksOpen.length, overdue: tasksOpen.filter((task) => isOverdue(task, now)).length },
+    taskChoices: { staff: tasks?.staff ?? [], meetings: tasks?.meetings ?? [] },
     due: tasksOpen.slice(0, DUE_SHOWN),
     version: published
       ? {

@@ -1,3 +1,4 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
 import { findAll } from "@/lib/core/findings/rules/find"
@@ -19,7 +20,11 @@ export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
 const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
-  findAll(checksInUse(snapshot.office.areasOff), snapshot, chosenFor(snapshot.office, snapshot.event.settings)),
+  findAll(
+    checksInUse(snapshot.office.areasOff, assemblyOf(snapshot.event)),
+    snapshot,
+    chosenFor(snapshot.office, snapshot.event.settings),
+  ),
 )
 
 /**
@@ -92,7 +97,7 @@ export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPla
 }
 
 async function judged(event: EventHead, snapshot: Partial<EventSnapshot>, tx: Tx): Promise<JudgedFinding[]> {
-  const findings = findAll(checksInUse(await areasOff(tx)), snapshot, await severitiesOf(event, tx))
+  const findings = findAll(checksInUse(await areasOff(tx), assemblyOf(event)), snapshot, await severitiesOf(event, tx))
   return withWaivers(findings, await waiversInForce(event.id, tx))
 }
 

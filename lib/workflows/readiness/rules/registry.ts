@@ -1,5 +1,6 @@
 import type { Facts } from "@/lib/core/contracts/facts"
 import type { Noun } from "@/lib/core/contracts/noun"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventPart, NowPart, OfficePart } from "@/lib/core/findings/rules/details"
 import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
 import { type AreasOff, isNounOff } from "@/lib/core/office/schema/areas"
@@ -7,6 +8,7 @@ import type { FontPart } from "@/lib/core/people/facts"
 import type { WordsPart } from "@/lib/session/documents/facts"
 import { DECLARED, NOUNS } from "@/lib/workflows/nouns/list"
 import type { EventRows } from "@/lib/workflows/nouns/tables"
+import { CONGRESS_CHECKS } from "./congress-checks"
 
 /** What the facts of every noun may ask for beside rows. */
 export type Given = EventPart & NowPart & OfficePart & WordsPart & FontPart
@@ -32,11 +34,17 @@ export const snapshotBegun = (given: Given): EventSnapshot => ({ ...given }) as 
 const pages: MendPages = Object.assign({}, ...NOUNS.map(({ mendPages }) => mendPages))
 const placeOf = ({ checkOrder = Number.MAX_SAFE_INTEGER }: Noun): number => checkOrder
 
-/** The checks of the areas that are switched on. This does not compile when one reads what the facts of no noun give. */
-export const checksInUse = (off: AreasOff): readonly CheckSet<EventSnapshot>[] =>
+const withoutCongressChecks = (set: CheckSet<EventSnapshot>): CheckSet<EventSnapshot> => ({
+  ...set,
+  checks: Object.fromEntries(Object.entries(set.checks).filter(([code]) => !CONGRESS_CHECKS.has(code))),
+  find: (snapshot) => set.find(snapshot).filter(({ code }) => !CONGRESS_CHECKS.has(code)),
+})
+
+/** The checks of the areas that are switched on, for a kind of event. This does not compile when one reads what the facts of no noun give. */
+export const checksInUse = (off: AreasOff, assembly: Assembly = "congress"): readonly CheckSet<EventSnapshot>[] =>
   DECLARED.filter(({ name }) => !isNounOff(name, off))
     .sort((a, b) => placeOf(a) - placeOf(b))
     .flatMap((noun): readonly CheckSet<EventSnapshot>[] => ("checks" in noun ? noun.checks : []))
-    .map((set) => ({ ...set, pages }))
+    .map((set) => ({ ...(ASSEMBLIES[assembly].followsCongressRules ? set : withoutCongressChecks(set)), pages }))
 
 export const CHECKS = checksInUse([])

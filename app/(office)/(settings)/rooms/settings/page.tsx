@@ -6,6 +6,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Provisional } from "@/components/ui/provisional"
 import { Tabs } from "@/components/ui/tabs"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -67,7 +68,7 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
           key={topic}
           topic={topic}
           settings={settings}
-          checks={topic === "severities" ? checkLines(checksInUse(settings.areasOff)) : []}
+          checks={topic === "severities" ? checkLines(checksInUse(settings.areasOff, usualEventType())) : []}
           save={updateOfficeSettingsAction}
         />
       )}

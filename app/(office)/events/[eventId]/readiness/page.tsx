@@ -9,6 +9,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -75,7 +76,7 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
   const red = findings.filter(isRed).length
   const waived = findings.filter((finding) => finding.waived).length
   const lead = t("lead", {
-    checks: checkLines(checksInUse(await areasOff())).length,
+    checks: checkLines(checksInUse(await areasOff(), assemblyOf(event))).length,
     red,
     amber: findings.length - red - waived,
     waived,

@@ -7,6 +7,7 @@ import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { eventAdministration } from "@/lib/core/events/queries/settings"
 import { isRestricted } from "@/lib/core/events/queries/sharing"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting, isVisit } from "@/lib/core/events/schema"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { areasOff } from "@/lib/core/office/queries/areas"
@@ -82,7 +83,10 @@ export default async function SettingsPage({ params, searchParams }: Props) {
             <RulesForm
               eventId={event.id}
               settings={event.settings}
-              checks={checkLines(checksInUse(await areasOff()), (await officeSettingsOf()).severities)}
+              checks={checkLines(
+                checksInUse(await areasOff(), assemblyOf(event)),
+                (await officeSettingsOf()).severities,
+              )}
             />
           </Panel>
         )}

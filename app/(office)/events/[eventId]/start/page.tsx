@@ -2,9 +2,16 @@ import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { publishesDirectly } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
+import { overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { guideFor } from "@/lib/workflows/start/queries/guide"
+import { JobRows } from "../_overview/job-rows"
+import { PublishDraftPanel } from "../publish/publish-draft-panel"
 import { CheckerStep } from "./_components/checker-step"
 import { FilesStep } from "./_components/files-step"
 import { OwnersStep } from "./_components/owners-step"
@@ -24,6 +31,9 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
   const pageData = guide && (await publishPageData(actor, eventId))
   if (!guide || !pageData) notFound()
   const t = await getTranslations("start")
+  const overview = eventTraits(guide.event).hasShortMenu
+    ? await overviewFor(actor, eventId, clock.now(), eventDays)
+    : null
   const hasMeetings = guide.meetings.length > 0
   return (
     <>
@@ -33,15 +43,29 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
         complete={hasMeetings && guide.people.length > 0}
         understood={<Understood guide={guide} />}
       >
-        <OrdinalStep guide={guide} />
-        <HeadsStep guide={guide} />
-        <RanksStep guide={guide} />
-        <DirectoryStep guide={guide} />
-        <OwnersStep eventId={eventId} areas={guide.areas} staff={guide.staff} hasMeetings={hasMeetings} />
-        <BlockersStep guide={guide} />
-        <SeatsStep guide={guide} />
-        <CheckerStep eventId={eventId} checkers={guide.checkers} />
-        <PublishStep guide={guide} pageData={pageData} actorId={actor.id} />
+        {overview ? (
+          <JobRows guide={guide} overview={overview} />
+        ) : (
+          <>
+            <OrdinalStep guide={guide} />
+            <HeadsStep guide={guide} />
+            <RanksStep guide={guide} />
+            <DirectoryStep guide={guide} />
+            <OwnersStep eventId={eventId} areas={guide.areas} staff={guide.staff} hasMeetings={hasMeetings} />
+            <BlockersStep guide={guide} />
+            <SeatsStep guide={guide} />
+            {publishesDirectly(guide.event) ? (
+              <div className="p-4">
+                <PublishDraftPanel actor={actor} pageData={pageData} />
+              </div>
+            ) : (
+              <>
+                <CheckerStep eventId={eventId} checkers={guide.checkers} />
+                <PublishStep guide={guide} pageData={pageData} actorId={actor.id} />
+              </>
+            )}
+          </>
+        )}
       </FilesStep>
     </>
   )

@@ -20,13 +20,18 @@ export default async function RanksPage({ params, searchParams }: Props) {
   const ranks = await rankListFor(actor, eventId)
   if (!ranks) notFound()
   const t = await getTranslations("start.ranks")
-  const guide = (await searchParams).from === "start" ? `/events/${eventId}/start` : null
+  const { from } = await searchParams
+  const guide = from === "start" ? `/events/${eventId}/start` : from === "overview" ? `/events/${eventId}` : null
   return (
     <div className="max-w-3xl">
       <PageHead
         title={t("enter")}
         lead={t(ranks.mayEdit ? "lead" : "readOnly")}
-        actions={<LinkButton href={guide ?? `/events/${eventId}/people`}>{t(guide ? "toGuide" : "toList")}</LinkButton>}
+        actions={
+          <LinkButton href={guide ?? `/events/${eventId}/people`}>
+            {t(from === "overview" ? "toOverview" : guide ? "toGuide" : "toList")}
+          </LinkButton>
+        }
       />
       <Panel padded>
         <RanksForm eventId={eventId} {...ranks} afterwards={guide} />

@@ -1,0 +1,148 @@
+import { useLocale, useTranslations } from "next-intl"
+import type { ReactElement } from "react"
+import { ActionButton } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
+import { RANKS_PATH } from "@/lib/core/people/rules/ranks-path"
+import type { Overview } from "@/lib/workflows/readiness/queries/overview"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import type { Guide } from "@/lib/workflows/start/queries/guide"
+import { moveIn } from "@/lib/workflows/start/rules/gaps"
+import { moveMeetingsAction } from "../schedule/actions"
+import { seatMeetingsAction } from "../start/actions"
+import { JobLink, JobRow } from "./job-row"
+
+type Props = { guide: Guide; overview: Overview }
+type RowProps = Props & { base: string }
+
+function PeopleRow({ guide: { people, ranks }, base }: RowProps): ReactElement {
+  const t = useTranslations("overview.jobs.people")
+  const count = people.reduce((sum, category) => sum + category.count, 0)
+  return (
+    <JobRow
+      job="people"
+      state={count > 0 ? "done" : "notStarted"}
+      summary={t("summary", { count, ranked: ranks.given })}
+    >
+      {count > 0 ? <JobLink href={`${base}/${RANKS_PATH}?from=overview`}>{t("rank")}</JobLink> : null}
+      <JobLink href={`${base}/people/import`}>{t("add")}</JobLink>
+    </JobRow>
+  )
+}
+
+function ScheduleRow({ guide: { event, meetings, blockers }, base }: RowProps): ReactElement {
+  const t = useTranslations("overview.jobs.schedule")
+  const words = findingWords(useLocale(), event.zone)
+  const [conflict] = blockers.filter(({ mendedAt }) => mendedAt !== "seating")
+  if (!conflict) {
+    const count = meetings.filter(({ timed }) => timed).length
+    const roomless = meetings.filter(({ timed, hasRoom }) => timed && !hasRoom).length
+    const state = count === 0 ? "notStarted" : roomless > 0 ? "attention" : "done"
+    return (
+      <JobRow job="schedule" state={state} summary={t("summary", { count, roomless })}>
+        {count === 0 ? <JobLink href={`${base}/schedule/import`}>{t("import")}</JobLink> : null}
+        <JobLink href={`${base}/schedule`}>{t("open")}</JobLink>
+      </JobRow>
+    )
+  }
+  const [cure] = conflict.cures?.() ?? []
+  const move = cure && moveIn(cure)
+  const meeting = meetings.find(({ id }) => id === move?.meetingId)
+  return (
+    <JobRow
+      job="schedule"
+      state="blocked"
+      summary={words.finding(conflict)}
+      detail={cure && words.cure(conflict, cure.sentence)}
+    >
+      <JobLink href={`${base}/${conflict.mendPath}`}>{t("resolve")}</JobLink>
+      {cure && move && meeting ? (
+        <ActionButton
+          key={conflict.key}
+          tone="primary"
+          label={t(cure.action)}
+          action={moveMeetingsAction}
+          input={{ eventId: event.id, moves: [{ ...move, revision: meeting.revision }] }}
+          done={t("moved")}
+        />
+      ) : null}
+    </JobRow>
+  )
+}
+
+function SeatingRow({ guide: { event, seats, blockers }, overview, base }: RowProps): ReactElement {
+  const t = useTranslations("overview.jobs.seating")
+  const words = findingWords(useLocale(), event.zone)
+  const blocker = blockers.find(({ mendedAt }) => mendedAt === "seating")
+  const problem =
+    blocker ?? overview.findings.find(({ code }) => code === "without_seat" || code === "leaders_in_audience")
+  const unseated = seats.filter(({ seated }) => seated === 0).length
+  if (unseated > 0 && !blocker)
+    return (
+      <JobRow job="seating" state="notStarted" summary={t("unseated", { count: unseated })}>
+        <ActionButton label={t("seatAll")} action={seatMeetingsAction} input={{ eventId: event.id }} />
+      </JobRow>
+    )
+  if (problem)
+    return (
+      <JobRow job="seating" state={blocker ? "blocked" : "attention"} summary={words.finding(problem)}>
+        <JobLink href={`${base}/${problem.mendPath}`}>{t("open")}</JobLink>
+      </JobRow>
+    )
+  const count = overview.preparation.seated
+  return (
+    <JobRow job="seating" state={count > 0 ? "done" : "notStarted"} summary={t("summary", { count })}>
+      <JobLink href={count > 0 ? `${base}/print` : `${base}/seating`}>{t(count > 0 ? "print" : "open")}</JobLink>
+    </JobRow>
+  )
+}
+
+function TasksRow({ overview: { preparation, taskCounts }, base }: RowProps): ReactElement {
+  const t = useTranslations("overview.jobs.tasks")
+  const { tasks: count, unowned } = preparation
+  const state = count === 0 ? "notStarted" : unowned + taskCounts.overdue > 0 ? "attention" : "done"
+  return (
+    <JobRow job="tasks" state={state} summary={count === 0 ? t("none") : t("summary", { ...taskCounts, unowned })}>
+      <JobLink href={`${base}/tasks`}>{t("all")}</JobLink>
+    </JobRow>
+  )
+}
+
+function NoticesRow({ guide, overview: { version, receipts, hasMeetings }, base }: RowProps): ReactElement {
+  const t = useTranslations("overview.jobs.notices")
+  if (version && !version.since?.changes)
+    return (
+      <JobRow
+        job="notices"
+        state="done"
+        summary={t("published", { answered: receipts.total - receipts.open, count: receipts.total })}
+      >
+        <JobLink href={`${base}/change`}>{t("change")}</JobLink>
+        <JobLink href={`${base}/notices`}>{t("replies")}</JobLink>
+      </JobRow>
+    )
+  return (
+    <JobRow job="notices" state={version ? "attention" : "notStarted"} summary={t(version ? "changed" : "unpublished")}>
+      {hasMeetings && guide.blockers.length === 0 ? (
+        <LinkButton tone="primary" href={`${base}/publish`}>
+          {t("preview")}
+        </LinkButton>
+      ) : (
+        <JobLink href={`${base}/publish`}>{t("preview")}</JobLink>
+      )}
+    </JobRow>
+  )
+}
+
+/** The five jobs of an ordinary event. */
+export function JobRows(props: Props): ReactElement {
+  const row = { ...props, base: `/events/${props.guide.event.id}` }
+  return (
+    <ul className="m-0 list-none p-0">
+      <PeopleRow {...row} />
+      <ScheduleRow {...row} />
+      <SeatingRow {...row} />
+      <TasksRow {...row} />
+      <NoticesRow {...row} />
+    </ul>
+  )
+}
