@@ -48,7 +48,10 @@ export const seatingSettings = z.object({
   /** Empty rows between two zones, if the hall is large enough. */
   gapRows: z.number().int().min(0).max(20).default(1),
   /** Zones from front to back. */
-  zones: z.array(category).max(6).default(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "PRESS", "STAFF"]),
+  zones: z
+    .array(category)
+    .max(CATEGORIES.length)
+    .default(["SPEAKER", "DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "PRESS", "STAFF"]),
   /** Zones placed in the rear sections (upstairs) even if the first section has room. */
   upstairs: z.array(category).max(6).default([]),
 })
@@ -56,7 +59,7 @@ export type SeatingSettings = z.output<typeof seatingSettings>
 
 /** The settings of the event that affect seating. */
 export type SeatingCustoms = Pick<EventSettings, "evenRule" | "twoPersonRule" | "strokeRule" | "strokeTie"> &
-  Partial<Pick<EventSettings, "strokeOverrides" | "sortAs" | "term" | "sessionOfTerm" | "sessionsInTerm">>
+  Partial<Pick<EventSettings, "eventType" | "strokeOverrides" | "sortAs" | "term" | "sessionOfTerm" | "sessionsInTerm">>
 
 export type SeatTaken = { seatId: string; participationId: string }
 export type SeatGiven = SeatTaken & { reason: SeatReason }

@@ -6,6 +6,7 @@ import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { useAssembly } from "@/components/core/events/assembly"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { fieldLabel } from "@/lib/core/people/rules/field-label"
+import { fieldText } from "@/lib/core/people/rules/field-text"
 import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people/schema"
 import { FIELD_NAMES, type FieldName, fieldOf, NEEDS_FIELDS } from "@/lib/core/people/schema/fields"
@@ -48,7 +49,7 @@ export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Pr
         if (field === "unit")
           return <UnitPicker key={field} {...common(field)} onChange={(unit) => change(field, unit)} />
         const Line = field === "name" && isNew ? NewNameField : TextField
-        return isChosen(field) ? (
+        return isChosen(field, assembly) ? (
           <SelectField key={field} {...common(field)}>
             <FieldChoices field={field} value={common(field).value} groups={groups} />
           </SelectField>
@@ -56,6 +57,7 @@ export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Pr
           <Line
             key={field}
             {...common(field)}
+            value={field === "diet" ? fieldText(field, draft.diet, t) : common(field).value}
             maxLength={limit}
             inputMode={kind === "number" ? "numeric" : keyboard}
             required={field === "name"}

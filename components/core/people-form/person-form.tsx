@@ -9,7 +9,7 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
-import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
+import { type Draft, draftOf, sentOf, type Typed, withTyped } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -42,7 +42,7 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
     done: ({ removed }) => t("remove.done", { count: removed }),
     onDone: () => router.push(list),
   })
-  const change = (field: keyof Draft, typed: Typed) => setDraft((now) => ({ ...now, [field]: typed }))
+  const change = (field: keyof Draft, typed: Typed) => setDraft((now) => withTyped(now, field, typed))
   const submit = async (another: boolean) => {
     // A unit that is typed but not chosen would be lost.
     if (form.current?.querySelector<HTMLInputElement>("[data-picker] input:invalid")?.reportValidity() === false) return
@@ -69,13 +69,16 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
       className="flex max-w-4xl flex-col gap-4"
     >
       <Panel title={t("form.person")} aside={t("form.personLead")} padded>
-        <PersonFields fields={FORM_PARTS.person} {...part} />
+        <PersonFields fields={fieldsShown(FORM_PARTS.person, assembly, inUse)} {...part} />
       </Panel>
       <Panel title={t("form.role")} padded>
         <PersonFields fields={fieldsShown(FORM_PARTS.role, assembly, inUse)} {...part} />
       </Panel>
       <Panel title={t("form.needs")} padded>
-        <PersonFields fields={FORM_PARTS.needs} {...part} />
+        <PersonFields
+          fields={fieldsShown(FORM_PARTS.needs, assembly, person?.accessNeeds ? ["accessNeeds"] : [])}
+          {...part}
+        />
       </Panel>
       <div className="flex flex-wrap gap-2">
         <Button type="submit" tone="primary" busy={saving.busy}>

@@ -70,7 +70,7 @@ export function BulkDialog({ count, open, busy, groups, inUse, onClose, onSave }
                   setTicked(event.target.checked ? [...ticked, field] : ticked.filter((other) => other !== field))
                 }
               />
-              {isChosen(field) ? (
+              {isChosen(field, assembly) ? (
                 <select {...control}>
                   <FieldChoices field={field} value={value} groups={groups} />
                 </select>

@@ -1,6 +1,8 @@
 import type { Translator } from "next-intl"
 import type { ReactNode } from "react"
-import { fieldText } from "@/lib/core/people/rules/field-text"
+import { useAssembly } from "@/components/core/events/assembly"
+import { categoryLabel } from "@/lib/core/people/rules/categories"
+import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { RosterRow } from "@/lib/core/people/schema"
 
@@ -9,13 +11,12 @@ type Words = Translator<"people">
 
 /** A short text for the needs of a person. */
 export function needsText(row: RosterRow, t: Words): ReactNode {
-  const words = [
-    fieldText("diet", row.diet, t),
-    row.wheelchair ? t("need.wheelchair") : "",
-    row.nearExit ? t("need.nearExit") : "",
-    row.companions > 0 ? t("need.companions", { count: row.companions }) : "",
-  ].filter(Boolean)
+  const words = Object.values(describeNeeds(row, t)).filter(Boolean)
   return <span title={row.remark || undefined}>{words.length > 0 ? words.join(" · ") : row.remark}</span>
+}
+
+function CategoryText({ row, t }: { row: RosterRow; t: Words }): ReactNode {
+  return categoryLabel(row.category, useAssembly(), t)
 }
 
 /** The content of a cell that is not being edited. */
@@ -38,7 +39,7 @@ export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactN
         </>
       )
     case "category":
-      return t(`category.${row.category}`)
+      return <CategoryText row={row} t={t} />
     case "rank":
       return row.rank
     case "needs":

@@ -5,9 +5,10 @@ import type { ReactNode } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { NEED_FILTERS } from "@/lib/core/people/rules/roster-view"
-import { CATEGORIES, type GroupRow } from "@/lib/core/people/schema"
+import type { GroupRow } from "@/lib/core/people/schema"
 import { type RosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
 import type { useView } from "./use-view"
 
@@ -20,6 +21,8 @@ type Props = {
   found: number
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
+  /** The categories that somebody has. */
+  categories: readonly string[]
   personal: boolean
   mayExport: boolean
   /** Tools for the whole list. */
@@ -27,7 +30,18 @@ type Props = {
 }
 
 /** The filter of the list, as a form that also works without scripts, and the export of the current view. */
-export function FilterBar({ base, view, address, groups, found, inUse, personal, mayExport, children }: Props) {
+export function FilterBar({
+  base,
+  view,
+  address,
+  groups,
+  found,
+  inUse,
+  categories,
+  personal,
+  mayExport,
+  children,
+}: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const hasPresidium = fieldsShown(["presidiumDuty"], assembly, inUse).length > 0
@@ -63,9 +77,9 @@ export function FilterBar({ base, view, address, groups, found, inUse, personal,
         defaultValue={view.search}
       />
       <Choice name="category" label={t("filter.category")} value={view.category} any={t("filter.allCategories")}>
-        {CATEGORIES.map((category) => (
+        {offeredCategories(assembly, categories).map((category) => (
           <option key={category} value={category}>
-            {t(`category.${category}`)}
+            {categoryLabel(category, assembly, t)}
           </option>
         ))}
       </Choice>

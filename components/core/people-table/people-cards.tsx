@@ -1,7 +1,9 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Link } from "@/components/ui/link"
+import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { RosterRow } from "@/lib/core/people/schema"
@@ -23,6 +25,7 @@ type Props = {
 /** The list on phones, with two lines per person. */
 export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const rows = table.getRowModel().rows.map(({ original }) => original)
   return (
     <ul className="m-0 list-none p-0" aria-label={t("table.label")}>
@@ -47,7 +50,7 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
                     {row.displayName}
                   </Link>
                   <span className="text-[14px] text-ink-2">
-                    {[t(`category.${row.category}`), row.groupShortName, row.duty, row.presidiumDuty]
+                    {[categoryLabel(row.category, assembly, t), row.groupShortName, row.duty, row.presidiumDuty]
                       .filter(Boolean)
                       .join(" · ")}
                   </span>

@@ -68,6 +68,7 @@ export function PeopleTable(props: Props) {
   return (
     <Panel>
       <FilterBar
+        categories={Object.keys(list.categories)}
         {...{ base, view, address, groups, mayExport }}
         found={list.found}
         inUse={list.columns}

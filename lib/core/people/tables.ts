@@ -54,6 +54,7 @@ export const peopleTables = {
       executiveGroup: label(),
       listNumber: whole,
       diet: personal(),
+      accessNeeds: personal(),
       wheelchair: personal(flag.schema),
       nearExit: personal(flag.schema),
       companions: personal(whole.schema),

@@ -1,7 +1,16 @@
 import { ROLE_HEADINGS } from "@/lib/core/people/rules/import/columns"
 import { type PeopleList, peopleList } from "@/lib/core/people/rules/import/list"
 
-const OF_EVENTS = ["presidiumDuty", "executiveGroup", "diet", "wheelchair", "nearExit", "companions", "remark"] as const
+const OF_EVENTS = [
+  "presidiumDuty",
+  "executiveGroup",
+  "diet",
+  "accessNeeds",
+  "wheelchair",
+  "nearExit",
+  "companions",
+  "remark",
+] as const
 const ROLE = /^(?:副?(?:主任(?:委员)?|组长|秘书长)|委员|成员|组员|召集人)(?:$|[（(])/u
 
 const words = "directory.columns"

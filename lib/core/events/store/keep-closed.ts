@@ -16,7 +16,7 @@ const closedMeetings = (tx: Tx, eventId: string): Promise<ClosedMeeting[]> => tx
       WHERE s."meetingId" = m.id ORDER BY 1),
     ARRAY(SELECT (a.title, a.minutes, a.speaker) FROM "AgendaItem" a WHERE a."meetingId" = m.id ORDER BY a.position),
     ARRAY(SELECT (p.id, p.category) FROM "Participation" p WHERE e.kind = 'meeting' AND p."eventId" = e.id
-      AND p.category IN ('DEPUTY', 'OBSERVER', 'INVITED') AND p."standsForId" IS NULL ORDER BY p.id))::text) AS facts
+      AND p.category IN ('DEPUTY', 'OBSERVER', 'INVITED', 'SPEAKER') AND p."standsForId" IS NULL ORDER BY p.id))::text) AS facts
   FROM "MeetingState" state JOIN "Meeting" m ON m.id = state."meetingId" JOIN "Event" e ON e.id = m."eventId"
   WHERE state."eventId" = ${eventId} AND state.phase = 'closed' ORDER BY m."startsAt", m.id`
 

@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { FieldName } from "../schema/fields"
 
 /** A field, or a column of the list. */
@@ -17,10 +17,19 @@ export const labelOutsideCongress = (field: Labelled, assembly: Assembly, t: Wor
 export const fieldLabel = (field: Labelled, assembly: Assembly, t: Words): string =>
   labelOutsideCongress(field, assembly, t) ?? t(`fields.${field}`)
 
-/** Outside a congress, the fields of the presidium show only if they are `inUse`: somebody in the event has a value. */
-export const fieldsShown = <Field extends string>(
+/**
+ * The fields that this kind of event shows. Those of the presidium outside a congress, and written access needs inside one, show
+ * only if they are `inUse`: somebody has a value.
+ */
+export function fieldsShown<Field extends string>(
   fields: readonly Field[],
   assembly: Assembly,
   inUse: readonly string[],
-): Field[] =>
-  fields.filter((field) => assembly === "congress" || !OF_PRESIDIUM.includes(field) || inUse.includes(field))
+): Field[] {
+  const { hasPresidium, recordsEthnicity, followsCongressRules } = ASSEMBLIES[assembly]
+  return fields.filter((field) => {
+    if (field === "sex" || field === "ethnicity") return recordsEthnicity
+    if (inUse.includes(field)) return true
+    return field === "accessNeeds" ? !followsCongressRules : hasPresidium || !OF_PRESIDIUM.includes(field)
+  })
+}

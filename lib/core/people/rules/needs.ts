@@ -2,6 +2,10 @@ import type { DIETS } from "../schema/fields"
 
 export type Needs = { diet: (typeof DIETS)[number]; wheelchair: boolean; nearExit: boolean; companions: number }
 
+/** "No wheelchair needed" and "wheelchair not required". A negation ends with its clause. */
+const NEGATED =
+  /\b\w{1,20}(?: access)?(?:: ?no\b(?! \w)| (?:is )?not (?:needed|required))|(?:\b(?:no|not|non|never)|(?:do|does|is)n['’]t)\b(?:(?! - | but )[^,;.()–—])*/gi
+
 const NUMERALS = "一二三四五六七八九"
 
 function companionsIn(text: string): number {
@@ -19,11 +23,25 @@ function companionsIn(text: string): number {
  * not count.
  */
 export function needsFrom(remark: string): Needs {
-  const text = remark.normalize("NFKC").replace(/(?:无需|不需要?|不用|无)[^,，;；。、]*/g, "")
+  const text = remark
+    .normalize("NFKC")
+    .replace(/(?:无需|不需要?|不用|无)[^,，;；。、]*/g, "")
+    .replace(NEGATED, "")
   return {
-    diet: /清真|回民灶|回民餐/.test(text) ? "halal" : /素食|吃素|素餐/.test(text) ? "vegetarian" : "",
-    wheelchair: /轮椅/.test(text),
-    nearExit: /行动不便|腿脚不便|(?:靠近?|临近|近)\s*(?:安全)?(?:出入口|出口|门)/.test(text),
+    diet: /清真|回民灶|回民餐|\bhalal\b/i.test(text)
+      ? "halal"
+      : /素食|吃素|素餐|\bvegetarian\b/i.test(text)
+        ? "vegetarian"
+        : "",
+    wheelchair: /轮椅|wheel ?chair|power ?chair|mobility scooter/i.test(text),
+    nearExit:
+      /行动不便|腿脚不便|(?:靠近?|临近|近)\s*(?:安全)?(?:出入口|出口|门)|(?:near|close to) (?:an? |the )?(?:exit|door)|(?:limited|reduced) mobility|step[- ]free|crutches/i.test(
+        text,
+      ),
     companions: Math.min(9, companionsIn(text)),
   }
 }
+
+/** A diet as it is stored: its code if the text says nothing else, and otherwise the text as written. */
+export const storedDiet = (text: string): string =>
+  /^(?:halal|vegetarian|清真餐?|回民[灶餐]|素[食餐]|吃素)$/i.test(text) ? needsFrom(text).diet : text

@@ -2,7 +2,8 @@ import type { Translator } from "next-intl"
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { RosterPerson } from "../schema"
-import { type FieldName, fieldOf, LISTED_FIELDS } from "../schema/fields"
+import { CATEGORIES, type FieldName, fieldOf, LISTED_FIELDS } from "../schema/fields"
+import { categoryLabel } from "./categories"
 import { fieldLabel, fieldsShown } from "./field-label"
 import { fieldText } from "./field-text"
 
@@ -16,9 +17,12 @@ export function rosterSheet(
   t: Translator<"people">,
   { assembly, inUse }: Headed,
 ) {
-  const fields = fieldsShown(LISTED_FIELDS, assembly, inUse).filter((name) => personal || fieldOf(name).open)
+  const used = rows.some(({ accessNeeds }) => accessNeeds) ? [...inUse, "accessNeeds"] : inUse
+  const fields = fieldsShown(LISTED_FIELDS, assembly, used).filter((name) => personal || fieldOf(name).open)
   // A few choices repeat in thousands of rows.
-  const known = new Map<string, string>()
+  const known = new Map<string, string>(
+    CATEGORIES.map((category) => [`category ${category}`, categoryLabel(category, assembly, t)]),
+  )
   const textOf = (name: FieldName, value: RosterPerson[FieldName]): string => {
     if (!fieldOf(name).coded) return fieldText(name, value, t)
     const key = `${name} ${value}`

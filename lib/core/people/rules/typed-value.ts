@@ -1,5 +1,6 @@
 import { inputOf, type ParticipantInput, type RosterRow } from "../schema"
 import { BLANK_PERSON, FIELD_NAMES, type FieldName, fieldOf } from "../schema/fields"
+import { needsFrom } from "./needs"
 
 /** The value of a form control: a tick, or text. */
 export type Typed = string | boolean
@@ -27,3 +28,13 @@ export const draftOf = (row: RosterRow | null): Draft =>
 /** The draft as sent to the server, where `participantInput` checks it. */
 export const sentOf = (draft: Draft): Record<string, unknown> =>
   Object.fromEntries(FIELD_NAMES.map((field) => [inputOf(field), readTyped(field, draft[inputOf(field)])]))
+
+/** The draft after one control has changed. The ticks that seating reads follow the written access needs, unless set by hand. */
+export function withTyped(draft: Draft, field: keyof Draft, typed: Typed): Draft {
+  const next: Draft = { ...draft, [field]: typed }
+  if (field !== "accessNeeds") return next
+  const before = needsFrom(String(draft.accessNeeds))
+  const after = needsFrom(String(typed))
+  for (const tick of ["wheelchair", "nearExit"] as const) if (draft[tick] === before[tick]) next[tick] = after[tick]
+  return next
+}

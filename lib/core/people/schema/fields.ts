@@ -1,6 +1,6 @@
 import { z } from "zod"
 
-export const CATEGORIES = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const
+export const CATEGORIES = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS", "SPEAKER"] as const
 export const SEXES = ["MALE", "FEMALE"] as const
 const PRESIDIUM_DUTIES = ["", "常务主席", "成员", "秘书长"] as const
 export const EXECUTIVE_GROUPS = ["", "一", "二", "三", "四", "五", "六"] as const
@@ -8,6 +8,7 @@ export const DIETS = ["", "halal", "vegetarian"] as const
 
 export const NAME_LIMIT = 50
 const TEXT_LIMIT = 200
+const NEEDS_LIMIT = 1000
 
 type Field = {
   /**
@@ -110,7 +111,7 @@ export const FIELDS = {
     planned: true,
     width: 22,
   },
-  /** Digits only. */
+  /** As `normalisePhone` returns it. */
   phone: {
     ...line(40),
     owner: "person",
@@ -168,7 +169,9 @@ export const FIELDS = {
     width: 12,
   },
   /** A code, or free text. */
-  diet: { ...line(20), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },
+  diet: { ...line(NEEDS_LIMIT), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },
+  /** As the person wrote them. Seating reads the two ticks below. */
+  accessNeeds: { ...line(NEEDS_LIMIT), owner: "participation", width: 24 },
   wheelchair: { ...tick, owner: "participation", planned: true, width: 8 },
   nearExit: { ...tick, owner: "participation", planned: true, width: 10 },
   companions: { ...number(0, 9), owner: "participation", planned: true, width: 8 },

@@ -13,7 +13,7 @@ export const frozenPersonV1 = z.object({
   ethnicity: z.string(),
   unit: z.string(),
   post: z.string(),
-  category: z.enum(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"]),
+  category: z.enum(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS", "SPEAKER"]),
   groupId: z.string().nullable(),
   groupName: z.string(),
   groupShortName: z.string(),

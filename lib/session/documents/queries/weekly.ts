@@ -109,7 +109,7 @@ type Touching = { startsAt: { lt: Date }; endsAt: { gt: Date } }
 async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings">): Promise<WeeklyItem[]> {
   if (isLinkHolder(actor) || (actor.kind === "user" && isOfficer(actor.role))) return []
   const participations = {
-    where: { category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
+    where: { category: { in: ["DEPUTY", "SPEAKER", "OBSERVER", "INVITED"] }, standsForId: null },
     orderBy: [{ rank: "asc" }, { id: "asc" }],
     select: { person: { select: { name: true } } },
   } satisfies Prisma.Event$participationsArgs

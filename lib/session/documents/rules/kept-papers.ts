@@ -3,7 +3,7 @@ import type { ReportBlock } from "../schema/report"
 import { assemblyOn, categoryWords, type Paper } from "./paper"
 import { reportTable } from "./report"
 
-const LISTED = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR"] as const
+const LISTED = ["DEPUTY", "SPEAKER", "OBSERVER", "INVITED", "AUDITOR"] as const
 
 /** Those who stand on the list that is kept for good. Staff and press do not. */
 export const listedForGood = (people: Paper["plan"]["people"]) =>

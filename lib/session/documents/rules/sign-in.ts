@@ -86,7 +86,7 @@ export function signInDocument(
         expected.filter((person) => person.groupId === group.id),
       ),
     ),
-    ...(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>
+    ...(["DEPUTY", "SPEAKER", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>
       sheetOf(
         categoryWords(paper, category),
         expected.filter((person) => person.category === category && !grouped(person)),

@@ -141,7 +141,7 @@ export function newcomer(
   own: Pick<Participant, "name" | "post" | "category">,
   fellow: Participant | undefined,
 ): Participant {
-  const { phone: _p, email: _e, diet: _d, remark: _r, ...blank } = BLANK_PERSON
+  const { phone: _p, email: _e, diet: _d, accessNeeds: _a, remark: _r, ...blank } = BLANK_PERSON
   return {
     ...blank,
     ...own,

@@ -63,7 +63,7 @@ export async function meetingListPage(
   const [people, versions, unreached, running] = await Promise.all([
     db().participation.groupBy({
       by: ["eventId"],
-      where: { eventId, category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
+      where: { eventId, category: { in: ["DEPUTY", "SPEAKER", "OBSERVER", "INVITED"] }, standsForId: null },
       _count: true,
     }),
     db().planVersion.findMany({ where: { eventId }, select: { eventId: true, status: true } }),

@@ -1,12 +1,13 @@
 import { POST, usualOrder } from "@/lib/core/names/rules/behind"
 import { compatibilityIdeographs, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { enumerated, phrases } from "@/lib/kernel/listed"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { type Cell, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { NAME_LIMIT, type Sex } from "../../schema"
-import { DIETS, type FieldName, fieldOf } from "../../schema/fields"
-import { needsFrom } from "../needs"
+import { FIELDS, type FieldName } from "../../schema/fields"
+import { needsFrom, storedDiet } from "../needs"
 
 /** Collects the problems of a row by cell. */
 export type Complain = (
@@ -109,14 +110,27 @@ export function readPresidiumDuty(text: string, complain: Complain): string {
 
 const NO_DIET = /^(?:没有?|无|否|正常|普通|均可|都可以?|不限|无?忌口|none)(?:任何|特殊|饮食)*(?:忌口|禁忌|要求|需求)?$/
 
-/** 清真┋不吃辣, as questionnaires join several answers → halal; 海鲜过敏 stays as written. What finds no room is named. */
+const NO_NEED =
+  /^(?:[-–—/]+|\d+|n\/?a|nil|nothing|none|no(?: (?:special|dietary|access))*(?: (?:requirements?|restrictions?|needs))?)\.?$/i
+
+/** A need as written. "None" and the like are no need. */
+export function readNeed(text: string, complain: Complain): string {
+  const { limit } = FIELDS.accessNeeds
+  if (text.length > limit) complain(null, "too_long", "error", { limit })
+  return NO_NEED.test(text) || NO_DIET.test(text) ? "" : text
+}
+
+/**
+ * A diet as written. A congress's kitchens count by code, so there a Chinese answer that names one (清真┋不吃辣) gives that code,
+ * and the rest is reported.
+ */
 export function readDiet(text: string, complain: Complain): string {
+  if (!isCongressOffice() || !/\p{Script=Han}/u.test(text)) return storedDiet(readNeed(text, complain))
   const parts = text.split(/[┋|,，、;；/\s]+/).filter((part) => part !== "" && !NO_DIET.test(part))
-  const diet = DIETS.find((code) => code === text.toLowerCase()) ?? needsFrom(text).diet
-  const others = enumerated(parts.filter((part) => needsFrom(part).diet === "" && part.toLowerCase() !== diet))
-  const fits = diet === "" && others.length <= (fieldOf("diet").limit ?? 0) && !/^\d*$/.test(others)
-  if (others !== "" && !fits) complain("diet", "diet_unread", "warning", { value: others.slice(0, 60) })
-  return fits ? others : diet
+  const { diet } = needsFrom(text)
+  const others = enumerated(parts.filter((part) => needsFrom(part).diet === ""))
+  if (diet !== "" && others !== "") complain("diet", "diet_unread", "warning", { value: others.slice(0, 60) })
+  return diet || readNeed(others, complain)
 }
 
 const GROUP_NUMERALS = "一二三四五六"

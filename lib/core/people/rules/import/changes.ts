@@ -45,7 +45,9 @@ export function changesOf(
       .filter((change) => !isByHand(person, imported, change.field) || isTaken(change))
   const ofRemark = NEEDS.filter((field) => given.has(field) && !row.hasColumn(field))
   const changes = differing([...given].filter((field) => field !== "listNumber" && !ofRemark.includes(field)))
-  return changes.some(({ field }) => field === "remark") ? [...changes, ...differing(ofRemark)] : changes
+  return changes.some(({ field }) => field === "remark" || field === "accessNeeds")
+    ? [...changes, ...differing(ofRemark)]
+    : changes
 }
 
 /** Whether the file's value replaces one that was entered by hand. `words`: as the list declares it. */

@@ -4,8 +4,10 @@ import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
+import { clauses } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { FIELDS, type FieldName } from "../../schema/fields"
-import { readDiet, readEmail, readExecutiveGroup, readPresidiumDuty, readRank } from "./cells"
+import { readDiet, readEmail, readExecutiveGroup, readNeed, readPresidiumDuty, readRank } from "./cells"
 import {
   category,
   group,
@@ -41,6 +43,8 @@ const spaced = (kind: Kind<string>): Kind<string> => ({
   read: (at) => kind.read({ ...at, text: at.text.replace(/\s+/g, " ") }),
 })
 const posts = perName(closedUp(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) })), true)
+
+const joinNeeds = (first: string, second: string): string => clauses([...new Set([first, second])], officeLocale())
 
 export const OFFICE_PHONE_HEADINGS =
   "办公电话|办电|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline"
@@ -130,8 +134,17 @@ export const PEOPLE_COLUMNS = {
     kind: readBy("一 to 六", readExecutiveGroup),
   },
   diet: {
-    headings: "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements",
-    kind: readBy("清真, 素食, or a few words", readDiet),
+    headings:
+      "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",
+    kind: { ...readBy("any text", readDiet), join: joinNeeds },
+    several: true,
+  },
+  accessNeeds: {
+    headings:
+      "无障碍需求|Access needs|Access requirements|Accessibility|Accessibility needs|Accessibility requirements|Mobility needs|Special assistance|Reasonable adjustments",
+    fallback: "Access|Mobility|Special needs",
+    kind: { ...readBy("any text", readNeed), join: joinNeeds },
+    several: true,
   },
   wheelchair: { headings: "轮椅|是否需要轮椅|Wheelchair", kind: tick("needed") },
   nearExit: { headings: "靠近出入口|Near an exit", kind: tick("needed") },
@@ -155,7 +168,7 @@ export const PEOPLE_COLUMNS = {
     kind: {
       ...spaced(label(FIELDS.remark.limit)),
       holds: "any text, in which needs are found",
-      join: (first: string, second: string) => `${first}；${second}`,
+      join: (first: string, second: string) => clauses([first, second], officeLocale()),
     },
     several: true,
   },

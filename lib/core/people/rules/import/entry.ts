@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { saysAway } from "@/lib/core/names/rules/behind"
@@ -6,6 +7,7 @@ import { phrases } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import { CATEGORIES, type Category, type PersonValues } from "../../schema"
 import { FIELD_NAMES, type FieldName } from "../../schema/fields"
+import { offeredCategories } from "../categories"
 import { isMasked } from "../masked-phone"
 import { needsFrom } from "../needs"
 import { categoryIn } from "./category"
@@ -32,7 +34,7 @@ export type Entry = {
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */
-type Usual = { readonly category: Category; readonly isStated?: true }
+type Usual = { readonly category: Category; readonly isStated?: true; readonly assembly?: Assembly }
 
 /** Under this heading a record keeps what stands in brackets behind its name. */
 export const BESIDE_NAME = "姓名附注"
@@ -53,6 +55,8 @@ function givenBy(row: PersonRow): Set<FieldName> {
   if (hasMasked && row.values.phone === undefined) given.delete("phone")
   if (speaksOf("unitAndPost")) given.add("post")
   if (given.has("remark")) for (const field of NEEDS) if (!isLeftOut(field)) given.add(field)
+  if (given.has("accessNeeds"))
+    for (const field of ["wheelchair", "nearExit"] as const) if (!isLeftOut(field)) given.add(field)
   if (!isLine(row)) given.add("category").add("listNumber")
   if (row.hasColumn("listNumber") && row.values.listNumber === undefined) given.delete("listNumber")
   return given
@@ -65,7 +69,10 @@ function categoryOf(row: PersonRow, usual: Usual): Category {
   const ofHeading = isOfStaff ? "STAFF" : categoryIn(values.name?.heading ?? "")
   const assumed = values.category ?? (ofHeading === "DEPUTY" ? null : ofHeading) ?? usual.category
   if (values.category || !usual.isStated) return assumed
-  const options = CATEGORIES.map((id) => ({ id, label: { word: `people.category.${id}` } }))
+  const options = offeredCategories(usual.assembly, [assumed]).map((id) => ({
+    id,
+    label: { word: `people.category.${id}` },
+  }))
   const key = `category:${row.line.place.sheet}:${assumed}`
   const answer = row.ask("category", { key, code: "category", options, assumed, lasting: [] }, values.name?.text)
   return CATEGORIES.find((category) => category === answer) ?? assumed
@@ -113,7 +120,8 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const numbers = cells.phone?.[at] ?? []
   const phone = mainPhone(numbers) ?? ""
   const remark = cells.remark ?? ""
-  const needs = needsFrom(remark)
+  const accessNeeds = cells.accessNeeds ?? ""
+  const needs = needsFrom(`${remark};${accessNeeds}`)
   const values: PersonValues = {
     post,
     duty,
@@ -130,6 +138,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     rank: cells.rank?.[at] ?? null,
     executiveGroup: cells.executiveGroup ?? "",
     diet: cells.diet || needs.diet,
+    accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
     nearExit: cells.nearExit ?? (!row.hasColumn("nearExit") && needs.nearExit),
     companions: cells.companions ?? (row.hasColumn("companions") ? 0 : needs.companions),

@@ -11,6 +11,7 @@ const CATEGORY_LOOKS: Record<Category, Pick<SeatLookOnPaper, "fill" | "line" | "
   INVITED: { fill: "#faf3de", line: "#c9b26a", ink: "#a78a2e", pattern: "bars" },
   AUDITOR: { fill: "#f4f1ea", line: "#b9b2a4", ink: "#8c867a", pattern: "dots" },
   STAFF: { fill: "#eef1ee", line: "#a9b5a9", ink: "#7d8a7d", pattern: "hatch" },
+  SPEAKER: { fill: "#efe9f7", line: "#b3a1cf", ink: "#7d63a8", pattern: "back" },
   PRESS: { fill: "#eef1f4", line: "#a9b2bb", ink: "#77828c", pattern: "back" },
 }
 

@@ -13,6 +13,7 @@ import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { rosterPersonFor } from "@/lib/core/people/queries/roster"
+import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import type { RosterRow } from "@/lib/core/people/schema"
@@ -48,7 +49,9 @@ export default async function PersonPage({ params }: { params: Params }) {
   const [feeds, access] = await Promise.all([feedLinksOf(actor, calendar), eventFor(actor, eventId)])
   const ofVisit = access !== null && isVisit(access.event)
   const isGuest = ofVisit && person.category === "INVITED"
-  const lead = [t(`category.${person.category}`), person.groupName, person.duty].filter(Boolean).join(" · ")
+  const lead = [categoryLabel(person.category, assemblyOf(event), t), person.groupName, person.duty]
+    .filter(Boolean)
+    .join(" · ")
   return (
     <>
       <PageHead
