@@ -3,11 +3,12 @@ import path from "node:path"
 import { clock } from "@/lib/platform/clock"
 import { productVersion } from "@/lib/platform/health"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { backupKey, keyAdvice } from "./backup-key"
+import { backupKey, keyAdvice, keyPlace } from "./backup-key"
 import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
 import { tryRestore } from "./backup-verify"
 import { writeBackup } from "./backup-write"
 import { refuseNeverStarted, visitDatabase } from "./database"
+import { usesExternalDatabase } from "./external-mark"
 import { type Options, options, UsageError } from "./options"
 import { hasSecret } from "./secret"
 
@@ -57,6 +58,15 @@ export async function run(argv: string[]): Promise<number> {
     if (!hadSecret && hasSecret(asked.data))
       console.error(
         `注意：${asked.data} 中原无密钥，本备份使用新生成的密钥，原有密钥无法打开。请核对 --data。\nWarning: ${asked.data} had no key, so this backup has a new one, and your installation's key will not open it. Check --data.`,
+      )
+    else if (
+      !database.embedded &&
+      !usesExternalDatabase(asked.data) &&
+      about.key !== null &&
+      keyPlace(asked).startsWith(asked.data)
+    )
+      console.log(
+        `注意：未发现以 ${asked.data} 启动过该数据库。请核对 --data。\nWarning: this database is not known to have been started with ${asked.data}. Check --data.`,
       )
     return 0
   } finally {

@@ -11,7 +11,7 @@ import { keyFingerprint, keyPlace } from "./backup-key"
 import { isBuilt, isGenerated } from "./build"
 import { type OpenDatabase, onDatabase, visitDatabase } from "./database"
 import { accounts } from "./doctor/accounts"
-import { bad, type Finding, failure, fine, note } from "./doctor/finding"
+import { bad, type Finding, failure, fine, note, warning } from "./doctor/finding"
 import { checkNodeVersion } from "./doctor/node-version"
 import { checkPrinting } from "./doctor/printing"
 import { signIn } from "./doctor/sign-in"
@@ -98,6 +98,14 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
       findings.push(
         bad(`升级未完成：${enumerated(failed)}`, "an upgrade did not finish; restore the backup made before it"),
       )
+    if (applied.length === 0)
+      return [
+        ...findings,
+        warning(
+          "该数据库中没有会务的数据。曾经启动过的，请核对 --data 和 DATABASE_URL",
+          "this database is empty: unless this is before the first start, check --data and DATABASE_URL",
+        ),
+      ]
     if (missing.length > 0)
       return [...findings, note(`待升级：${enumerated(missing)}`, "the next start upgrades the database")]
     findings.push(fine(`数据库结构 ${applied.at(-1)}`, "schema up to date"))

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs"
 import path from "node:path"
 import { parseArgs } from "node:util"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
@@ -57,9 +58,24 @@ function dataDirectory(asked: string): string {
   )
 }
 
+/** Without quotes, the shell splits `--data 会议 数据` in two, and a command would work on a new, empty directory. */
+function refuseSplitPath(argv: readonly string[]): void {
+  const words = argv.includes("--data") ? argv.slice(argv.indexOf("--data") + 1) : []
+  const meant = words
+    .slice(1)
+    .map((_, at) => words.slice(0, at + 2).join(" "))
+    .find((joined) => existsSync(joined))
+  if (meant)
+    throw new UsageError(
+      `含空格的路径请加引号：--data "${meant}"`,
+      `Put paths with spaces in quotes: --data "${meant}"`,
+    )
+}
+
 /** Options every command understands; the data directory defaults to HUIWU_DATA, then `fallback`. */
 export function options(argv: string[], fallback = "data"): Options {
   const { values, positionals } = read(argv)
+  refuseSplitPath(argv)
   const port = Number(values.port ?? process.env.PORT ?? 3000)
   if (!Number.isInteger(port) || port < 1 || port > 65535) {
     throw new UsageError(`端口应为 1 至 65535 的整数。`, "The port must be a whole number from 1 to 65535.")
