@@ -6,7 +6,8 @@ import type { LoopNews } from "./arrange/loop"
 import { readProblem } from "./arrange/problem-file"
 import { planJson, planLines, troubleLines } from "./arrange/report"
 import { runSearch } from "./arrange/run-search"
-import { InputError, inputSentence, localeOf } from "./input-error"
+import { InputError, inputSentence } from "./input-error"
+import { localeOf } from "./language"
 
 const asked = z.object({
   seconds: z.coerce.number().positive().max(3600).default(5),

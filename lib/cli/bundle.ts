@@ -56,7 +56,7 @@ export async function run(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
     allowPositionals: true,
-    options: { folder: { type: "string" }, sbom: { type: "string" } },
+    options: { folder: { type: "string" }, sbom: { type: "string" }, lang: { type: "string" } },
   })
   const root = productRoot()
   needsSources()

@@ -16,7 +16,8 @@ import { readAs, readAsText } from "./conflicts/read-as"
 import { meetingsWithin, readPlan } from "./conflicts/read-plan"
 import { severityInJson } from "./earlier-values"
 import { sayAsides } from "./files/asides"
-import { InputError, inputSentence, localeOf } from "./input-error"
+import { InputError, inputSentence } from "./input-error"
+import { localeOf } from "./language"
 
 /** Other rooms and times are sought for so many conflicts, the earliest first. */
 export const MOST_ADVISED = 1000

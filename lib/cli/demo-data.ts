@@ -6,7 +6,7 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { derivedKey } from "@/lib/platform/secret"
-import { DEMO_ACCOUNTS } from "./demo/accounts"
+import { DEMO_ACCOUNTS, type DemoAccount } from "./demo/accounts"
 
 export type DemoAccess = {
   readonly accounts: readonly { readonly loginName: string; readonly password: string; readonly role: string }[]
@@ -15,14 +15,14 @@ export type DemoAccess = {
 }
 
 /** A password that differs for every installation, without characters that are easily misread. */
-function demoPassword(loginName: string): string {
+export function demoPassword(loginName: string): string {
   const letters = "abcdefghjkmnpqrstuvwxyz23456789"
   const bytes = createHmac("sha256", derivedKey("demo-accounts")).update(loginName).digest()
   const text = [...bytes.subarray(0, 12)].map((byte) => letters[byte % letters.length]).join("")
   return `${text.slice(0, 4)}-${text.slice(4, 8)}-${text.slice(8)}`
 }
 
-async function demoUser(account: (typeof DEMO_ACCOUNTS)[number]): Promise<UserActor> {
+export async function demoUser(account: DemoAccount): Promise<UserActor> {
   const { loginName, displayName, role } = account
   const known = await db().user.findUnique({ where: { loginName } })
   const row =

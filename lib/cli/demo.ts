@@ -2,30 +2,31 @@ import path from "node:path"
 import { productRoot } from "@/lib/platform/root"
 import { runApart } from "./apart"
 import { build, generate, isStale } from "./build"
+import { DEMOS, type Demo } from "./demo/accounts"
 import { openDemoDatabase } from "./demo/database"
 import type { DemoAccess } from "./demo-data"
+import { localeOf } from "./language"
 import { type Launch, launch } from "./launch"
 import { isInPackages, options } from "./options"
 import { sessionSecret } from "./secret"
 import { publicAddress } from "./serve"
 
-function welcome(access: DemoAccess, address: string): string {
+function welcome(demo: Demo, access: DemoAccess, address: string): string {
   const accounts = access.accounts.map(({ loginName, password, role }) => `  ${loginName} / ${password}   ${role}`)
-  const link = access.delegateLink
-    ? ["", "一位代表的专属链接 One delegate's own page:", `  ${address}${access.delegateLink}`]
-    : []
-  return ["", "登录 Sign in:", ...accounts, ...link, ""].join("\n")
+  const link = access.delegateLink ? ["", demo.linkLabel, `  ${address}${access.delegateLink}`] : []
+  return ["", demo.signInLabel, ...accounts, ...link, ""].join("\n")
 }
 
 /** `development`: the settings of a server with hot reload, which then takes the place of the built one. */
 export async function run(argv: string[], development?: Launch["extra"]): Promise<number> {
-  const asked = options(argv, path.join(isInPackages(productRoot()) ? "." : productRoot(), "data/demo"))
+  const demo = DEMOS[localeOf(argv)]
+  const asked = options(argv, path.join(isInPackages(productRoot()) ? "." : productRoot(), demo.folder))
   generate()
   const address = publicAddress(asked)
   return launch({
     ...asked,
     mode: development ? "dev" : "start",
-    openDatabase: openDemoDatabase,
+    openDatabase: (data) => openDemoDatabase(data, demo),
     // Today then says what to try.
     extra: { ...development, HUIWU_DEMO: "1" },
     prepare: async (databaseUrl, stopped) => {
@@ -37,10 +38,10 @@ export async function run(argv: string[], development?: Launch["extra"]): Promis
       const end = (): void => over.abort()
       stopped.addEventListener("abort", end)
       const [access] = await Promise.all([
-        runApart<DemoAccess>("lib/cli/demo/load", "loadOffice", [databaseUrl, asked.data], over.signal),
+        runApart<DemoAccess>("lib/cli/demo/load", demo.loader, [databaseUrl, asked.data], over.signal),
         !development && isStale() && build(over.signal),
       ]).finally(end)
-      return welcome(access, address)
+      return welcome(demo, access, address)
     },
   })
 }

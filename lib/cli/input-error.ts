@@ -1,5 +1,5 @@
 import type { MessageKey } from "next-intl"
-import { DEFAULT_LOCALE, LOCALES, type Locale } from "@/lib/kernel/locale"
+import type { Locale } from "@/lib/kernel/locale"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { messageOfData, messageWith, type PlainValue, plainValues } from "@/lib/kernel/sentence"
 import { wordsFor } from "@/lib/platform/messages"
@@ -47,8 +47,3 @@ export const sayInputError =
     console.error(inputSentence(error, locale))
     return 2
   }
-
-/** Reads `--lang` before all other options, so that errors in them are reported in the right language. */
-export const localeOf = (argv: readonly string[]): Locale =>
-  LOCALES.find((locale) => argv.includes(`--lang=${locale}`) || argv[argv.indexOf("--lang") + 1] === locale) ??
-  DEFAULT_LOCALE

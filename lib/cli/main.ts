@@ -1,4 +1,5 @@
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { normaliseLanguage } from "./language"
 import { UsageError } from "./options"
 import { describeUsage, OPTIONS } from "./usage"
 
@@ -224,7 +225,7 @@ async function printCommandHelp({ name, summary, run }: Command, argv: string[])
 }
 
 /** Runs the sub-command named by the first word. */
-export async function main(argv: readonly string[]): Promise<number> {
+async function dispatch(argv: readonly string[]): Promise<number> {
   const [name, ...rest] = argv
   if (!name || name === "help" || name === "--help" || name === "-h") {
     console.log(help())
@@ -240,8 +241,12 @@ export async function main(argv: readonly string[]): Promise<number> {
     return 2
   }
   if (rest.includes("--help") || rest.includes("-h")) return printCommandHelp(command, rest)
+  return command.run(rest)
+}
+
+export async function main(argv: readonly string[]): Promise<number> {
   try {
-    return await command.run(rest)
+    return await dispatch(normaliseLanguage(argv))
   } catch (error) {
     if (!(error instanceof LauncherError)) throw error
     console.error(error.message)

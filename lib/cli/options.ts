@@ -34,6 +34,7 @@ function read(argv: string[]) {
         host: { type: "string" },
         "tls-key": { type: "string" },
         "tls-cert": { type: "string" },
+        lang: { type: "string" },
         data: { type: "string" },
         force: { type: "boolean", default: false },
         key: { type: "string" },

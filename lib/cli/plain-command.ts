@@ -2,7 +2,8 @@ import { parseArgs } from "node:util"
 import { z } from "zod"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
-import { InputError, inputSentence, localeOf, reasonOf } from "./input-error"
+import { InputError, inputSentence, reasonOf } from "./input-error"
+import { localeOf } from "./language"
 
 type Shape = z.ZodObject<Record<string, z.ZodType>>
 

@@ -1,5 +1,6 @@
 import { wordsFor } from "@/lib/platform/messages"
-import { InputError, inputSentence, localeOf } from "./input-error"
+import { InputError, inputSentence } from "./input-error"
+import { localeOf } from "./language"
 import { findFree } from "./rooms/free"
 import { optionsOf } from "./rooms/options"
 

@@ -31,7 +31,7 @@ function read(argv: string[]): Asked {
   let values: Record<string, unknown>
   try {
     const options = { count: text, rows: text, even: text, two: text, view: text, names: flag, json: flag }
-    values = parseArgs({ args: argv, options }).values
+    values = parseArgs({ args: argv, options: { ...options, lang: { type: "string" } } }).values
   } catch (error) {
     throw bad(`参数有误：${(error as Error).message}`, (error as Error).message)
   }

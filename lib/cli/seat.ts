@@ -1,5 +1,6 @@
 import { wordsFor } from "@/lib/platform/messages"
-import { InputError, inputSentence, localeOf } from "./input-error"
+import { InputError, inputSentence } from "./input-error"
+import { localeOf } from "./language"
 
 /**
  * `huiwu seat --hall F --roster F [--rules F] [--schedule F] [--meeting ID] [--answer A] [--json] [-o F]`: seats a meeting from files.

@@ -27,6 +27,7 @@ function read(args: string[]) {
       args,
       allowPositionals: true,
       options: {
+        lang: { type: "string" },
         user: { type: "string" },
         write: { type: "boolean" },
         private: { type: "boolean" },

@@ -1,4 +1,5 @@
 import type { Locale } from "@/lib/kernel/locale"
+import { localeOf } from "./language"
 
 const SERVING = "[--port N] [--host ADDRESS] [--tls-key FILE --tls-cert FILE] [--data DIR]"
 const BACKUP_KEY = "[--key FILE | --plain]"
@@ -8,7 +9,7 @@ const ACCOUNT = "NAME [--data DIR]"
 const ARGUMENTS: Readonly<Record<string, string>> = {
   start: `${SERVING} ${BACKUP_KEY}`,
   dev: `[--demo] ${SERVING}`,
-  demo: SERVING,
+  demo: `[--language en] ${SERVING}`,
   backup: `[verify] FILE [--data DIR] ${BACKUP_KEY}`,
   restore: `FILE [--force] [--data DIR] ${BACKUP_KEY}`,
   "repair-times": "[--data DIR] [--key FILE]",
@@ -39,6 +40,7 @@ export const OPTIONS: readonly string[] = [
   "  --plain            备份不加密 backups without encryption",
   "  --key-kept         doctor：确认备份密钥已另行保管 doctor: confirm that a copy of the backups' key is kept elsewhere",
   "  --sbom FILE        bundle：仅生成软件物料清单 bundle: write only the bill of materials (CycloneDX)",
+  "  --language en      以英文输出；demo：载入英文示例 print in English; demo: load the English sample",
   "  --demo             dev：载入示例数据 dev: load the sample data",
 ]
 
@@ -66,6 +68,5 @@ export async function describeUsage(name: string, argv: string[]): Promise<strin
   const translated = TRANSLATED[name]
   if (!translated) return null
   const { wordsFor } = await import("@/lib/platform/messages")
-  const { localeOf } = await import("./input-error")
   return translated(wordsFor, localeOf(argv))
 }

@@ -1,6 +1,7 @@
 import { useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
 import { Callout } from "@/components/ui/panel"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 type Props = {
   /** Whether the reader may take the steps. Others are told as whom to sign in. */
@@ -8,15 +9,19 @@ type Props = {
   readonly sessionId: string | undefined
 }
 
+const JOBS = ["schedule", "seating", "tasks", "publish", "print", "preview"] as const
+
 /** What to try first in the office of `huiwu demo`. */
 export function DemoGuide({ organises, sessionId }: Props) {
   const t = useTranslations("today.demo")
   const session = sessionId ? `/events/${sessionId}` : "/events"
-  const steps = [
+  const congressSteps = [
     ["meeting", "/meetings/new"],
     ["seats", sessionId ? `${session}/seating` : session],
     ["change", sessionId ? `${session}/change` : session],
   ] as const
+  const jobSteps = JOBS.map((job) => [`jobs.${job}`, sessionId ? `${session}/${job}` : session] as const)
+  const steps = isCongressOffice() ? congressSteps : [["jobs.conflict", session] as const, ...jobSteps]
   return (
     <div className="mb-4">
       <Callout title={t("title")}>
@@ -33,7 +38,7 @@ export function DemoGuide({ organises, sessionId }: Props) {
                 })}
               </li>
             ))}
-            <li className="py-0.5">{t("phone")}</li>
+            {isCongressOffice() ? <li className="py-0.5">{t("phone")}</li> : null}
           </ol>
         ) : (
           t("otherAccount")

@@ -1,4 +1,5 @@
 import type { DemoAccess } from "../demo-data"
+import { loadAssembly } from "./assembly/load"
 import { loadLivingDemo } from "./living"
 import { loadWhole } from "./unfinished"
 
@@ -7,3 +8,7 @@ export const loadOffice = (databaseUrl: string, data: string): Promise<DemoAcces
   loadWhole(databaseUrl, data, () =>
     loadLivingDemo((done, all) => console.log(`正在载入示例 Loading the sample: ${done}/${all}`)),
   )
+
+/** The same for the English demo. */
+export const loadAssociation = (databaseUrl: string, data: string): Promise<DemoAccess> =>
+  loadWhole(databaseUrl, data, loadAssembly)

@@ -8,8 +8,8 @@ import { must } from "./must"
 /** The first day of the session in the sample's schedule. */
 export const SAMPLE_FIRST_DAY = "2027-01-12"
 
-export const sample = (name: string): Buffer =>
-  readFileSync(path.join(productRoot(), "prisma/sample/county-session", name))
+export const sample = (name: string, folder = "county-session"): Buffer =>
+  readFileSync(path.join(productRoot(), "prisma/sample", folder, name))
 
 /** Where a day of the sample falls when the session begins on `firstDay`. */
 export const movedDay = (day: string, firstDay: string): string =>

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest"
+import { normaliseLanguage } from "@/lib/cli/language"
+import { main } from "@/lib/cli/main"
+import { commandOf } from "@/tests/support/command"
+
+test.each([
+  ["demo --language en --port 1", "demo --port 1 --lang en"],
+  ["--language=en-GB names sort", "names sort --lang en"],
+  ["due --language zh", "due --lang zh-CN"],
+  ["due --lang en", "due --lang en"],
+])("%s is read as %s", (given, read) => {
+  expect(normaliseLanguage(given.split(" ")).join(" ")).toBe(read)
+})
+
+test("a command speaks English when asked, Chinese otherwise, and refuses an unknown language", async () => {
+  const huiwu = commandOf(main)
+  expect((await huiwu("conflicts", "missing.csv", "--language", "en")).err).toMatch(/^[A-Za-z]/)
+  expect((await huiwu("conflicts", "missing.csv")).err).toMatch(/\p{Script=Han}/u)
+  expect(await huiwu("conflicts", "--language", "fr")).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("must be one of"),
+  })
+})
