@@ -32,6 +32,10 @@ export const clauses = (parts: Parts, locale: Locale): string => written(parts).
 /** Joins the parts of one sentence: "甲，乙" / "A, B". Empty parts are left out. */
 export const phrases = (parts: Parts, locale: Locale): string => written(parts).join(markOf(locale, "，", ", "))
 
+/** A text with a remark behind it: "甲（乙）" / "A (B)". */
+export const withRemark = (text: string, remark: string, locale: Locale): string =>
+  remark === "" ? text : text + markOf(locale, `（${remark}）`, ` (${remark})`)
+
 /** What stands between a label and its value: "：" / ": ". */
 export const colonOf = (locale: Locale): string => markOf(locale, "：", ": ")
 

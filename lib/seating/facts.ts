@@ -1,6 +1,7 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { needsFrom } from "@/lib/core/people/rules/needs"
 import type { peopleTables } from "@/lib/core/people/tables"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
 import type { venueTables } from "@/lib/core/venues/tables"
@@ -81,7 +82,9 @@ function facts(
     ...dated(row, "approvedAt"),
     meetingId: meetingOf(row.planId).id,
   }))
-  const halal = new Set(rows.Participation.filter(({ diet }) => diet === "halal").map(({ id }) => id))
+  const halal = new Set(
+    rows.Participation.filter(({ diet }) => diet !== "" && needsFrom(diet).diet === "halal").map(({ id }) => id),
+  )
   return {
     seating: seatedMeetings(states, alarmsOf(situations, releases)),
     stages: stagesOf(

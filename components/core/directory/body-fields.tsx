@@ -5,7 +5,9 @@ import { useState } from "react"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { KeeperChoice } from "@/lib/core/directory/queries/body-pages"
-import { BODY_KINDS, type BodyHead } from "@/lib/core/directory/schema/body"
+import { bodyKindKey, offeredBodyKinds } from "@/lib/core/directory/rules/body-kinds"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 type Props = {
   body?: Pick<BodyHead, "name" | "kind" | "term"> & { restricted?: boolean }
@@ -23,14 +25,18 @@ export function BodyFields({ body, keepers, shares }: Props) {
       <TextField
         name="name"
         label={t("body.name")}
-        placeholder={t("body.nameExample")}
+        placeholder={isCongressOffice() ? t("body.nameExample") : undefined}
         defaultValue={body?.name}
         required
         maxLength={60}
       />
       <FieldGroup least={200}>
-        <SelectField name="kind" label={t("body.kind")} defaultValue={body?.kind ?? "standing"}>
-          {optionsFor(BODY_KINDS, (kind) => t(`kinds.${kind}`))}
+        <SelectField
+          name="kind"
+          label={t("body.kind")}
+          defaultValue={body?.kind ?? (isCongressOffice() ? "standing" : "committee")}
+        >
+          {optionsFor(offeredBodyKinds(body?.kind), (kind) => t(bodyKindKey(kind)))}
         </SelectField>
         <TextField
           name="term"

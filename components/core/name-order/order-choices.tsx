@@ -5,6 +5,7 @@ import { useTranslations } from "next-intl"
 import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField } from "@/components/ui/field"
 import { STROKE_RULES } from "@/lib/core/events/schema"
+import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import type { GroupRow } from "@/lib/core/people/schema"
 
 /** Selects the people shown, and another order for comparison. Both are stored in the URL. */
@@ -43,19 +44,21 @@ export function OrderChoices({
         ))}
         <option value="-">{t("without", { assembly })}</option>
       </SelectField>
-      <SelectField
-        label={t("compareWith")}
-        hideLabel
-        value={compare}
-        onChange={(event) => choose("compare", event.target.value)}
-      >
-        <option value="">{compare === "" ? t("compare") : t("endCompare")}</option>
-        {STROKE_RULES.filter((rule) => rule !== present).map((rule) => (
-          <option key={rule} value={rule}>
-            {t("other", { rule: t(`rules.${rule}`) })}
-          </option>
-        ))}
-      </SelectField>
+      {sortsByStrokes() && (
+        <SelectField
+          label={t("compareWith")}
+          hideLabel
+          value={compare}
+          onChange={(event) => choose("compare", event.target.value)}
+        >
+          <option value="">{compare === "" ? t("compare") : t("endCompare")}</option>
+          {STROKE_RULES.filter((rule) => rule !== present).map((rule) => (
+            <option key={rule} value={rule}>
+              {t("other", { rule: t(`rules.${rule}`) })}
+            </option>
+          ))}
+        </SelectField>
+      )}
     </>
   )
 }

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useAssembly } from "@/components/core/events/assembly"
 import { Link } from "@/components/ui/link"
+import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import { fieldLabel, labelOutsideCongress } from "@/lib/core/people/rules/field-label"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { PeopleModel } from "./features"
@@ -61,7 +62,9 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   className="font-medium text-ink-2 no-underline hover:text-ink"
                 >
                   {headOf(id)}
-                  {id === "name" && sorted ? <span className="text-[12px]">{t("table.strokes")}</span> : null}
+                  {id === "name" && sorted && sortsByStrokes() ? (
+                    <span className="text-[12px]">{t("table.strokes")}</span>
+                  ) : null}
                   <span aria-hidden="true" className="inline-block w-4 text-center">
                     {sorted ? (sorted === "desc" ? "↓" : "↑") : ""}
                   </span>

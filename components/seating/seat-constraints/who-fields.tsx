@@ -1,7 +1,7 @@
 "use client"
 
 import { Picker } from "@/components/core/directory/picker"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import { TRAITS, type Who } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
@@ -33,7 +33,7 @@ export function WhoFields({
       />
       <TickList
         legend={t("form.categories")}
-        options={CATEGORIES.map((code) => ({ value: code, label: category(code) }))}
+        options={possibleCategories().map((code) => ({ value: code, label: category(code) }))}
         value={value.categories}
         onChange={(categories) => onChange({ ...value, categories })}
       />

@@ -6,7 +6,7 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { useRefusalWords } from "@/components/ui/refusal-words"
-import { USUAL_BODY_NAMES } from "@/lib/workflows/start/rules/body-of-list"
+import { usualBodies } from "@/lib/workflows/start/rules/body-of-list"
 import { type FilePart, LIST_KINDS, type ListedBody } from "@/lib/workflows/start/schema"
 import type { DroppedFile, DroppedFiles } from "./use-dropped-files"
 
@@ -59,15 +59,13 @@ export function FileLine({
 
 type PartProps = { name: string; part: FilePart; forOffice: boolean; onChange: (part: FilePart) => void }
 
-const MEETING_BODIES = ["standing", "chairpersons", "congress"] as const
-
 /** Whose list it is: the directory's alone, the body that its heading names, or one that every office has. */
 function BodyChoice({ label, part, onChange }: { label: string } & Pick<PartProps, "part" | "onChange">) {
   const t = useTranslations("start.files")
   const [named] = useState(part.body ?? null)
-  const usual = MEETING_BODIES.filter((kind) => kind !== named?.kind).map(
-    (kind): ListedBody => ({ kind, name: USUAL_BODY_NAMES[kind], term: named?.term ?? "" }),
-  )
+  const usual = usualBodies()
+    .filter(({ kind }) => kind !== named?.kind)
+    .map((body): ListedBody => ({ ...body, term: named?.term ?? "" }))
   const bodies = named ? [named, ...usual] : usual
   return (
     <SelectField

@@ -17,7 +17,11 @@ export function routeOf(
   chosen: readonly PersonalChannel[] | null,
 ): PersonalChannel[] {
   const reaches = (kind: PersonalChannel): boolean =>
-    kind === "mail" ? email !== "" : kind === "folder" ? email + phone !== "" : /^1\d{10}$/.test(phone)
+    kind === "mail"
+      ? email !== ""
+      : kind === "folder"
+        ? email + phone !== ""
+        : /^1\d{10}$/.test(phone) || (kind === "sms" && /^\+\d+$/.test(phone))
   const route = (chosen ?? offeredChannels(open).filter((kind) => !open.get(kind)?.optIn)).filter(
     (kind) => open.has(kind) && reaches(kind),
   )

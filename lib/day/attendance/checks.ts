@@ -57,7 +57,9 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
     area: "checkIn",
     mendedAt: "notices",
     find({ plan, event: { settings }, now, day }) {
-      const deputies = plan.participants.flatMap(({ id, category }) => (category === "DEPUTY" ? id : []))
+      const deputies = plan.participants.flatMap(({ id, category, standsForId }) =>
+        category === "DEPUTY" && !standsForId ? id : [],
+      )
       const presence = presenceOfPlain(plan.said ?? [])
       return scheduledOf(plan.meetings)
         .filter((meeting) => isPlenary(meeting) && meeting.from > now)
@@ -66,10 +68,7 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
           const suspended = suspendedAt(day.mandates, fromMinutes(meeting.from))
           const members = deputies.filter((id) => !out.has(id) && !suspended.has(id))
           const count = members.length - absentOf(members, presence, heldOf(meeting)).length
-          const needed = quorumOf(
-            deputiesInOffice(settings.deputiesInOffice, deputies.length, out),
-            settings.attendance,
-          )
+          const needed = quorumOf(deputiesInOffice(settings.deputiesInOffice, deputies.length, out), settings)
           return count < needed ? { meeting, values: { count, needed } } : []
         })
     },

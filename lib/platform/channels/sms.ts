@@ -72,7 +72,7 @@ const aliyun: Send = async (client, settings, mail, longest) => {
       SignatureVersion: "1.0",
       SignatureNonce: randomUUID(),
       Timestamp: `${new Date().toISOString().slice(0, 19)}Z`,
-      PhoneNumbers: mail.to,
+      PhoneNumbers: mail.to.replace("+", ""),
       SignName: settings.sign,
       TemplateCode: template.id,
       TemplateParam: JSON.stringify(Object.fromEntries(template.values)),
@@ -112,7 +112,7 @@ const tencent: Send = async (client, settings, mail, longest) => {
   const url = settings.url || "https://sms.tencentcloudapi.com/"
   const seconds = Math.floor(Date.now() / 1000)
   const body = JSON.stringify({
-    PhoneNumberSet: [`+86${mail.to}`],
+    PhoneNumberSet: [mail.to.startsWith("+") ? mail.to : `+86${mail.to}`],
     SmsSdkAppId: settings.agent,
     SignName: settings.sign,
     TemplateId: template.id,

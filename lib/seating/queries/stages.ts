@@ -1,3 +1,4 @@
+import { needsFrom } from "@/lib/core/people/rules/needs"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { Tx } from "@/lib/platform/db"
 import type { StageFacts } from "../checks"
@@ -15,10 +16,10 @@ export async function stageFactsOf(situations: readonly SeatingSituation[], tx: 
   const eating =
     guests.length > 0
       ? await tx.participation.findMany({
-          where: { id: { in: [...new Set(guests)] }, diet: "halal" },
-          select: { id: true },
+          where: { id: { in: [...new Set(guests)] }, diet: { not: "" } },
+          select: { id: true, diet: true },
         })
       : []
-  const halal = new Set(eating.map(({ id }) => id))
+  const halal = new Set(eating.filter(({ diet }) => needsFrom(diet).diet === "halal").map(({ id }) => id))
   return stagesOf(situations, rows, halal)
 }

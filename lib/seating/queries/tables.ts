@@ -2,6 +2,7 @@ import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
+import { needsFrom } from "@/lib/core/people/rules/needs"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -9,7 +10,7 @@ import { attendingOf } from "../rules/attending"
 import { companyOf, peopleIn } from "../rules/constraints/who-where"
 import { engineInput } from "../rules/situation"
 import { tableWishes } from "../rules/tables/wishes"
-import { DIETS, type TablePerson, type TableSettings, type TableWish } from "../schema/table"
+import type { TablePerson, TableSettings, TableWish } from "../schema/table"
 import { type SeatingPage, seatingPlanFor } from "./plan"
 import { seatingSituations } from "./situation"
 
@@ -38,7 +39,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
   const { plan, hall, attendIds } = situation
   const knowsDiets = maySeePersonalData(actor, access.membership)
   const listed = knowsDiets ? await listedPeople(eventId, db(), attendIds) : []
-  const dietOf = new Map(listed.map((person) => [person.id, DIETS.find((diet) => diet === person.diet) ?? ""] as const))
+  const dietOf = new Map(listed.map((person) => [person.id, needsFrom(person.diet).diet] as const))
   const attending = attendingOf(attendIds)
   const present = situation.participants.filter((person) => attending.has(person.id))
   const company = companyOf(engineInput(situation, hall.geometry, access.event.settings, plan.settings))

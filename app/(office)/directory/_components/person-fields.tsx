@@ -5,6 +5,7 @@ import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 type Props = {
   /** Without it the fields are those of a new person. */
@@ -42,7 +43,11 @@ export function PersonFields({ person, under = "" }: Props) {
           <option value="">{words("notStated")}</option>
           {optionsFor(SEXES, (sex) => t(`sex.${sex}`))}
         </SelectField>
-        {line("ethnicity")}
+        {isCongressOffice() || person?.ethnicity ? (
+          line("ethnicity")
+        ) : (
+          <input type="hidden" name={`${under}ethnicity`} value="" />
+        )}
         {line("email")}
       </FieldGroup>
       {person ? null : <CheckField name={`${under}namesake`} label={words("person.namesake")} />}

@@ -6,6 +6,7 @@ import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyLines, keeperChoices } from "@/lib/core/directory/queries/body-pages"
+import { bodyKindKey } from "@/lib/core/directory/rules/body-kinds"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -46,7 +47,7 @@ export default async function BodiesPage() {
                   {archived ? <Badge>{t("body.archived")}</Badge> : null}{" "}
                   {shares && restricted ? <Badge tone="amber">{t("body.restricted")}</Badge> : null}
                 </span>,
-                t(`kinds.${kind}`),
+                t(bodyKindKey(kind)),
                 term,
                 members,
                 meetings,

@@ -4,8 +4,9 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { keptOfPersons } from "@/lib/core/people/queries/kept-columns"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { Actor } from "@/lib/kernel/actor"
-import { enumerated, listed } from "@/lib/kernel/listed"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SheetToWrite } from "@/lib/platform/xlsx"
@@ -49,7 +50,10 @@ async function furtherPhones(people: readonly { personId: string }[]): Promise<M
     SELECT "personId", array_agg(phone ORDER BY phone) AS phones FROM "OtherPhone"
     WHERE "personId" = ANY(${people.map(({ personId }) => personId)}::text[]) GROUP BY "personId"`
   return new Map(
-    others.map(({ personId, phones }) => [personId, enumerated(maskPhones ? phones.map(maskedPhone) : phones)]),
+    others.map(({ personId, phones }) => [
+      personId,
+      listed(maskPhones ? phones.map(maskedPhone) : phones, officeLocale()),
+    ]),
   )
 }
 

@@ -1,4 +1,4 @@
-import { MOBILE } from "@/lib/core/imports/rules/kinds/phone"
+import { mayBeMobile } from "@/lib/core/names/rules/phone"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -19,7 +19,7 @@ export async function liaisonOffers(actor: Actor, tx: Tx = db()): Promise<Direct
     select: { id: true, name: true, unit: true, post: true, phone: true },
     orderBy: { unit: "asc" },
   })
-  const reachable = people.filter(({ phone }) => MOBILE.test(phone))
+  const reachable = people.filter(({ phone }) => mayBeMobile(phone))
   return [...groupedBy(reachable, ({ unit }) => unit).values()]
     .flatMap((ofUnit) => (ofUnit.length === 1 ? ofUnit : []))
     .map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))

@@ -1,6 +1,8 @@
 import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import { isNearName, wholeFirst } from "@/lib/core/names/rules/candidates"
+import { isHan } from "@/lib/core/names/rules/han"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { keyMatcher } from "@/lib/core/names/rules/search"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
@@ -18,11 +20,11 @@ import type { DirectoryView, Paged } from "../schema/inputs"
 import { holdsOn, shownBodies } from "./bodies"
 import { officeDay } from "./today"
 
-/** The names that a query in letters means, by initials or pinyin. Only names whose first character can be read so are spelt. */
+/** The names that a query in letters means, by initials or pinyin. Of Chinese names, only those whose first character can be read so are spelt. */
 async function namesSpelt(query: string): Promise<string[]> {
   const firsts = await db().$queryRaw<{ first: string }[]>`SELECT DISTINCT left(name, 1) AS first FROM "Person"`
   const begins = keyMatcher(query.slice(0, 1))
-  const possible = firsts.map(({ first }) => first).filter((first) => begins(knownSearchKey(first)))
+  const possible = firsts.map(({ first }) => first).filter((first) => !isHan(first) || begins(knownSearchKey(first)))
   const names = await db().$queryRaw<
     { name: string }[]
   >`SELECT DISTINCT name FROM "Person" WHERE left(name, 1) = ANY(${possible})`
@@ -30,7 +32,7 @@ async function namesSpelt(query: string): Promise<string[]> {
   return names.map(({ name }) => name).filter((name) => matches(knownSearchKey(name)))
 }
 
-const IN_LETTERS = /^[a-z][a-z\s']*$/i
+const IN_LETTERS = /^\p{sc=Latin}[\p{sc=Latin}\s'’-]*$/u
 /** Longer queries are no names. */
 const LONGEST_NAME = 20
 
@@ -74,7 +76,9 @@ export async function foundByWords(query: string): Promise<Prisma.PersonWhereInp
 export async function foundBy(query: string): Promise<Prisma.PersonWhereInput> {
   if (query === "") return {}
   const keeping = { id: { in: await idsKeeping(db(), "Person", query) } }
-  return { OR: [await foundByWords(query), { phone: query }, { otherPhones: { some: { phone: query } } }, keeping] }
+  const read = normalisePhone(query)
+  const phone = { in: "phone" in read && read.phone !== "" ? [query, read.phone] : [query] }
+  return { OR: [await foundByWords(query), { phone }, { otherPhones: { some: { phone } } }, keeping] }
 }
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]

@@ -1,6 +1,7 @@
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { bodyKindKey } from "../rules/body-kinds"
 import { shownBodies } from "./bodies"
 import { findPersons } from "./people"
 
@@ -22,7 +23,7 @@ export async function search({ actor, event, query, locale, best }: SearchQuesti
       return { kind: "contact", key: personId, text: name, aside, href: `/directory/people/${personId}` }
     }),
     ...best(bodies, ({ name }) => name).map(({ id, name, kind }) => {
-      return { kind: "body", key: id, text: name, aside: t(`kinds.${kind}`), href: `/directory/bodies/${id}` }
+      return { kind: "body", key: id, text: name, aside: t(bodyKindKey(kind)), href: `/directory/bodies/${id}` }
     }),
   ]
 }

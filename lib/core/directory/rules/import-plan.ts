@@ -9,7 +9,8 @@ import {
 } from "@/lib/core/people/rules/import/plan"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { listing } from "@/lib/kernel/file-note"
-import { enumerated } from "@/lib/kernel/listed"
+import { listed as listedText } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { type BodyTerms, checkTerms, planTerm, type TermWrite } from "./import-terms"
 import { PLACE_FIELDS } from "./member-values"
 
@@ -29,7 +30,7 @@ function withPhones({ entry, write, shown }: PlannedPerson, { phones, words }: D
   const added = entry.furtherPhones.filter((phone) => phone !== (write.values.phone || own) && !further.includes(phone))
   if (added.length > 0 && write.kept) entry.row.note("officePhone", "details_kept", "warning")
   else if (added.length > 0 && write.personId)
-    shown.push({ label: { word: `${words}.officePhone` }, from: "", to: enumerated(added) })
+    shown.push({ label: { word: `${words}.officePhone` }, from: "", to: listedText(added, officeLocale()) })
   return { ...write, phones: write.kept ? [] : added, listNumber: null }
 }
 

@@ -1,3 +1,5 @@
+import { filingName, isAlphabetic } from "@/lib/core/names/rules/latin-names"
+import { oncePer } from "@/lib/kernel/recent"
 import type { DirectoryView } from "../schema/inputs"
 
 const PINYIN = new Intl.Collator("zh-CN", { numeric: true })
@@ -10,7 +12,10 @@ export function personOrder(sort: DirectoryView["sort"]): ((a: Sorted, b: Sorted
   const field = FIELDS.find((name) => name === sort.replace("-", ""))
   if (!field) return null
   const way = sort === field ? 1 : -1
-  return (a, b) => way * PINYIN.compare(a[field], b[field]) || PINYIN.compare(a.name, b.name)
+  return (a, b) => way * (field === "name" ? byName(a, b) : PINYIN.compare(a[field], b[field])) || byName(a, b)
 }
 
-export const byName = (a: Sorted, b: Sorted): number => PINYIN.compare(a.name, b.name)
+const sortName = oncePer(({ name }: Sorted): string => (isAlphabetic(name) ? filingName(name) : name))
+
+/** Chinese names by pinyin, and others by surname. */
+export const byName = (a: Sorted, b: Sorted): number => PINYIN.compare(sortName(a), sortName(b))

@@ -1,5 +1,7 @@
+import { isSuffix } from "./latin-names"
+
 const AWAY =
-  /^(?:已?(?:请假|事假|病假|公假|休假|缺席|缺勤)|(?:事|病|公|因公|因事|因病)假?请假|因[事病公]?(?:请假|外出|出差)|未到|未出席|不(?:能|再)?(?:参加|出席|参会)|出差|外出|absent|away|on leave|declined|excused)$/i
+  /^(?:已?(?:请假|事假|病假|公假|休假|缺席|缺勤)|(?:事|病|公|因公|因事|因病)假?请假|因[事病公]?(?:请假|外出|出差)|未到|未出席|不(?:能|再)?(?:参加|出席|参会)|出差|外出|absent|away|on leave|apologies|declined|excused)$/i
 
 /** True when what stands behind a name says that the person does not come: 张伟（请假）. */
 export const saysAway = (remark: string): boolean => AWAY.test(remark.normalize("NFKC").trim())
@@ -16,7 +18,9 @@ const SUFFIX = /^(?:jr|sr|i{2,3}|iv|ph\.?d|m\.?d|dr|esq|mba)\.?$/i
 export function usualOrder(text: string): string {
   const [, family = "", given = ""] = FAMILY_FIRST.exec(text.trim()) ?? []
   const single = [family, given].some((part) => part !== "" && !/\s/.test(part.trim()))
-  return family !== "" && single && !SUFFIX.test(given.trim()) ? `${given.trim()} ${family.trim()}` : text
+  return family !== "" && single && !SUFFIX.test(given.trim()) && !isSuffix(given.trim())
+    ? `${given.trim()} ${family.trim()}`
+    : text
 }
 
 /** The posts that stand beside a name: 张伟局长, 主任李娜. */

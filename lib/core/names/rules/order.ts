@@ -1,6 +1,7 @@
 import type { OrderOptions, StrokeInfo, StrokeOverrides, TieRule } from "../schema"
 import { withOneDot, withoutSelectors } from "./characters"
 import { isHan } from "./han"
+import { filingName, isAlphabetic } from "./latin-names"
 import { strokesOf } from "./strokes"
 
 /** Middle dots and spaces in a name are ignored. */
@@ -53,10 +54,11 @@ function characterKey(char: string, tie: TieRule, overrides?: StrokeOverrides): 
   return key
 }
 
-/** The characters of a name that are used for sorting. */
+/** The characters of a name that are used for sorting. A name in an alphabet begins with its surname. */
 export const countedCharacters = (name: string): string[] => {
   if (COMMON_HAN.test(name)) return name.split("")
   const plain = withoutSelectors(withOneDot(name))
+  if (isAlphabetic(plain)) return [...filingName(plain)]
   const latin = LETTER_START.test(plain)
   const counted: string[] = []
   for (const char of plain) if (latin || !IGNORED.test(char)) counted.push(char)

@@ -1,4 +1,6 @@
+import { isSupportedCountry, parsePhoneNumberFromString, validatePhoneNumberLength } from "libphonenumber-js/max"
 import { singleGaps, withoutEnd } from "@/lib/kernel/gaps"
+import { isInChina, officeProfile } from "@/lib/kernel/office-profile"
 import { normaliseDigits } from "./normalise"
 
 type PhoneProblem =
@@ -17,7 +19,7 @@ const LONGEST = 100
 const UNSEEN = /[\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g
 /** Words beside a number that say nothing else than that it is one. */
 const LABEL =
-  /^(?:手机号?码?|移动电话|联系电话|办公电话|座机|固话|电话|tel|phone|mobile|[tm](?=[.:：]))?\s*[.:：]?\s*/iu
+  /^(?:手机号?码?|移动电话|联系电话|办公电话|座机|固话|电话|tel(?:ephone)?|phone|mob(?:ile)?|cell|[tm](?=[.:：]))?\s*[.:：]?\s*/iu
 const SAME_ELSEWHERE = /[(（]?\s?(?:微信同号|同微信|微信|本人)\s?[)）]?\s?$/u
 /** What is left behind a number that was copied from a sentence or a list. */
 const MARKS_BEHIND = /[\s,，、;；。]/u
@@ -38,10 +40,33 @@ function wholeNumber(text: string): string | null {
   return digits.length === Number(power[3]) + 1 ? digits : null
 }
 
+/** Whether a number is read by China's rules: the office is there, and the number names no other country. */
+const isDomesticChinese = (text: string): boolean => isInChina() && !/^[(（]?(?:\+|00)(?! ?\(?86) ?\(?[1-9]/.test(text)
+
+/** A number in E.164 form. It need only have a possible length, because new and reserved ranges are in no table. */
+function internationalNumber(written: string): NormalisedPhone {
+  const { country } = officeProfile()
+  const options = { defaultCountry: isSupportedCountry(country) ? country : undefined, extract: false }
+  const text = written.replace(/\s/g, " ").replace(/^[(（]\+/, "+(")
+  // Lists from abroad write 00 for +, whatever the office itself dials.
+  const number = [text, text.replace(/^00/, "+")]
+    .map((form) => parsePhoneNumberFromString(form, options))
+    .find((parsed) => parsed?.isPossible())
+  if (/\d\s?[、,，;；|]\s?[+(]?\d/.test(text)) return { problem: "phone_several" }
+  if (number) return number.ext ? { problem: "phone_extension" } : { phone: number.number }
+  const fault = validatePhoneNumberLength(text, options)
+  if (fault === "TOO_LONG") return { problem: "phone_long" }
+  return { problem: fault === "TOO_SHORT" || fault === "INVALID_LENGTH" ? "phone_short" : "phone_letters" }
+}
+
+/** Whether a stored number may be a mobile one. Some countries' numbers do not show it. */
+export const mayBeMobile = (phone: string): boolean =>
+  phone.startsWith("+") ? parsePhoneNumberFromString(phone)?.getType() !== "FIXED_LINE" : /^1[3-9]\d{9}$/.test(phone)
+
 /**
- * The digits of a phone number. Accepts full-width digits, numbers, spaces, dashes, brackets and +86. Mobile numbers
- * have 11 digits and begin with 1; landline numbers have 7–12 digits including the area code. An empty cell gives "". A
- * wrong number of digits is returned as a problem, never corrected.
+ * A phone number as it is stored: in E.164 form (+447700900123), with national numbers read in the office's country. An office in
+ * China stores Chinese numbers as national digits: 11 that begin with 1, or 7–12 for a landline. Accepts full-width digits,
+ * spaces, dashes and brackets. An empty cell gives "". A wrong number of digits is returned as a problem, never corrected.
  */
 export function normalisePhone(raw: string | number | null | undefined): NormalisedPhone {
   if (String(raw ?? "").length > LONGEST) return { problem: "phone_long" }
@@ -55,10 +80,12 @@ export function normalisePhone(raw: string | number | null | undefined): Normali
   const bare = withoutEnd(labelled, MARKS_BEHIND)
   const written = THOUSANDS.test(bare) ? bare.replaceAll(",", "") : bare
   if (written === "") return { phone: "" }
-  if (/\d\s?[/／、,，;；|\n]+\s?\+?\d|\d{7}\s\+?\d{7}/u.test(written)) return { problem: "phone_several" }
+  const isChinese = isDomesticChinese(written)
+  if (isChinese && /\d\s?[/／、,，;；|\n]+\s?\+?\d|\d{7}\s\+?\d{7}/u.test(written)) return { problem: "phone_several" }
   const text = wholeNumber(written)
   if (text === null) return { problem: "phone_digits_lost" }
   if (EXTENSION.test(text)) return { problem: "phone_extension" }
+  if (!isChinese) return internationalNumber(text)
   const digits = text
     .replace(/[\s\u3000\-－—–_.()（）]/gu, "")
     .replace(/^(\+|00)86(?=\d{7})/, "")

@@ -155,7 +155,10 @@ export async function receiptRows(
       coalesce(said."enteredByName", '') AS "enteredByName", coalesce(said."selfApproved", false) AS "selfApproved"
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
-  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, bodyId: true } })
+  const event = await tx.event.findUnique({
+    where: { id: eventId },
+    select: { kind: true, bodyId: true, settings: true },
+  })
   const isAsked = await stillAsked(tx, eventId, rows[0]?.askedMeetingId ?? null)
   return rows.filter(isAsked).map(({ phone, askedMeetingId: _, ...row }) => ({
     ...row,

@@ -47,14 +47,19 @@ export async function plannedImport(
   input: ImportInput,
 ): Promise<Outcome<Planned<EventWrites>>> {
   const groups = await groupsOf(event.id, tx)
-  const words = assemblyOf(event) === "congress" ? EVENT_PEOPLE.words : "people.outsideCongress"
+  const assembly = assemblyOf(event)
+  const words = assembly === "congress" ? EVENT_PEOPLE.words : "people.outsideCongress"
   async function judge(rows: readonly PersonRow[]): Promise<Judged<EventWrites>> {
-    const entries = entriesOf(rows, { category: "DEPUTY", isStated: true })
+    const entries = entriesOf(rows, { category: "DEPUTY", isStated: true, assembly })
     const names = entries.map(({ values }) => values.name)
     const judged = planEventPeople(entries, { ...(await situationOf(tx, actor, event, names)), groups, words })
     return { ...judged, notes: [...judged.notes, ...(await regroupedBy(tx, judged.writes, event))] }
   }
-  return planImport(tx, { list: { ...EVENT_PEOPLE, words }, context: { groups, hasGroups: true }, judge }, input)
+  return planImport(
+    tx,
+    { list: { ...EVENT_PEOPLE, words }, context: { groups, hasGroups: true, assembly }, judge },
+    input,
+  )
 }
 
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `planImport`. */

@@ -1,4 +1,6 @@
-import { phrases } from "@/lib/kernel/listed"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
+import { phrases, withRemark } from "@/lib/kernel/listed"
+import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
 
 export type Namesake = {
   id: string
@@ -9,6 +11,10 @@ export type Namesake = {
   unit: string
 }
 
+/** Only a congress marks sex and ethnicity, and only behind Chinese names. */
+const withUsualMarks = (person: Namesake): Namesake =>
+  isCongressOffice() && !isAlphabetic(person.name) ? person : { ...person, sex: null, ethnicity: "" }
+
 const sexWord = (sex: Namesake["sex"]): string => (sex === "MALE" ? "男" : sex === "FEMALE" ? "女" : "")
 
 type Teller = (person: Namesake) => string
@@ -18,15 +24,15 @@ type Teller = (person: Namesake) => string
 const TELLERS: readonly Teller[] = [
   (p) => p.groupShortName,
   (p) => (p.sex === "FEMALE" ? "女" : ""),
-  (p) => phrases([sexWord(p.sex), p.groupShortName], "zh-CN"),
+  (p) => phrases([sexWord(p.sex), p.groupShortName], officeLocale()),
   (p) => p.unit,
-  (p) => phrases([p.groupShortName, p.unit], "zh-CN"),
+  (p) => phrases([p.groupShortName, p.unit], officeLocale()),
   (p) => p.ethnicity,
-  (p) => phrases([sexWord(p.sex), p.ethnicity, p.groupShortName, p.unit], "zh-CN"),
+  (p) => phrases([sexWord(p.sex), p.ethnicity, p.groupShortName, p.unit], officeLocale()),
 ]
 
 const allDifferent = (texts: readonly string[]): boolean => new Set(texts).size === texts.length
-const bracketed = (name: string, annotation: string): string => (annotation === "" ? name : `${name}（${annotation}）`)
+const bracketed = (name: string, annotation: string): string => withRemark(name, annotation, officeLocale())
 
 function byKey<P>(people: readonly P[], key: (person: P) => string): P[][] {
   const groups = new Map<string, P[]>()
@@ -42,7 +48,9 @@ function byKey<P>(people: readonly P[], key: (person: P) => string): P[][] {
 function tell(same: readonly Namesake[], tellers: readonly Teller[]): string[] {
   // （男） says nothing beside somebody whose sex is not on file.
   const isKnown = same.every(({ sex }) => sex !== null)
-  const people = same.map((person) => (isKnown || person.sex === "FEMALE" ? person : { ...person, sex: null }))
+  const people = same
+    .map(withUsualMarks)
+    .map((person) => (isKnown || person.sex === "FEMALE" ? person : { ...person, sex: null }))
   for (const teller of tellers) {
     const texts = people.map(teller)
     if (allDifferent(texts)) return texts
@@ -85,7 +93,7 @@ const LIST_TELLERS: readonly Teller[] = [
   () => "",
   (p) => p.groupShortName,
   (p) => p.unit,
-  (p) => phrases([p.groupShortName, p.unit], "zh-CN"),
+  (p) => phrases([p.groupShortName, p.unit], officeLocale()),
 ]
 
 /**
@@ -99,11 +107,11 @@ export function listedNames(people: readonly Namesake[], { groupShown = false } 
   for (const same of byKey(people, key)) {
     const annotations = tell(
       same,
-      LIST_TELLERS.map((teller) => (person) => phrases([...marks(person), teller(person)], "zh-CN")),
+      LIST_TELLERS.map((teller) => (person) => phrases([...marks(person), teller(person)], officeLocale())),
     )
     same.forEach((person, index) => {
       const own = annotations[index] ?? ""
-      const annotation = /^\d+$/.test(own) ? phrases([...marks(person), own], "zh-CN") : own
+      const annotation = /^\d+$/.test(own) ? phrases([...marks(withUsualMarks(person)), own], officeLocale()) : own
       shown.set(person.id, bracketed(person.name, annotation))
     })
   }
@@ -115,6 +123,11 @@ const SHORT = 6
 
 /** Without what all begin with, and cut, if that still tells them apart. */
 function shortened(additions: readonly string[]): readonly string[] {
+  // Words in an alphabet are never cut.
+  if (additions.some(isAlphabetic)) {
+    const firstWords = additions.map((addition) => addition.replace(/^the /i, "").split(/[ ,]/)[0] ?? "")
+    return allDifferent(firstWords) ? firstWords : additions
+  }
   const spelled = additions.map((addition) => [...addition])
   if (spelled.every(({ length }) => length <= SHORT)) return additions
   const [first = []] = spelled

@@ -1,4 +1,4 @@
-import { sortNames, strokeSortKeys } from "@/lib/core/names/rules/order"
+import { countedCharacters, sortNames, strokeSortKeys } from "@/lib/core/names/rules/order"
 import { strokesOf, unknownCharacters } from "@/lib/core/names/rules/strokes"
 import type { OrderOptions, OrderRule, StrokeOverrides, TieRule } from "@/lib/core/names/schema"
 import type { Participant } from "../schema"
@@ -78,6 +78,6 @@ export const unknownOf = (person: Named, customs: NameCustoms): string =>
 
 /** The first character used for sorting and its number of strokes, 0 when unknown: 王, 4. */
 export function firstStrokes(person: Named, customs: NameCustoms): { first: string; strokes: number } {
-  const first = [...spellingOf(person, customs)][0] ?? ""
+  const first = countedCharacters(spellingOf(person, customs))[0] ?? ""
   return { first, strokes: strokesOf(first, customs.strokeOverrides)?.count ?? 0 }
 }

@@ -46,8 +46,12 @@ function found(row: RosterPerson, search: string): boolean {
   const text = search.trim()
   if (text === "" || matchesKey(row.searchKey, text)) return true
   if (row.keptColumns?.some((column) => column.text.includes(text))) return true
+  // A national number is typed with a trunk prefix, which the stored form lacks.
+  if (row.phone.startsWith("+") && /^[+(]?\d[\d ()-]{2,}$/.test(text))
+    return row.phone.includes(text.replace(/\(0\)|\D/g, "").replace(/^0+(?=\d{4})/, ""))
   if (/^\d{3,}$/.test(text)) return row.phone.endsWith(text) || row.phone.startsWith(text)
-  if ([row.unit, row.post, row.groupName, row.duty].some((words) => words.includes(text))) return true
+  if ([row.unit, row.post, row.groupName, row.duty].some((words) => words.toLowerCase().includes(text.toLowerCase())))
+    return true
   const parts = text.split(/\s+/)
   return parts.length > 1 && parts.every((part) => found(row, part))
 }

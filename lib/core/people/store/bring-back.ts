@@ -7,6 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { participantInput } from "../schema"
+import { BLANK_PERSON } from "../schema/fields"
 import type { PersonChange } from "../schema/step"
 import type { EditRefusal } from "./edit"
 import { participationData, personData } from "./person-data"
@@ -28,7 +29,8 @@ export async function bringBack(
     [...deletedFrom(removed, "Person"), ...deletedFrom(removed, "Participation")].map(({ id }) => id),
   )
   for (const { id, personId, name, after } of people) {
-    const values = participantInput.parse(after)
+    // A step of an earlier release lacks the fields that were added since.
+    const values = participantInput.parse({ ...BLANK_PERSON, ...after })
     if (values.groupId !== "" && !groups.has(values.groupId)) return refuse({ code: "no_such_group" })
     const person = await tx.person.findUnique({
       where: { id: personId },

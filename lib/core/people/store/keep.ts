@@ -1,7 +1,8 @@
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
 import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import type { Actor } from "@/lib/kernel/actor"
-import { enumerated } from "@/lib/kernel/listed"
+import { listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
 import type { GroupedPerson } from "../queries/participants"
 import type { ParticipantPatch } from "../schema"
@@ -91,7 +92,10 @@ function keepPeople(
       // Those who are not on the list can be named by nothing else.
       title:
         code === "people_added" || code === "people_removed"
-          ? enumerated(people.slice(0, 3).map((person) => person.name))
+          ? listed(
+              people.slice(0, 3).map((person) => person.name),
+              officeLocale(),
+            )
           : "",
       fields: fields.map((field) => (field === "groupId" ? "groupName" : field)),
       count: people.length,

@@ -1,6 +1,8 @@
-import { isSmallMeeting } from "@/lib/core/events/schema"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { eventSettings, isSmallMeeting } from "@/lib/core/events/schema"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { oncePer } from "@/lib/kernel/recent"
 import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
 
 export type Receipt = {
@@ -29,14 +31,20 @@ export type AnswerRefusal = FieldsRefusal | { readonly code: "settled_by_mandate
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 
 /** What says whether those who attend an event hold a mandate. */
-type Gathering = { readonly kind: string; readonly bodyId: string | null }
+type Gathering = { readonly kind: string; readonly bodyId: string | null; readonly settings: unknown }
+
+const hasMandates = oncePer(
+  (event: Gathering): boolean =>
+    !(isSmallMeeting(event) && event.bodyId === null) &&
+    ASSEMBLIES[eventSettings.parse(event.settings ?? {}).eventType].followsCongressRules,
+)
 
 /**
  * Whether somebody else may come instead. Deputies and members of a body attend in person: a mandate cannot be passed on. At a small
- * meeting of no body, such as a 座谈会, nobody holds one.
+ * meeting of no body, such as a 座谈会, and at an ordinary event, nobody holds one.
  */
 export const mayBeRepresented = (category: string, event?: Gathering): boolean =>
-  category !== "DEPUTY" || (event !== undefined && isSmallMeeting(event) && event.bodyId === null)
+  category !== "DEPUTY" || (event !== undefined && !hasMandates(event))
 
 /**
  * The new state of a receipt after an answer: leave and substitutes need a decision, attending does

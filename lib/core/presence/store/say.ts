@@ -30,7 +30,7 @@ export async function lockPresence(tx: Tx, eventId: string, participationId: str
       personId: true,
       category: true,
       person: { select: { name: true } },
-      event: { select: { kind: true, bodyId: true } },
+      event: { select: { kind: true, bodyId: true, settings: true } },
     },
   })
 }

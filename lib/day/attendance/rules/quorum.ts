@@ -1,4 +1,5 @@
-import type { AttendanceSettings } from "@/lib/core/events/schema/attendance"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import type { EventSettings } from "@/lib/core/events/schema"
 import { SHARES, type Share } from "@/lib/core/events/schema/shares"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 
@@ -26,12 +27,17 @@ export function neededFor(share: Share, inOffice: number): number {
   return Math.max(1, Math.ceil((inOffice * parts) / whole))
 }
 
+type QuorumSettings = Pick<EventSettings, "attendance" | "eventType">
+
 /** The quorum of a kind of meeting in an event; null when it has none. */
-export function quorumRuleOf(kind: string, settings: AttendanceSettings): QuorumRule | null {
+export function quorumRuleOf(kind: string, { attendance: settings, eventType }: QuorumSettings): QuorumRule | null {
   const of = kindRules(kind).quorum
   if (of === "none") return null
   const body = of === "event" ? settings.body : of
   const share = settings.localQuorum[body]
+  // No law applies to an ordinary event. Like a committee, it counts the members who are called to the meeting.
+  if (!ASSEMBLIES[eventType].followsCongressRules)
+    return share === "" ? null : { body: "committee", share, source: settings.localSource }
   // Local rules may ask for more than the law, never for less.
   return share === "" || SHARES.indexOf(share) <= SHARES.indexOf(LEGAL_QUORUM[body].share)
     ? LEGAL_QUORUM[body]
@@ -39,7 +45,7 @@ export function quorumRuleOf(kind: string, settings: AttendanceSettings): Quorum
 }
 
 /** How many must be present at a plenary meeting of an event. */
-export function quorumOf(inOffice: number, settings: AttendanceSettings): number {
+export function quorumOf(inOffice: number, settings: QuorumSettings): number {
   const rule = quorumRuleOf("PLENARY", settings)
   return rule && inOffice > 0 ? neededFor(rule.share, inOffice) : 0
 }

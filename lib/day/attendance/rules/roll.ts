@@ -1,7 +1,9 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { EventSettings } from "@/lib/core/events/schema"
 import { beginsTogether, isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
+import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { isAway } from "@/lib/core/presence/rules/answer"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -72,6 +74,17 @@ function otherMeetings(plan: PlanSnapshot, meeting: HeldMeeting): Map<string, st
   return found
 }
 
+/** A congress lists its people by importance and as numbered. An ordinary event lists them by name. */
+function inRollOrder(people: readonly Listed[], settings: EventSettings): Listed[] {
+  if (!ASSEMBLIES[settings.eventType].followsCongressRules) return nameOrder(people, settings)
+  return [...people].sort(
+    (a, b) =>
+      importanceOf(a) - importanceOf(b) ||
+      CATEGORIES.indexOf(a.category) - CATEGORIES.indexOf(b.category) ||
+      a.listNumber - b.listNumber,
+  )
+}
+
 export type RollContext = Pick<Roll, "version" | "assembly" | "endedAt" | "counted" | "lastCount"> & {
   readonly plan: PlanSnapshot
   readonly settings: EventSettings
@@ -96,7 +109,7 @@ export function buildRoll(
   const out = outOfOffice(mandates, moment)
   const suspended = suspendedAt(mandates, moment)
   const mayCome = (id: string): boolean => !out.has(id) && !suspended.has(id)
-  const quorum = quorumRuleOf(meeting.kind, settings.attendance)
+  const quorum = quorumRuleOf(meeting.kind, settings)
   const formerSubstitutes = new Set(meeting.away?.map((absence) => absence.substituteId))
   const called = new Set(attendersOf(meeting).filter((id) => !formerSubstitutes.has(id)))
   const members = new Set(membersOf(plan.people, called, quorum?.body).map(({ id }) => id))
@@ -111,12 +124,7 @@ export function buildRoll(
   const seated = seatsAtMeeting(plan, meetingId)
   const elsewhere = otherMeetings(plan, meeting)
   const people = new Map<string, RollPerson>()
-  for (const { id, name, unit, post, groupName, duty, category } of [...plan.people].sort(
-    (a, b) =>
-      importanceOf(a) - importanceOf(b) ||
-      CATEGORIES.indexOf(a.category) - CATEGORIES.indexOf(b.category) ||
-      a.listNumber - b.listNumber,
-  )) {
+  for (const { id, name, unit, post, groupName, duty, category } of inRollOrder(plan.people, settings)) {
     const seat = seated?.seats.get(id)
     const expected = invited.has(id) && mayCome(id)
     const standing = absent.get(id)?.standing

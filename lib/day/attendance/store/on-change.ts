@@ -29,9 +29,9 @@ const quorum: Responder = {
     if (!absence) return { lines: [] }
     const mandates = await mandatesOf(event.id, tx)
     const out = outOfOffice(mandates, now)
-    const deputies = before.participants.filter(({ category }) => category === "DEPUTY")
-    const { deputiesInOffice: set, attendance } = event.settings
-    const needed = quorumOf(deputiesInOffice(set, deputies.length, out), attendance)
+    const deputies = before.participants.filter(({ category, standsForId }) => category === "DEPUTY" && !standsForId)
+    const { deputiesInOffice: set } = event.settings
+    const needed = quorumOf(deputiesInOffice(set, deputies.length, out), event.settings)
     const barred = barredAt(mandates, now)
     const voters = new Set(deputies.map(({ id }) => id).filter((id) => !barred.has(id)))
     const expected = ({ id, ...own }: MeetingPlan, { participants, presence, meetings: all }: EventState): number => {

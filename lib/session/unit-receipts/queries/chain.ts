@@ -56,7 +56,10 @@ export async function chainNoticeFor(
   const copies = new Map(
     people.map(({ id, recipientId }) => [id, { sentId: recipientId, askingId: askingIds.get(id) }]),
   )
-  const event = await tx.event.findUniqueOrThrow({ where: { id: eventId }, select: { kind: true, bodyId: true } })
+  const event = await tx.event.findUniqueOrThrow({
+    where: { id: eventId },
+    select: { kind: true, bodyId: true, settings: true },
+  })
   return { noticeId: asked.id, title: asked.title, event, people, copies }
 }
 

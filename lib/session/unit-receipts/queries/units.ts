@@ -96,7 +96,10 @@ export async function answerableBy(actor: Actor, eventId: string, tx: Tx = db())
           ? { units: [], members: await unitMembersOf(eventId, tx) }
           : null
   if (!own) return null
-  const gathering = await tx.event.findUniqueOrThrow({ where: { id: eventId }, select: { kind: true, bodyId: true } })
+  const gathering = await tx.event.findUniqueOrThrow({
+    where: { id: eventId },
+    select: { kind: true, bodyId: true, settings: true },
+  })
   return { ...access, ...own, gathering }
 }
 

@@ -60,7 +60,10 @@ function lineOf(finding: Finding, at: number, zone: string, excused: boolean): A
 
 async function ofSubstitute({ absence, event: { id } }: Asked, tx: Tx): Promise<AnswerLine[]> {
   if (!absence?.substitute) return []
-  const event = await tx.event.findUniqueOrThrow({ where: { id }, select: { kind: true, bodyId: true } })
+  const event = await tx.event.findUniqueOrThrow({
+    where: { id },
+    select: { kind: true, bodyId: true, settings: true },
+  })
   if (mayBeRepresented(absence.person.category, event)) return []
   const words = say((t, locale) =>
     t("problems.refused", { text: wordsFor(locale, "refusals")("deputies_attend_in_person") }),

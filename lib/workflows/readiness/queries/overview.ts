@@ -111,7 +111,7 @@ export async function overviewFor(
     ),
     waived: mayRead ? stream.findings.length - open.length : 0,
     byCategory,
-    quorum: quorumOf(deputies, event.settings.attendance),
+    quorum: quorumOf(deputies, event.settings),
     majority: majorityOf(deputies),
     receipts,
     /** The delegations with most missing answers. */

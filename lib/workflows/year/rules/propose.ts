@@ -1,6 +1,7 @@
 import type { Say } from "next-intl"
 import type { BodyKind } from "@/lib/core/directory/schema/body"
 import { sessionIn } from "@/lib/core/events/rules/next-session"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { monthsAfter } from "@/lib/kernel/when/period"
 import { ordinalOf, withOrdinal } from "@/lib/workflows/small-meetings/rules/series"
@@ -211,10 +212,10 @@ function fromLastYear({ lastLines, rounds, bodies, lines, works }: ProposalConte
 export function proposeYear(context: ProposalContext): Proposal[] {
   const present = context.lines.map((line) => ({ ...line, day: line.shownDay }))
   const proposed = fromCalendar(context)
-  proposed.push(...yearlySession(context, [...present, ...proposed]))
+  if (isCongressOffice()) proposed.push(...yearlySession(context, [...present, ...proposed]))
   proposed.push(...fromLastYear(context))
   proposed.push(...fromRhythms(context, [...present, ...proposed]))
-  proposed.push(...fromLaw(context, [...present, ...proposed]))
+  if (isCongressOffice()) proposed.push(...fromLaw(context, [...present, ...proposed]))
   return proposed
     .filter(({ origin }) => !present.some((line) => line.origin === origin))
     .sort((a, b) => a.day.localeCompare(b.day))

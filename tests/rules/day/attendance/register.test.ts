@@ -161,7 +161,9 @@ it.each([
   ["STANDING_COMMITTEE", {}, "moreThanHalf"],
   ["DELEGATION", {}, undefined],
 ])("the quorum of %s with %j is %s", (kind, settings, share) => {
-  expect(quorumRuleOf(kind, attendanceSettings.parse(settings))?.share).toBe(share)
+  expect(quorumRuleOf(kind, { eventType: "congress", attendance: attendanceSettings.parse(settings) })?.share).toBe(
+    share,
+  )
 })
 
 it.each([

@@ -11,5 +11,8 @@ it.each([
   [3, 2, 2],
   [1, 1, 1],
 ])("%i in office: quorum %i, majority %i", (inOffice, quorum, majority) => {
-  expect([quorumOf(inOffice, attendanceSettings.parse({})), majorityOf(inOffice)]).toEqual([quorum, majority])
+  expect([
+    quorumOf(inOffice, { eventType: "congress", attendance: attendanceSettings.parse({}) }),
+    majorityOf(inOffice),
+  ]).toEqual([quorum, majority])
 })

@@ -5,8 +5,10 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
+import { bodyKindKey } from "@/lib/core/directory/rules/body-kinds"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import type { Actor } from "@/lib/kernel/actor"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 export type BodyParams = Promise<{ bodyId: string }>
 
@@ -21,12 +23,14 @@ type Props = { actor: Actor; body: BodyHead; part: (typeof PARTS)[number]["part"
 
 export function BodyPageHead({ actor, body, part, actions }: Props) {
   const t = useTranslations("directory")
-  const tabs = PARTS.filter(({ forAll }) => forAll || mayRunDirectory(actor)).map((tab) => ({
-    href: `/directory/bodies/${body.id}${tab.path}`,
-    label: t(`body.parts.${tab.part}`),
-    here: tab.part === part,
-  }))
-  const facts = [t(`kinds.${body.kind}`), body.term, body.archived && t("body.archived")].filter(Boolean).join(" · ")
+  const tabs = PARTS.filter((tab) => tab.part !== "attendance" || isCongressOffice())
+    .filter(({ forAll }) => forAll || mayRunDirectory(actor))
+    .map((tab) => ({
+      href: `/directory/bodies/${body.id}${tab.path}`,
+      label: t(`body.parts.${tab.part}`),
+      here: tab.part === part,
+    }))
+  const facts = [t(bodyKindKey(body.kind)), body.term, body.archived && t("body.archived")].filter(Boolean).join(" · ")
   const lead = (
     <>
       <Link href="/directory/bodies" className="text-blue underline">

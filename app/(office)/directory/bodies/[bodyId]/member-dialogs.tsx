@@ -7,7 +7,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
 import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { PersonFields } from "../../_components/person-fields"
 import {
   addMembersAction,
@@ -31,7 +31,7 @@ function PlaceFields({ place }: { place: Partial<MemberPlace> }) {
         maxLength={50}
       />
       <SelectField name="category" label={people("fields.category")} defaultValue={place.category}>
-        {optionsFor(CATEGORIES, (category) => people(`category.${category}`))}
+        {optionsFor(possibleCategories(), (category) => people(`category.${category}`))}
       </SelectField>
       <TextField name="delegation" label={people("fields.groupName")} defaultValue={place.delegation} maxLength={50} />
     </>

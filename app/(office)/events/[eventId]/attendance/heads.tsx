@@ -6,7 +6,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { eventTraits, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { mayKeepDoor, mayKeepRegister } from "@/lib/day/attendance/policy"
@@ -76,6 +76,7 @@ export function RegisterHead({
   const t = useTranslations("attendance")
   const locale = useLocale()
   const base = `/events/${event.id}/attendance/${roll.meetingId}`
+  const offersVotes = mayReadPresence(actor) && eventTraits(event).followsCongressRules
   const lead = [
     dayAndTime(new Date(roll.startsAt), roll.zone, locale),
     roll.room,
@@ -98,9 +99,9 @@ export function RegisterHead({
           ["book", base, mayReadPresence(actor)],
           ["board", `/board/${event.id}/${roll.meetingId}`, true],
           ["calls", `${base}/calls`, true],
-          ["votes", `${base}/votes`, mayReadPresence(actor)],
-          ["elections", `${base}/elections`, mayReadPresence(actor)],
-          ["polls", `${base}/polls`, mayReadPresence(actor)],
+          ["votes", `${base}/votes`, offersVotes],
+          ["elections", `${base}/elections`, offersVotes],
+          ["polls", `${base}/polls`, offersVotes],
           ["reconcile", `${base}/reconcile`, mayReadPresence(actor)],
         ]}
       />

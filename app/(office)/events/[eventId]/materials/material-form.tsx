@@ -8,6 +8,7 @@ import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { DayField } from "@/components/ui/when-field"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { AUDIENCES, MATERIAL_FORMS, type Material } from "@/lib/day/materials/schema"
 import { removeMaterialAction, saveMaterialAction } from "./actions"
 import type { MaterialChoices } from "./choices"
@@ -35,7 +36,9 @@ function PeopleFields({ choices, material, meeting, form }: Props & { meeting: s
   const isOffered = (kind: string): boolean =>
     kind === "MEETING"
       ? meeting !== ""
-      : choices.ofCongress || audience.includes(kind) || !["PRESIDIUM", "HEADS"].includes(kind)
+      : kind === "SPEAKER"
+        ? possibleCategories().includes(kind)
+        : choices.ofCongress || audience.includes(kind) || !["PRESIDIUM", "HEADS"].includes(kind)
   const collectors = choices.people.filter(
     ({ id }) => choices.staffIds.includes(id) || material?.collectorIds.includes(id),
   )

@@ -4,7 +4,7 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
 import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
@@ -26,7 +26,7 @@ function CategoryTicks({ ticked = [] }: { ticked?: readonly string[] }) {
   const people = useTranslations("people")
   return (
     <FieldGroup legend={t("onlyCategories")} least={110}>
-      {CATEGORIES.map((category) => (
+      {possibleCategories().map((category) => (
         <CheckField
           key={category}
           name="categories[]"

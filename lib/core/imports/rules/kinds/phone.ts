@@ -1,11 +1,15 @@
-import { type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
+import { mayBeMobile, type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
 import { withoutEnd } from "@/lib/kernel/gaps"
+import { withRemark } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { CellAt, Kind } from "../../schema/list"
+import { keptWords } from "../kept-words"
 
-export const MOBILE = /^1[3-9]\d{9}$/
+/** A Chinese mobile number, or any with its country code. */
+const UNMISTAKABLE = /^(?:1[3-9]\d{9}|\+(?!86)[\d()]{9,18})$/
 /** What parts two numbers: a mark, a space between two long ones, or the label of the second. */
 const BETWEEN =
-  /[/／、,，;；|\n]|(?<=\d{7})\s(?=\D{0,5}\d{7})|(?<=\d[)）]?)\s?(?=(?:手机|电话|座机|办公|短号|内线|宅)\S{0,2}[:：])/u
+  /[/／、,，;；|\n]| or |(?<=\d)\s(?=\+)|(?<=\d{7})\s(?=\D{0,5}\d{7})|(?<=\d[)）]?)\s?(?=(?:手机|电话|座机|办公|短号|内线|宅)\S{0,2}[:：])/u
 
 const isWhole = (read: NormalisedPhone): read is { phone: string } =>
   "phone" in read && !/^(?:1\d{0,9})?$/.test(read.phone)
@@ -13,17 +17,17 @@ const isWhole = (read: NormalisedPhone): read is { phone: string } =>
 const SHORT_NUMBER = /[(（]?(?:短号|小号|内线)[:： ]?(\d{3,6})(?!\d)[)）]?/gu
 
 const mobileFirst = (numbers: readonly string[]): string[] =>
-  [...new Set(numbers)].sort((a, b) => Number(MOBILE.test(b)) - Number(MOBILE.test(a)))
+  [...new Set(numbers)].sort((a, b) => Number(mayBeMobile(b)) - Number(mayBeMobile(a)))
 
 /** Somebody's own number among those of a row. A short number is never that. */
 export const mainPhone = (numbers: readonly string[] = []): string | undefined =>
   numbers.find(({ length }) => length > 6)
 
 /** A number as an export hides it: 139****1111. */
-const MASKED = /(?<![\d*])\d{0,4}\*{1,16}[\d转]{0,4}(?![\d*])/gu
-/** Words before a colon or in brackets behind a number. */
-const BESIDE = /^(\D{1,4})[:：]|[(（]([^\d(（]{1,20})[)）]$/gu
-const ONLY_LABEL = /^(?:手机号?码?|(?:联系|移动|办公)?电话|座机|固话|办公?|tel)$/iu
+const MASKED = /(?<![\d*])\+?\d{0,4}\*{1,16}[\d转]{0,4}(?![\d*])/gu
+/** Words before a colon or in brackets behind a number, and an extension in English. */
+const BESIDE = /^(\D{1,4})[:：]|[(（]([^\d(（]{1,20})[)）]$|\s((?:ext\.?|x) ?\d{1,6})$/giu
+const ONLY_LABEL = /^(?:手机号?码?|(?:联系|移动|办公)?电话|座机|固话|办公?|tel|mob(?:ile)?|cell)$/iu
 
 /** A cell without its masked numbers, which say nothing. */
 export const withoutMasked = (text: string): string =>
@@ -33,8 +37,12 @@ export const withoutWords = (part: string): string => part.replace(BESIDE, "").t
 
 /** Keeps the words beside a number. They name it by its end, because kept columns are not masked. */
 export function keepWords({ keep }: Pick<CellAt<unknown>, "keep">, part: string, phone: string): void {
-  for (const [, before, behind = ""] of part.matchAll(BESIDE))
-    if (!ONLY_LABEL.test(before ?? behind)) keep?.("电话附注", `${before ?? behind}（尾号${phone.slice(-4)}）`)
+  for (const [, before, bracketed, behind = bracketed ?? ""] of part.matchAll(BESIDE))
+    if (!ONLY_LABEL.test(before ?? behind))
+      keep?.(
+        keptWords().phoneNote,
+        withRemark(before ?? behind, keptWords().phoneEnding + phone.slice(-4), officeLocale()),
+      )
 }
 
 /** The numbers of a cell, mobile ones first, and what else it holds. */
@@ -70,6 +78,6 @@ export const phones: Kind<readonly string[]> = {
     return numbers.length > 0 ? numbers : undefined
   },
   fits: (text) => /\d{3}/.test(text.normalize("NFKC")),
-  betrays: (text) => MOBILE.test(text.replace(/[\s-]/g, "")),
+  betrays: (text) => UNMISTAKABLE.test(text.replace(/[\s-]/g, "")),
   join: (first, second) => mobileFirst([...first, ...second]),
 }

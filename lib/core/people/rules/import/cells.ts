@@ -1,4 +1,5 @@
 import { POST, usualOrder } from "@/lib/core/names/rules/behind"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { compatibilityIdeographs, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { enumerated, phrases } from "@/lib/kernel/listed"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
@@ -28,7 +29,9 @@ const SEVERAL = /\p{Script=Han}{2,4}\s*[、,，;；/\n]\s*\p{Script=Han}{2,4}/u
 export function wholeName(family: string, given: string): string {
   const isChinese = /\p{Script=Han}/u.test(family + given)
   const holds = (whole: string, part: string, at: "startsWith" | "endsWith"): boolean =>
-    isChinese ? whole !== part && whole[at](part) : part === "" || whole.split(/\s+/).includes(part)
+    isChinese
+      ? whole !== part && whole[at](part)
+      : part === "" || (whole.includes(" ") && ` ${whole} `.includes(` ${part} `))
   if (holds(family, given, "endsWith")) return family
   if (holds(given, family, "startsWith")) return given
   return isChinese ? family + given : `${given} ${family}`
@@ -66,7 +69,8 @@ export function readName(cell: Cell | undefined, complain: Complain): ReadName {
   const post = /^(?:先生|女士|同志)$/.test(title) ? "" : title
   if (post !== "") complain("name", "post_behind_name", "warning", { post })
   if (name === "") complain("name", "empty_name", "error")
-  else if (ODD_IN_NAME.test(name) && !/[<>＜＞]/u.test(raw)) complain("name", "odd_name", "warning")
+  else if (ODD_IN_NAME.test(isAlphabetic(name) ? name.replace(/[.,]/g, "") : name) && !/[<>＜＞]/u.test(raw))
+    complain("name", "odd_name", "warning")
   for (const char of compatibilityIdeographs(name)) complain("name", "compatibility_character", "warning", { char })
   const parts = annotation.split(/[，,、；\s]+/u).filter(Boolean)
   const sex = parts.includes("女") ? "FEMALE" : parts.includes("男") ? "MALE" : null
@@ -84,7 +88,11 @@ export const readEthnicity = (text: string): string =>
     : text
 
 export function readEmail(written: string, complain: Complain): string {
-  const text = written.normalize("NFKC").replace(/[;,]$/, "")
+  const text = written
+    .normalize("NFKC")
+    .replace(/[;,]$/, "")
+    .replace(/^[^<>@]*<([^<>]*)>$/, "$1")
+    .replace(/^mailto:/i, "")
   if (text === "" || /^[^\s@<>]+@[^\s@<>]+\.[^\s@<>]+$/u.test(text)) return text
   complain("email", "bad_email", "warning")
   return ""
@@ -92,7 +100,7 @@ export function readEmail(written: string, complain: Complain): string {
 
 export function readRank(text: string, complain: Complain): number | null {
   if (text === "") return null
-  const rank = /^第?(\d{1,4})[位名号]?$/u.exec(text.normalize("NFKC"))?.[1]
+  const rank = /^第?(\d{1,4})(?:[位名号]|st|nd|rd|th)?$/u.exec(text.normalize("NFKC"))?.[1]
   if (rank && Number(rank) > 0) return Number(rank)
   complain("rank", "bad_rank", "error", { value: text.slice(0, 20) })
   return null

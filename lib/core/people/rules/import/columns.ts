@@ -4,6 +4,7 @@ import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
+import { isTitle } from "@/lib/core/names/rules/latin-names"
 import { clauses } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { FIELDS, type FieldName } from "../../schema/fields"
@@ -42,23 +43,32 @@ const spaced = (kind: Kind<string>): Kind<string> => ({
   ...kind,
   read: (at) => kind.read({ ...at, text: at.text.replace(/\s+/g, " ") }),
 })
-const posts = perName(closedUp(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) })), true)
+const posts = perName(
+  closedUp(
+    spaced({
+      ...words(FIELDS.post.limit),
+      fits: (cell) => !/^[\d.-]+$/.test(cell) && !(cell.length <= 5 && isTitle(cell)),
+    }),
+  ),
+  true,
+)
 
 const joinNeeds = (first: string, second: string): string => clauses([...new Set([first, second])], officeLocale())
 
 export const OFFICE_PHONE_HEADINGS =
-  "办公电话|办电|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline"
+  "办公电话|办电|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline|Work phone|Business phone|Direct line"
 /** What somebody is in a body. */
 export const ROLE_HEADINGS =
   "常委会职务|常委会内职务|常委会任职|在常委会担任职务|人大常委会职务|人大职务|人大任职|委员会职务|委员会内职务|委内职务|专委会职务|专门委员会职务|工委职务|主任会议职务|机构内职务|机构职务|本会职务"
-const GIVEN_NAME = "名字|名|Given name|First name|Forename"
-const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname"
+const GIVEN_NAME = "名字|名|Given name|First name|Forename|Forenames|Given names|First names|First"
+const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname|Last"
 
 /** The columns of all lists of people. Each list takes those that it has fields for. */
 export const PEOPLE_COLUMNS = {
   name: {
-    headings: `姓名|代表姓名|人员姓名|参会人姓名|参会人员姓名|委员姓名|成员姓名|领导姓名|嘉宾姓名|列席人员姓名|工作人员姓名|真实姓名|全名|显示名称|Name|Full name|Display name|${GIVEN_NAME}|${FAMILY_NAME}`,
-    fallback: "参会人|参会人员|参加人员|与会人员|参会代表|代表名单|名称",
+    headings: `姓名|代表姓名|人员姓名|参会人姓名|参会人员姓名|委员姓名|成员姓名|领导姓名|嘉宾姓名|列席人员姓名|工作人员姓名|真实姓名|全名|显示名称|Name|Full name|Display name|Attendee name|Participant name|Delegate name|Member name|Contact name|${GIVEN_NAME}|${FAMILY_NAME}`,
+    fallback:
+      "参会人|参会人员|参加人员|与会人员|参会代表|代表名单|名称|Attendee|Participant|Delegate|Member|Guest name|Speaker name",
     kind: names,
     needed: true,
     isNeverRepeated: true,
@@ -76,7 +86,8 @@ export const PEOPLE_COLUMNS = {
     above: true,
   },
   category: {
-    headings: "类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category",
+    headings:
+      "类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category|Attendee type|Participant type",
     fallback: "身份",
     kind: category,
     above: true,
@@ -84,14 +95,14 @@ export const PEOPLE_COLUMNS = {
   },
   unit: {
     headings:
-      "工作单位|单位|所在单位|单位名称|现工作单位|所属单位|参会单位|Unit|Organisation|Organization|Affiliation|Company",
+      "工作单位|单位|所在单位|单位名称|现工作单位|所属单位|参会单位|Unit|Organisation|Organization|Affiliation|Company|Company name|Organisation name|Organization name|Institution|Employer|Firm",
     fallback: "原单位|原工作单位|部门|所在部门|科室|处室|Department",
     kind: { ...text(FIELDS.unit.limit), names: namesUnit },
     above: true,
   },
   post: {
-    headings: "职务|现任职务|职务职级|行政职务|现职务|工作职务|职务职称|Post|Position|Job title",
-    fallback: "原职务|职位|岗位|职称|Title",
+    headings: "职务|现任职务|职务职级|行政职务|现职务|工作职务|职务职称|Post|Position|Job title|Job role|Designation",
+    fallback: "原职务|职位|岗位|职称|Title|Role",
     kind: posts,
   },
   unitAndPost: {
@@ -101,7 +112,7 @@ export const PEOPLE_COLUMNS = {
   },
   phone: {
     headings:
-      "手机|手机号|手机号码|联系电话|电话|联系方式|电话号码|移动电话|联系手机|本人手机|个人手机|Phone|Mobile|Phone number|Mobile phone",
+      "手机|手机号|手机号码|联系电话|电话|联系方式|电话号码|移动电话|联系手机|本人手机|个人手机|Phone|Mobile|Phone number|Mobile phone|Mobile number|Mobile no.|Phone no.|Telephone|Telephone number|Tel|Cell|Cell phone|Cell number|Contact number",
     kind: perName(phones),
     several: true,
   },
@@ -112,7 +123,7 @@ export const PEOPLE_COLUMNS = {
   },
   email: {
     headings: "邮箱|电子邮箱|电子邮件|邮箱地址|Email|Email address",
-    fallback: "个人邮箱|企业邮箱",
+    fallback: "个人邮箱|企业邮箱|Work email|Contact email|Mail",
     kind: perName({ ...readBy("an e-mail address", readEmail), fits: (cell) => cell.length <= FIELDS.email.limit }),
   },
   duty: {
@@ -125,8 +136,8 @@ export const PEOPLE_COLUMNS = {
     kind: readBy("常务主席, 成员, 秘书长, or a tick", readPresidiumDuty),
   },
   rank: {
-    headings: "主席团排名|主席团排序|主席台排序|排名|Rank",
-    fallback: "排序|位次",
+    headings: "主席团排名|主席团排序|主席台排序|排名|Rank|Precedence|Order of precedence",
+    fallback: "排序|位次|Order",
     kind: perName(readBy("a whole number", readRank)),
   },
   executiveGroup: {
@@ -163,7 +174,7 @@ export const PEOPLE_COLUMNS = {
     kind: termEnd,
   },
   remark: {
-    headings: "备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes",
+    headings: "备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes|Comments|Special requirements",
     fallback: "说明|其他",
     kind: {
       ...spaced(label(FIELDS.remark.limit)),

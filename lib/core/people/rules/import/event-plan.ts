@@ -1,7 +1,9 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
+import { keptWords } from "@/lib/core/imports/rules/kept-words"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { listing } from "@/lib/kernel/file-note"
-import { enumerated } from "@/lib/kernel/listed"
+import { listed as listedText } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { PersonValues } from "../../schema"
@@ -13,9 +15,6 @@ import { type ImportSituation, type PersonWrite, type PlannedPerson, planPeople,
 /** `said`: what the file says of them (changes.ts). `listNumber`: null where theirs stays. */
 export type PlaceWrite = PersonWrite & { readonly said: Imported; readonly listNumber: number | null }
 export type EventWrites = { readonly people: readonly PlaceWrite[]; readonly newGroups: readonly NewGroup[] }
-
-/** Under this heading a place on the list keeps the numbers beside the person's own. */
-const FURTHER_PHONES = "其他电话"
 
 const OF_COMING = /^(?:(?:是否|能否)(?:参[加会]|出席|与会)|(?:参会|出席)(?:情况|意向)|答复|回复)/u
 const speaksOfLeave = (text: string): boolean =>
@@ -51,7 +50,8 @@ function offsetOf(people: readonly PlannedPerson[], { existing, imported }: Impo
 /** Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart. */
 export function planEventPeople(entries: readonly Entry[], situation: ImportSituation): Judged<EventWrites> {
   for (const { kept, furtherPhones } of entries)
-    if (furtherPhones.length > 0) kept.push({ heading: FURTHER_PHONES, text: enumerated(furtherPhones) })
+    if (furtherPhones.length > 0)
+      kept.push({ heading: keptWords().furtherPhones, text: listedText(furtherPhones, officeLocale()) })
   for (const entry of entries) markAnswer(entry)
   const { people, newGroups, missing } = planPeople(entries, situation)
   let last = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)

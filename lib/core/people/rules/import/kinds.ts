@@ -1,9 +1,14 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { keptWords } from "@/lib/core/imports/rules/kept-words"
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
 import { keepWords, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
 import { words } from "@/lib/core/imports/rules/kinds/text"
 import type { Kind } from "@/lib/core/imports/schema/list"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
-import { CATEGORIES, type Category, type GroupRow, NAME_LIMIT } from "../../schema"
+import { type Category, type GroupRow, NAME_LIMIT } from "../../schema"
+import { possibleCategories } from "../categories"
 import { personPhone } from "../phone"
 import { categoryIn } from "./category"
 import type { Complain } from "./cells"
@@ -12,7 +17,11 @@ import { MARKS, namesIn } from "./several-names"
 import { kindOfWord } from "./words"
 
 /** `groups`: those that the list has already. `hasGroups`: it keeps any, so that a town above its people is their delegation. */
-export type PeopleContext = { readonly groups: readonly GroupRow[]; readonly hasGroups: boolean }
+export type PeopleContext = {
+  readonly groups: readonly GroupRow[]
+  readonly hasGroups: boolean
+  readonly assembly?: Assembly
+}
 
 /** `heading`: of the column, or "" in a sheet without headings. */
 type Named = { readonly text: string; readonly names: readonly string[]; readonly heading: string }
@@ -97,20 +106,37 @@ export const group: Kind<{ readonly name: string; readonly isOfStaff: boolean },
 /** A unit on a line of its own. A name that only ends as units do (刘文科) is none. */
 export const namesUnit = (text: string, context: PeopleContext): boolean =>
   (kindOfWord(text) === "unit" || (kindOfWord(text) === "either" && /[局委办厅]$/u.test(text))) &&
+  !isAlphabetic(text) &&
   !/[\s\d:：届]|会$|秘书处$|[(（]/u.test(text) &&
   !(context.hasGroups && namesGroup(text, context))
 
 const EXPORTED_IN_ENGLISH: Readonly<Record<string, Category>> = { Attending: "DEPUTY", "Public observer": "AUDITOR" }
-const categoryMeant = (text: string): Category | undefined =>
-  (Object.hasOwn(EXPORTED_IN_ENGLISH, text) ? EXPORTED_IN_ENGLISH[text] : categoryIn(text)) ?? undefined
+const SPEAKERS =
+  /^(?:(?:guest |keynote |invited )?speakers?|keynote|presenters?|panell?ists?|moderators?|(?:主讲|演讲|发言)(?:人|嘉宾)|讲师)$/iu
+
+function categoryMeant(text: string, assembly?: Assembly): Category | undefined {
+  if (possibleCategories(assembly).includes("SPEAKER")) {
+    if (SPEAKERS.test(text)) return "SPEAKER"
+    if (text === "参会人员") return "DEPUTY"
+  }
+  return (Object.hasOwn(EXPORTED_IN_ENGLISH, text) ? EXPORTED_IN_ENGLISH[text] : categoryIn(text)) ?? undefined
+}
+
+const categoryChoice = (assembly?: Assembly): Kind<Category> =>
+  choice({ values: possibleCategories(assembly), words: "people.category", label: "people.fields.category" }, (text) =>
+    categoryMeant(text, assembly),
+  )
 
 export const category: Kind<Category, PeopleContext> = {
-  ...choice({ values: CATEGORIES, words: "people.category", label: "people.fields.category" }, categoryMeant),
-  fits: (text) => categoryMeant(text) !== undefined,
+  holds: categoryChoice("congress").holds,
+  read: (at) => categoryChoice(at.context.assembly).read(at),
+  fits: (text) => categoryMeant(text) !== undefined || SPEAKERS.test(text),
   // Nearly every title has the word 代表, and those who attend are what a list holds anyway.
   names: (text, context) =>
     headingOf(text)?.field === "category" ||
     ((categoryIn(text) ?? "DEPUTY") !== "DEPUTY" &&
+      // A "Staff conference" or a "Guest list" has attendees.
+      !(isAlphabetic(text) && /[\s_-]/.test(text)) &&
       !/[:：及和与、]/u.test(text) &&
       !namesUnit(text, context) &&
       (text.endsWith("工作组") || !namesGroup(text, context))),
@@ -129,9 +155,9 @@ export const listNumber: Kind<number> = {
 /** An office number may be an extension (8012), or have one (87654321转801). */
 function officeNumber(text: string): ReturnType<typeof personPhone> {
   if (/^\d{3,6}$/.test(text)) return { phone: text }
-  const [, main, extension] = /^(.*\d)\s?(?:转|分机|ext\.?|#)\s?(\d{1,6})$/iu.exec(text) ?? []
+  const [, main, extension] = /^(.*\d)\s?(?:转|分机|x|ext\.?|#)\s?(\d{1,6})$/iu.exec(text) ?? []
   const read = personPhone(main ?? text)
-  return extension && "phone" in read ? { phone: `${read.phone}转${extension}` } : read
+  return extension && "phone" in read ? { phone: `${read.phone}${keptWords().extension}${extension}` } : read
 }
 
 export const officePhones: Kind<readonly string[]> = {
@@ -142,7 +168,9 @@ export const officePhones: Kind<readonly string[]> = {
     if (text === "") return void at.show()
     const whole = officeNumber(text)
     if ("phone" in whole) return [whole.phone]
-    const parts = /[/、,;|\n]|\d{7}\s+\d{7}/u.test(text) ? text.split(/[\s/、,;|]+/u).filter(Boolean) : [text]
+    const parts = /[/、,;|\n]|\d{7}\s+\d{7}/u.test(text)
+      ? text.split(isInChina() ? /[\s/、,;|]+/u : /[\n/、,;|]+/u).filter(Boolean)
+      : [text]
     const several = parts.flatMap((part) => {
       const read = officeNumber(withoutWords(part))
       return "phone" in read && read.phone !== "" ? [{ part, phone: read.phone }] : []

@@ -1,5 +1,6 @@
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { phrases } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { wordsOf } from "@/lib/kernel/words"
@@ -8,7 +9,7 @@ import { kindOfWord, NUMBERING, type WordKind, wordsInside } from "./words"
 
 /** `label`: a colon follows it. `listed`: 、 stands before it, which joins things of one kind. */
 export type Word = { text: string; kind: WordKind; label: boolean; listed: boolean }
-type LinePerson = { cells: Record<string, string>; problems: CellProblem[] }
+export type LinePerson = { cells: Record<string, string>; problems: CellProblem[] }
 
 /** 姓名： and 电话： say what the word behind them tells by itself. */
 export const FIELD_LABEL =
@@ -101,7 +102,7 @@ function addDetail({ cells, problems }: LinePerson, { text, kind }: Word): void 
   if (kind === "name" || kind === "perhaps") problems.push(warning("unit", "word_as_unit", text))
   if (field !== "other" && field !== "listNumber" && !(field in cells)) cells[field] = text
   else {
-    cells.remark = phrases([cells.remark, text], "zh-CN")
+    cells.remark = phrases([cells.remark, text], officeLocale())
     problems.push(warning("remark", "word_as_remark", text))
   }
 }

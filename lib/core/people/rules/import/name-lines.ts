@@ -1,10 +1,12 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import { phrases } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { isChain } from "@/lib/kernel/words"
 import { below, headingOf, type ListHeading } from "./headings"
-import { FIELD_LABEL, isNameLike, labelCells, peopleIn, type Word, wordsIn } from "./line"
+import { readLatinLine } from "./latin-line"
+import { FIELD_LABEL, isNameLike, type LinePerson, labelCells, peopleIn, type Word, wordsIn } from "./line"
 import { NUMBERING } from "./words"
 
 /** One person of a sheet without headings. `problems`: what was doubtful in their line. `labelled`: their unit stands before a colon. */
@@ -84,7 +86,7 @@ class LineReader {
     const heading = headingOf(line)
     if (heading) this.head(heading)
     else if (!first || isRemark(line) || ASIDE.test(line)) this.remark(row, line)
-    else if (!/^\d/u.test(line) && isLoneUnit(words, next))
+    else if (!/^\d/u.test(line) && !readLatinLine(line) && isLoneUnit(words, next))
       this.head({ field: "groupName", value: first.text, stated: null })
     else this.readLabelled(row, line, first, words)
   }
@@ -99,7 +101,8 @@ class LineReader {
   }
 
   private readPeople(row: number, line: string, words: readonly Word[]): void {
-    const found = peopleIn(words, this.onePerLine)
+    const found: LinePerson[] =
+      readLatinLine(line)?.map((cells) => ({ cells, problems: [] })) ?? peopleIn(words, this.onePerLine)
     const unsure = found.every(({ problems }) => problems.some(({ code }) => code === "unsure_name"))
     const isSentence = found.length === 0 || (unsure && words.some(({ kind }) => kind === "other"))
     if (isSentence && this.people.length === 0 && !NUMBERING.test(line)) {
@@ -116,7 +119,7 @@ class LineReader {
       const cells = { ...this.above, ...this.label, ...person.cells }
       // A label on the line above gives way to the person's own word, and is kept as a remark.
       const overruled = Object.entries(this.label).flatMap(([field, text]) => (cells[field] === text ? [] : text))
-      if (overruled.length > 0) cells.remark = phrases([...overruled, cells.remark], "zh-CN")
+      if (overruled.length > 0) cells.remark = phrases([...overruled, cells.remark], officeLocale())
       const labelled = "unit" in this.label || labels.has(cells.unit ?? "")
       this.people.push({ row, cells, problems: person.problems, labelled })
       const counted = this.counted.at(-1)

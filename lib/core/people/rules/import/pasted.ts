@@ -1,6 +1,8 @@
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { readList } from "@/lib/core/imports/rules/read-list"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { phrases } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Category } from "../../schema"
 import { needsFrom } from "../needs"
 import { type Entry, entriesOf } from "./entry"
@@ -19,12 +21,12 @@ function withPosts(person: PersonRecord): PersonRecord {
     const kind = kindOfWord(word)
     const isNeed = Object.values(needsFrom(word)).some(Boolean)
     const mayBePost = (isNameLike({ kind }) || kind === "other") && /^\p{Script=Han}+$/u.test(word) && !isNeed
-    if (kind === "unit") cells.unit = `${cells.unit ?? ""}${word}`
+    if (kind === "unit") cells.unit = [cells.unit, word].filter(Boolean).join(isAlphabetic(word) ? ", " : "")
     else if (kind === "post" || (mayBePost && cells.unit && !cells.post))
-      cells.post = phrases([cells.post, word], "zh-CN")
+      cells.post = phrases([cells.post, word], officeLocale())
     else rest.push(word)
   }
-  return { ...person, cells: rest.length > 0 ? { ...cells, remark: phrases(rest, "zh-CN") } : cells }
+  return { ...person, cells: rest.length > 0 ? { ...cells, remark: phrases(rest, officeLocale()) } : cells }
 }
 
 /** What was written of somebody and has no field. A form has no preview of it, and so has to name it. */

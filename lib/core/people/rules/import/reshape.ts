@@ -1,4 +1,5 @@
 import type { Reshaped } from "@/lib/core/imports/schema/list"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { isRemark, isTotal } from "@/lib/kernel/sheets/records"
 import { columnName, isBlank, linesOf, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { isChain, wordsOf } from "@/lib/kernel/words"
@@ -71,9 +72,13 @@ function placed({ cells, labelled }: PersonRecord, sheet: string, context: Peopl
   return group ? { ...others, groupName: group.name } : cells
 }
 
-const FIRST_HEADINGS: ReadonlyMap<string, string> = new Map(
-  Object.entries(PEOPLE_COLUMNS).map(([field, { headings }]) => [field, headings.split("|")[0] ?? field]),
-)
+/** The first heading of a field that is written in the script of the `sample`. */
+function usualHeading(field: string, sample: string): string {
+  const headings = Object.entries(PEOPLE_COLUMNS)
+    .find(([name]) => name === field)?.[1]
+    .headings.split("|")
+  return headings?.find((heading) => isAlphabetic(heading) === isAlphabetic(sample)) ?? field
+}
 
 /** People as rows of the `declared` fields. What the list has no field for is kept under its usual heading. */
 export function asRows(
@@ -97,7 +102,7 @@ export function asRows(
     ...read.remarks.map(({ row, text }) => ({ row, cells: [text], isNote: true as const })),
   ]
   return {
-    fields: keys.map((key) => (declared.includes(key) ? key : (FIRST_HEADINGS.get(key) ?? key))),
+    fields: keys.map((key) => (declared.includes(key) ? key : usualHeading(key, people[0]?.own.name ?? ""))),
     rows: rows.sort((a, b) => a.row - b.row),
     // The lines above the first person have been read as headings already.
     titles: [],
@@ -114,7 +119,9 @@ export function reshapePeople(
   declared: readonly string[],
 ): Reshaped | null {
   if ((hasMain || known > 1) && !isOnlyLines(table)) return null
-  const mapping = columnsByContent(table)
+  // The quotation marks of `"Lee, Ann" <ann@example.org>` make a mail program's list look like a spreadsheet's.
+  const isAddressList = table.rows.some((row) => row.some((cell) => /\S ?<[^<>@]{1,64}@/.test(textOf(cell))))
+  const mapping = isAddressList ? {} : columnsByContent(table)
   if ("name" in mapping) {
     const first = table.rows.map((row) => row.filter((cell) => !isBlank(cell))).find((row) => row.length > 1) ?? []
     const areHeadings = first.every((cell) => ["other", "perhaps"].includes(kindOfWord(textOf(cell).trim())))

@@ -1,5 +1,6 @@
 import { POST, saysAway } from "@/lib/core/names/rules/behind"
 import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
+import { isAlphabetic, isParticle } from "@/lib/core/names/rules/latin-names"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 
@@ -37,11 +38,34 @@ const KNOWN_POST = new RegExp(`${POST}$`, "u")
 const NO_NAME =
   /名单|姓名|名字|人员|通知|安排|单位|职务|电话|序号|备注|合计|全体|以下|如下|以上|关于|任务|方案|接龙|报名|收到|谢谢|好的|会议|时间|地点|[上下中]午|[今明后]天|^(?:周|星期)[一二三四五六日天]$|待定|空缺|暂无/u
 const DOTTED = /^\p{Script=Han}{1,10}(?:·\p{Script=Han}{1,10}){1,3}$/u
-const LATIN_NAME = /^\p{Lu}[\p{Script=Latin}.'’-]*(?: [\p{Script=Latin}.'’-]+){1,3}$/u
+const NAME_WORD = /^(?:\p{Ll}{1,2}['’-])?\p{Lu}[\p{L}\p{M}.'’-]*$/u
+/** These lists leave out words that are also common surnames, such as Church, Bank and Head. */
+const LATIN_POST =
+  /\b(?:president|chair(?:man|woman|person)?|director|manager|officer|secretary|treasurer|executive|head of|registrar|curator|assistant|coordinator|consultant|engineer|analyst|advis[eo]r|trustee|partner|founder|lecturer|editor|c[eftoi]o|vp)\b/i
+const LATIN_UNIT =
+  /\b(?:council|museums?|galler(?:y|ies)|university|college|school|institute|association|society|foundation|trust|company|corporation|group|department|ministry|agency|authority|office|cent(?:re|er)|hospital|library|union|federation|services|partners|national|international|bank of|ltd|limited|inc|corp|plc|ll[cp]|gmbh)\b/i
+const LATIN_NO_NAME =
+  /\b(?:names?|surname|e-?mail|phone|mobile|organi[sz]ation|attendees?|participants?|delegates|guest list|agenda|meeting|conference|total|thanks|regards|tb[acd]|vegan|vegetarian|halal|kosher|allergy|gluten|wheelchair)\b/i
+
+/** What a few words in an alphabet are; null where nothing shows it. */
+export function kindOfLatin(text: string): "name" | "post" | "unit" | "other" | null {
+  if (!isAlphabetic(text)) return null
+  if (LATIN_POST.test(text)) return "post"
+  if (LATIN_UNIT.test(text)) return "unit"
+  if (LATIN_NO_NAME.test(text)) return "other"
+  const words = text.split(" ")
+  const [first = "", second = ""] = words
+  // Two words may be typed carelessly: Ann lee.
+  const isName =
+    words.length === 2
+      ? NAME_WORD.test(first) && NAME_WORD.test(second.toUpperCase())
+      : words.every((word) => NAME_WORD.test(word) || isParticle(word))
+  return isName && words.length > 1 && words.length <= 7 ? "name" : null
+}
 
 const PLAIN: readonly (readonly [RegExp, WordKind])[] = [
   [/^\d{1,4}$/, "listNumber"],
-  [/^\+?\d[\d -]{5,14}\d$/, "phone"],
+  [/^(?:\d[\d -]{5,14}|\+\d[\d ().-]{5,20})\d$/, "phone"],
   [/^[^\s@]+@[^\s@]+\.[^\s@]+$/, "email"],
   [/^[男女]$/u, "sex"],
   [/^(?:汉|.{1,4}族)$/u, "ethnicity"],
@@ -57,7 +81,9 @@ export function kindOfWord(word: string): WordKind {
   const plain = PLAIN.find(([pattern]) => pattern.test(bare))?.[1]
   if (plain) return plain
   if (saysAway(bare)) return "away"
-  if (DOTTED.test(bare) || LATIN_NAME.test(bare)) return "name"
+  if (DOTTED.test(bare)) return "name"
+  const latin = kindOfLatin(bare)
+  if (latin) return latin
   if (NO_NAME.test(bare) || yesOrNo(bare, "comes") !== null) return "other"
   const short = /^(?:\p{Script=Han}\p{Variation_Selector}?){2,4}$/u.test(bare)
   const usual = short && beginsWithSurname(bare)

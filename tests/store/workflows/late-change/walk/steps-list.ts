@@ -105,7 +105,7 @@ const inDirectory = async (scene: Scene): Promise<string> =>
   (await press(scene.organiser, directory.addPersonAction, { ...newcomer(scene), sex: "MALE", unit: "县医院" }))
     .personId
 
-const NO_NEEDS = { wheelchair: false, nearExit: false, companions: 0, diet: "", remark: "" }
+const NO_NEEDS = { wheelchair: false, nearExit: false, companions: 0, diet: "", accessNeeds: "", remark: "" }
 const NO_OFFICE = { groupId: "", rank: null, duty: "", presidiumDuty: "", executiveGroup: "", listNumber: 99 }
 
 export const LIST_STEPS: readonly Step[] = [

@@ -4,6 +4,8 @@ import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-grou
 import type { BodySettings } from "@/lib/core/directory/schema/body"
 import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
 import { SHARES } from "@/lib/core/events/schema/shares"
+import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 type Named = readonly { id: string; name: string }[]
 
@@ -25,7 +27,7 @@ export function SettingsFields({
     <>
       <FieldGroup least={260}>
         <SelectField name="settings.quorum" label={t("quorum")} defaultValue={settings.quorum}>
-          <option value="">{t("byLaw")}</option>
+          <option value="">{t(isCongressOffice() ? "byLaw" : "noQuorum")}</option>
           {optionsFor(SHARES, (share) => shares(share))}
         </SelectField>
         <TextField
@@ -65,20 +67,26 @@ export function SettingsFields({
         >
           {optionsFor(TWO_PERSON_RULES, (rule) => words(`twoPersonRule.${rule}`))}
         </SelectField>
-        <SelectField
-          name="settings.customs.strokeRule"
-          label={words("strokeRule.label")}
-          defaultValue={customs.strokeRule}
-        >
-          {optionsFor(STROKE_RULES, (rule) => words(`strokeRule.${rule}`))}
-        </SelectField>
-        <SelectField
-          name="settings.customs.strokeTie"
-          label={words("strokeTie.label")}
-          defaultValue={customs.strokeTie}
-        >
-          {optionsFor(STROKE_TIES, (tie) => words(`strokeTie.${tie}`))}
-        </SelectField>
+        {sortsByStrokes() ? (
+          <>
+            <SelectField
+              name="settings.customs.strokeRule"
+              label={words("strokeRule.label")}
+              defaultValue={customs.strokeRule}
+            >
+              {optionsFor(STROKE_RULES, (rule) => words(`strokeRule.${rule}`))}
+            </SelectField>
+            <SelectField
+              name="settings.customs.strokeTie"
+              label={words("strokeTie.label")}
+              defaultValue={customs.strokeTie}
+            >
+              {optionsFor(STROKE_TIES, (tie) => words(`strokeTie.${tie}`))}
+            </SelectField>
+          </>
+        ) : (
+          <input type="hidden" name="settings.customs.strokeRule" value={customs.strokeRule} />
+        )}
         <TextField
           name="settings.customs.arriveEarlyMinutes"
           type="number"

@@ -7,7 +7,7 @@ import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-grou
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { eventTraits, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { SHARES } from "@/lib/core/events/schema/shares"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/core/presence/rules/mandates"
@@ -98,6 +98,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
 function RulesForm({ found: { event, approvers } }: { found: Found }) {
   const t = useTranslations("attendance")
   const settings = event.settings.attendance
+  const { followsCongressRules } = eventTraits(event)
   const number = (name: "lateMinutes" | "leaveDays" | "longLeaveDays") => (
     <TextField
       name={`settings.${name}`}
@@ -113,7 +114,17 @@ function RulesForm({ found: { event, approvers } }: { found: Found }) {
     <ActionForm action={attendanceSettingsAction} fixed={{ eventId: event.id }} submit={t("save")} done={t("saved")}>
       <FieldGroup legend={t("quorum.title")} least={300}>
         {BODIES.map((body) =>
-          body !== "committee" && !isOfCongress(event) ? (
+          !followsCongressRules && body === settings.body ? (
+            <SelectField
+              key={body}
+              name={`settings.localQuorum.${body}`}
+              label={t("rules.share")}
+              defaultValue={settings.localQuorum[body]}
+            >
+              <option value="">{t("rules.noQuorum")}</option>
+              {optionsFor(SHARES, (share) => t(`share.${share}`))}
+            </SelectField>
+          ) : !followsCongressRules || (body !== "committee" && !isOfCongress(event)) ? (
             <input key={body} type="hidden" name={`settings.localQuorum.${body}`} value={settings.localQuorum[body]} />
           ) : (
             <SelectField
@@ -130,13 +141,17 @@ function RulesForm({ found: { event, approvers } }: { found: Found }) {
         )}
         <TextField
           name="settings.localSource"
-          label={t("rules.localSource")}
+          label={t(followsCongressRules ? "rules.localSource" : "rules.ownSource")}
           defaultValue={settings.localSource}
           maxLength={100}
         />
-        <SelectField name="settings.body" label={t("rules.body")} defaultValue={settings.body}>
-          {optionsFor(["congress", "committee"], (body) => t(`body.${body}`))}
-        </SelectField>
+        {followsCongressRules ? (
+          <SelectField name="settings.body" label={t("rules.body")} defaultValue={settings.body}>
+            {optionsFor(["congress", "committee"], (body) => t(`body.${body}`))}
+          </SelectField>
+        ) : (
+          <input type="hidden" name="settings.body" value={settings.body} />
+        )}
         {number("lateMinutes")}
       </FieldGroup>
       <FieldGroup legend={t("rules.leave")} least={300}>

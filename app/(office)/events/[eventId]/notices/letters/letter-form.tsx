@@ -4,7 +4,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { DayAndTimeField } from "@/components/ui/when-field"
-import { CATEGORIES } from "@/lib/core/people/schema/fields"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import type { StoredLetter } from "@/lib/session/letters/queries"
 import { tellsOfChange } from "@/lib/session/letters/rules/draft"
 import { LETTER_ANNEXES, LETTER_PARTS, type letterInput } from "@/lib/session/letters/schema"
@@ -78,7 +78,7 @@ export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.o
         ))}
       </FieldGroup>
       <FieldGroup legend={t("categories")} least={120}>
-        {CATEGORIES.map((category) => (
+        {possibleCategories().map((category) => (
           <CheckField
             key={category}
             name="fields.categories[]"

@@ -49,7 +49,7 @@ export default async function PersonPage({ params }: { params: Params }) {
   const [feeds, access] = await Promise.all([feedLinksOf(actor, calendar), eventFor(actor, eventId)])
   const ofVisit = access !== null && isVisit(access.event)
   const isGuest = ofVisit && person.category === "INVITED"
-  const lead = [categoryLabel(person.category, assemblyOf(event), t), person.groupName, person.duty]
+  const lead = [categoryLabel(person.category, assemblyOf(found.event), t), person.groupName, person.duty]
     .filter(Boolean)
     .join(" · ")
   return (

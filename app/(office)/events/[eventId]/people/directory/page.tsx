@@ -13,9 +13,11 @@ import { offersFor } from "@/lib/core/directory/queries/offers"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { officeShares } from "@/lib/core/office/queries/settings"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { bodyFromEventAction, eventBodyAction } from "./actions"
@@ -55,13 +57,13 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
       fixed={{ eventId }}
     >
       <SelectField name="category" label={people("fields.category")}>
-        {optionsFor(CATEGORIES, (category) => people(`category.${category}`))}
+        {optionsFor(possibleCategories(assemblyOf(access.event)), (category) => people(`category.${category}`))}
       </SelectField>
       <BodyFields
         shares={await officeShares()}
         body={{
           name: "",
-          kind: settings.attendance.body === "congress" ? "congress" : "standing",
+          kind: !isCongressOffice() ? "list" : settings.attendance.body === "congress" ? "congress" : "standing",
           term: settings.term,
         }}
         keepers={keepers}

@@ -3,12 +3,13 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { useAssembly } from "@/components/core/events/assembly"
 import { ActionForm } from "@/components/ui/action-form"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { useToast } from "@/components/ui/toasts"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { takeBodyAction, takePersonsAction } from "./actions"
 
 type Props = {
@@ -28,7 +29,8 @@ export function TakeForms({ eventId, bodies, mayOwn }: Props) {
     tell(t("event.added", { count: added }))
     router.push(`/events/${eventId}/people`)
   }
-  const categories = optionsFor(CATEGORIES, (category) => people(`category.${category}`))
+  const assembly = useAssembly()
+  const categories = optionsFor(offeredCategories(assembly), (category) => categoryLabel(category, assembly, people))
   return (
     <>
       <Panel padded title={t("event.takeBody")} aside={t("event.takeBodyLead")}>

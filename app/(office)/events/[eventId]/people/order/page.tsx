@@ -11,6 +11,7 @@ import { AddressPages } from "@/components/ui/list/pages"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { STROKE_RULES } from "@/lib/core/events/schema"
+import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import { type NameOrderPage, nameOrderFor, type OrderedPerson } from "@/lib/core/people/queries/name-order"
 import { movedBetween } from "@/lib/core/people/rules/compare-orders"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
@@ -76,7 +77,7 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
     <>
       <PageHead
         title={t("page.title")}
-        lead={lead}
+        lead={sortsByStrokes() ? lead : t("page.leadAlphabet", { rule: settings.strokeRule })}
         actions={
           <>
             {found.mayRun ? (
@@ -128,14 +129,16 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
               <AddressPages label={t("page.list")} page={page} pages={pages} />
             </Panel>
             <div className="grid gap-4">
-              <Panel title={t("ask.title")} padded>
-                <UnknownCharacters
-                  eventId={eventId}
-                  mayEdit={mayEdit}
-                  unknown={found.unknown}
-                  setStrokes={setStrokesAction}
-                />
-              </Panel>
+              {sortsByStrokes() && (
+                <Panel title={t("ask.title")} padded>
+                  <UnknownCharacters
+                    eventId={eventId}
+                    mayEdit={mayEdit}
+                    unknown={found.unknown}
+                    setStrokes={setStrokesAction}
+                  />
+                </Panel>
+              )}
               <Panel title={t("stated.title")} padded>
                 <p className="mt-0 mb-2 text-[14px] text-ink-2">{t("stated.lead")}</p>
                 <Stated
