@@ -1,10 +1,13 @@
 "use client"
 
 import { format } from "date-fns"
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { useEffect, useRef, useState } from "react"
 import { flushSync } from "react-dom"
+import type { Locale } from "@/lib/kernel/locale"
+import { inCountryOrder } from "@/lib/kernel/when/date-order"
 import { endAfterMove, readTyped, type WhenKind } from "@/lib/kernel/when/typed"
+import { shortDay } from "@/lib/kernel/zoned"
 
 export type WhenValue = {
   /** These, and what `onChange` and the form get, are "2027-01-12", "09:30" or "2027-01-12T09:30"; "" for nothing. */
@@ -24,11 +27,18 @@ export type WhenValue = {
 /** The event by which a start tells its end where to go. */
 const FOLLOW = "followstart"
 
-export const shown = (value: string): string => value.replace("T", " ")
+/** The arguments of a field's placeholder and of its error. */
+const dayExamples = (locale: Locale): { words: string; figures: string } => ({
+  words: shortDay(new Date("2027-03-05"), "UTC", locale),
+  figures: inCountryOrder("2027-03-05"),
+})
+
+export const shown = (value: string): string => inCountryOrder(value).replace("T", " ")
 
 /** Keeps the text that the user sees (`text`) and the value that the form gets (`sent`) in step. */
 export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChange, endField }: WhenValue) {
   const t = useTranslations("shell.when")
+  const examples = dayExamples(useLocale() as Locale)
   const text = useRef<HTMLInputElement>(null)
   const sent = useRef<HTMLInputElement>(null)
   const given = value ?? defaultValue ?? ""
@@ -74,7 +84,7 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
         : max && typed > max
           ? t("latest", { at: shown(max) })
           : "")
-    text.current?.setCustomValidity(typed === null ? t(`unreadable.${kind}`) : outside || "")
+    text.current?.setCustomValidity(typed === null ? t(`unreadable.${kind}`, examples) : outside || "")
   }
   const arrive = (): void => {
     before.current = { from: sent.current?.value ?? "", to: end()?.value ?? "" }
@@ -119,5 +129,5 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     return () => ending.abort()
   }, [])
 
-  return { text, sent, given, current, isUnread, read, take, check, arrive, settle }
+  return { examples, text, sent, given, current, isUnread, read, take, check, arrive, settle }
 }

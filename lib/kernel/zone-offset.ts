@@ -53,3 +53,20 @@ export function offsetOf(instant: number, zone: string): number {
 /** A date whose UTC fields show the wall clock of the zone at this instant. */
 export const wallClock = (instant: Date, zone: string): Date =>
   new Date(instant.getTime() + offsetOf(instant.getTime(), zone))
+
+const DAY_MS = 86_400_000
+
+/**
+ * The instants at which a zone's clocks show `wall` (milliseconds, read as UTC), earliest first. There is none when the clocks
+ * skip that time, and there are two when they repeat it.
+ */
+export function instantsAt(wall: number, zone: string): number[] {
+  const before = offsetOf(wall - DAY_MS, zone)
+  const after = offsetOf(wall + DAY_MS, zone)
+  if (before === after) return [wall - before]
+  return [wall - before, wall - after].filter((instant) => instant + offsetOf(instant, zone) === wall)
+}
+
+/** One instant for any wall time, as in RFC 5545 §3.3.5: the first of a repeated time, and the earlier offset for a skipped one. */
+export const fromWallClock = (wall: number, zone: string): number =>
+  instantsAt(wall, zone)[0] ?? wall - offsetOf(wall - DAY_MS, zone)

@@ -1,6 +1,7 @@
 import { DEFAULT_LOCALE, LANGUAGES, type Locale } from "./locale"
 import { DEFAULT_PROFILE } from "./office-profile"
-import { offsetOf, wallClock } from "./zone-offset"
+import { leadingDatePart } from "./when/date-order"
+import { fromWallClock, instantsAt, wallClock } from "./zone-offset"
 
 /**
  * Formats instants. They are stored in UTC and shown in the zone of the event. Readers see days in two ways: with the
@@ -10,10 +11,10 @@ import { offsetOf, wallClock } from "./zone-offset"
 export type Zone = string
 export const DEFAULT_ZONE: Zone = DEFAULT_PROFILE.zone
 
-/** The UTC instant of a wall-clock time ("2027-01-12", "08:30") in a zone. Null when either text is malformed. */
-export function instantOf(day: string, time: string, zone: Zone): Date | null {
+/** A day and a time ("2027-01-12", "08:30") in milliseconds, read as UTC. Null when either text is malformed. */
+export function parseWallTime(day: string, time: string): number | null {
   const d = /^(\d{4})-(\d{2})-(\d{2})$/.exec(day)
-  const t = /^(\d{1,2}):(\d{2})$/.exec(time)
+  const t = /^(\d{1,2}):(\d{2})[AB]?$/.exec(time)
   if (!d || !t) return null
   const year = Number(d[1])
   const month = Number(d[2])
@@ -22,11 +23,18 @@ export function instantOf(day: string, time: string, zone: Zone): Date | null {
   const minute = Number(t[2])
   if (month < 1 || month > 12 || date < 1 || date > 31 || hour > 24 || minute > 59) return null
   const wall = Date.UTC(year, month - 1, date, hour, minute)
-  if (hour < 24 && new Date(wall).getUTCDate() !== date) return null
-  // Correct the first guess near a clock change, where the offset before and after it differ.
-  const first = wall - offsetOf(wall - offsetOf(wall, zone), zone)
-  const second = wall - offsetOf(first, zone)
-  return new Date(wallClock(new Date(second), zone).getTime() === wall ? second : first)
+  return hour < 24 && new Date(wall).getUTCDate() !== date ? null : wall
+}
+
+/**
+ * The instant of a wall-clock time in a zone, or null when either text is malformed. Where the clocks repeat an hour, "01:30A" is
+ * the first and "01:30B" the second. A time that a user entered goes through `resolveLocalTime`, which does not guess.
+ */
+export function instantOf(day: string, time: string, zone: Zone): Date | null {
+  const wall = parseWallTime(day, time)
+  if (wall === null) return null
+  const second = time.endsWith("B") ? instantsAt(wall, zone)[1] : undefined
+  return new Date(second ?? fromWallClock(wall, zone))
 }
 
 /** "2027-01-12" in the zone. */
@@ -51,11 +59,16 @@ type DayWords = {
 }
 const known = new Map<string, DayWords>()
 
+/** English has two patterns, "12 Jan" and "Jan 12". Other regional data differ between servers and browsers, which breaks hydration. */
+export const datePattern = (locale: Locale): string =>
+  locale === "en" && leadingDatePart() === "month" ? "en-US" : LANGUAGES[locale].dates
+
 function dayWords(locale: Locale): DayWords {
-  const found = known.get(locale)
+  const pattern = datePattern(locale)
+  const found = known.get(pattern)
   if (found) return found
   const format = (options: Intl.DateTimeFormatOptions) =>
-    new Intl.DateTimeFormat(LANGUAGES[locale].dates, { ...options, timeZone: "UTC" })
+    new Intl.DateTimeFormat(pattern, { ...options, timeZone: "UTC" })
   const first = (options: Intl.DateTimeFormatOptions) => format(options).formatToParts(0)[0]?.type
   const day = { month: "short", day: "numeric" } as const
   const words: DayWords = {
@@ -65,7 +78,7 @@ function dayWords(locale: Locale): DayWords {
     weekdayFirst: first({ ...day, weekday: "short" }) === "weekday",
     yearFirst: first({ ...day, year: "numeric" }) === "year",
   }
-  known.set(locale, words)
+  known.set(pattern, words)
   return words
 }
 
@@ -141,8 +154,7 @@ export const midnightOf = (instant: Date, zone: Zone): Date => instantOf(dayOf(i
 
 /** The same clock time so many days later. */
 export function daysLater(instant: Date, days: number, zone: Zone): Date {
-  const later = instant.getTime() + days * 86_400_000
-  return new Date(later + offsetOf(instant.getTime(), zone) - offsetOf(later, zone))
+  return days === 0 ? instant : new Date(fromWallClock(wallClock(instant, zone).getTime() + days * 86_400_000, zone))
 }
 
 /** The instant of "2027-01-12T08:30", as a field of a form has it. Null when it is malformed. */

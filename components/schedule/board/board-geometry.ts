@@ -1,5 +1,7 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { inLanes } from "@/lib/kernel/lanes"
+import type { Zone } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 
 /** A day of the schedule: [from, to) in minutes since the epoch. */
 export type BoardDay = { iso: string; label: string; from: number; to: number }
@@ -51,9 +53,10 @@ export function lanesOf(meetings: readonly ScheduledMeeting[]): { blocks: Laned[
 export function freeHour(
   taken: readonly { from: number; to: number }[],
   dayFrom: number,
+  zone: Zone,
 ): { from: number; to: number } {
-  const nine = dayFrom + 9 * 60
-  for (let from = nine; from + 60 <= dayFrom + LATE; from += 15)
+  const nine = atClock(dayFrom, 9 * 60, zone)
+  for (let from = nine; from + 60 <= atClock(dayFrom, LATE, zone); from += 15)
     if (!taken.some((busy) => busy.from < from + 60 && busy.to > from)) return { from, to: from + 60 }
   return { from: nine, to: nine + 60 }
 }
@@ -71,8 +74,8 @@ export const waiting = (meetings: readonly MeetingPlan[]): MeetingPlan[] => {
  * The initial values for moving a meeting: its current place, or for an unscheduled one nine o'clock of the day with
  * its planned length.
  */
-export function defaultPlacement(meeting: MeetingPlan, dayFrom: number): Placement {
+export function defaultPlacement(meeting: MeetingPlan, dayFrom: number, zone: Zone): Placement {
   const { id: meetingId, roomId, minutes } = meeting
-  const from = meeting.from ?? dayFrom + 9 * 60
+  const from = meeting.from ?? atClock(dayFrom, 9 * 60, zone)
   return { meetingId, roomId, from, to: meeting.to ?? from + (minutes ?? 60) }
 }

@@ -3,6 +3,8 @@
 import { useTranslations } from "next-intl"
 import { Fragment } from "react"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Zone } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
 import { freeHour, type Laned, NO_ROOM } from "./board-geometry"
 import { RowHint } from "./hand/row-hint"
@@ -17,7 +19,15 @@ export type Row = {
   outside: readonly OutsideHold[]
 }
 /** The scale of the day: [from, to) in minutes, pixels per minute, width of the names, height of a lane. */
-export type Sheet = { from: number; to: number; dayFrom: number; scale: number; names: number; lane: number }
+export type Sheet = {
+  from: number
+  to: number
+  dayFrom: number
+  zone: Zone
+  scale: number
+  names: number
+  lane: number
+}
 
 /** Minimum width, so that short meetings can be dragged. */
 const NARROWEST = 24
@@ -58,10 +68,15 @@ export function BoardRow({
       <RoomName row={row} sheet={sheet} scene={scene} />
       <div data-hours className="board-hours relative flex-1" style={{ minHeight: lanes * lane }}>
         {room && room.opensAt > 0 ? (
-          <Strip sheet={sheet} className="board-closed" from={dayFrom} to={dayFrom + room.opensAt} />
+          <Strip
+            sheet={sheet}
+            className="board-closed"
+            from={dayFrom}
+            to={atClock(dayFrom, room.opensAt, sheet.zone)}
+          />
         ) : null}
         {room && room.closesAt < 1440 ? (
-          <Strip sheet={sheet} className="board-closed" from={dayFrom + room.closesAt} to={to} />
+          <Strip sheet={sheet} className="board-closed" from={atClock(dayFrom, room.closesAt, sheet.zone)} to={to} />
         ) : null}
         {outside.map((hold) => (
           <Strip
@@ -90,7 +105,7 @@ function RoomName({ row, sheet, scene }: { row: Row; sheet: Sheet; scene: Scene 
       from: meeting.from - room.setUpMinutes,
       to: meeting.to + room.clearAwayMinutes,
     }))
-    const free = freeHour([...meetings, ...outside], sheet.dayFrom)
+    const free = freeHour([...meetings, ...outside], sheet.dayFrom, sheet.zone)
     scene.open({ what: "form", meetingId: null, place: { roomId: room.id, ...free } })
   }
   return (

@@ -28,11 +28,12 @@ export function DayBoard({ scene }: { scene: Scene }) {
     () => ({
       ...dayWindow(meetings, today.from, today.to),
       dayFrom: today.from,
+      zone: plan.zone,
       scale: SCALE,
       names: NAMES,
       lane: LANE,
     }),
-    [meetings, today],
+    [meetings, today, plan.zone],
   )
   const rows = useMemo(() => {
     const outside = plan.outside.filter(

@@ -58,7 +58,10 @@ export function DayList({ scene }: { scene: Scene }) {
                             {
                               label: t("menu.move"),
                               onSelect: () =>
-                                scene.open({ what: "move", placement: defaultPlacement(meeting, today.from) }),
+                                scene.open({
+                                  what: "move",
+                                  placement: defaultPlacement(meeting, today.from, plan.zone),
+                                }),
                             },
                             {
                               label: t("menu.shelve"),

@@ -3,6 +3,7 @@
 import { useMemo } from "react"
 import { RoomFinder } from "@/components/schedule/room-finder/room-finder"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { defaultPlacement } from "./board-geometry"
 import { MeetingForm } from "./form/meeting-form"
 import { MeetingPanel } from "./meeting-panel"
@@ -48,8 +49,8 @@ export function DeskDialogs({
     )
   if (opened?.what === "find") {
     const sought = byId.get(opened.meetingId ?? "") ?? null
-    const noon = scene.today.from + 9 * 60
-    const place = sought ? defaultPlacement(sought, scene.today.from) : { from: noon, to: noon + 60 }
+    const nine = atClock(scene.today.from, 9 * 60, scene.plan.zone)
+    const place = sought ? defaultPlacement(sought, scene.today.from, scene.plan.zone) : { from: nine, to: nine + 60 }
     return (
       <RoomFinder
         prepared={words.prepared}

@@ -157,7 +157,11 @@ function PanelButtons({ scene, meeting, actions, onClose }: Part) {
       )}
       <CopyButton meeting={meeting} actions={actions} onClose={onClose} />
       <Button onClick={() => scene.open({ what: "find", meetingId: meeting.id })}>{t("find")}</Button>
-      <Button onClick={() => scene.open({ what: "move", placement: defaultPlacement(meeting, scene.today.from) })}>
+      <Button
+        onClick={() =>
+          scene.open({ what: "move", placement: defaultPlacement(meeting, scene.today.from, scene.plan.zone) })
+        }
+      >
         {t("move")}
       </Button>
       <Button tone="primary" onClick={() => scene.open({ what: "form", meetingId: meeting.id })}>

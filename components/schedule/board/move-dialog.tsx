@@ -6,11 +6,13 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField } from "@/components/ui/field"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { formTime, impliedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
-import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Placement } from "./board-geometry"
 import { RoomChoice } from "./room-choice"
 import type { Scene } from "./scene"
@@ -41,22 +43,20 @@ export function MoveDialog({
   const { plan } = scene
   const { zone } = plan
   const [day, setDay] = useState(dayOf(fromMinutes(placement.from), zone))
-  const [from, setFrom] = useState(timeOf(fromMinutes(placement.from), zone))
-  const [to, setTo] = useState(timeOf(fromMinutes(placement.to), zone))
+  const [from, setFrom] = useState(formTime(fromMinutes(placement.from), zone))
+  const [to, setTo] = useState(formTime(fromMinutes(placement.to), zone))
   const [roomId, setRoomId] = useState(placement.roomId ?? "")
   const [family, setFamily] = useState(false)
   const [busy, setBusy] = useState(false)
   /** The revision when the dialog was opened. Somebody else may change the meeting in the meantime. */
   const [seen, setSeen] = useState(meeting.revision)
 
+  const endDay = impliedEndDay({ day, from, to })
   const wanted = useMemo<Placement | null>(() => {
-    const start = instantOf(day, from, zone)
-    const end = instantOf(day, to, zone)
-    if (!start || !end) return null
-    const a = toMinutes(start)
-    const b = toMinutes(end)
-    return { meetingId: meeting.id, roomId: roomId || null, from: a, to: b <= a ? b + 24 * 60 : b }
-  }, [day, from, to, roomId, zone, meeting.id])
+    const span = resolveLocalSpan({ day, from, to, endDay }, zone)
+    if (!span.ok || span.value.to <= span.value.from) return null
+    return { meetingId: meeting.id, roomId: roomId || null, ...span.value }
+  }, [day, from, to, endDay, roomId, zone, meeting.id])
   const inHand = useMemo(
     () => wanted && { meeting, grip: "move" as const, by: "keys" as const, spot: wanted },
     [wanted, meeting],
@@ -100,8 +100,8 @@ export function MoveDialog({
       ) : null}
       <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
         <DayField className="col-span-2" label={t("form.day")} value={day} onChange={setDay} />
-        <TimeField endField="to" label={t("form.from")} value={from} onChange={setFrom} />
-        <TimeField name="to" label={t("form.to")} value={to} onChange={setTo} />
+        <ZonedTimeField day={day} zone={zone} endField="to" label={t("form.from")} value={from} onChange={setFrom} />
+        <ZonedTimeField day={endDay} zone={zone} name="to" label={t("form.to")} value={to} onChange={setTo} />
         <RoomChoice scene={scene} held={inHand} value={roomId} onChange={setRoomId} />
         {hasChildren ? (
           <CheckField

@@ -65,7 +65,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     look: (id, waiting) => (waiting && editable ? acts.ask(id) : open({ what: "panel", meetingId: id })),
     ask: (id) => {
       const meeting = find(id)
-      if (meeting) open({ what: "move", placement: defaultPlacement(meeting, today.from) })
+      if (meeting) open({ what: "move", placement: defaultPlacement(meeting, today.from, plan.zone) })
     },
     undo: () => latest.current.steps.history.undo(),
     redo: () => latest.current.steps.history.redo(),

@@ -34,7 +34,7 @@ export function WeekBoard({ scene }: { scene: Scene }) {
       (id, group) => prepared.peopleOf(id).some((number) => roster.people[number]?.groupName === group),
     )
   }, [plan.meetings, filter, prepared])
-  const hours = useMemo(() => hoursOf(plan.meetings, days), [plan.meetings, days])
+  const hours = useMemo(() => hoursOf(plan.meetings, days, plan.zone), [plan.meetings, days, plan.zone])
   const columns = useMemo(() => days.map((day) => columnOf(meetings, day)), [meetings, days])
   const findingsOf = useMemo(() => {
     const troubled = new Map<string, Finding[]>()

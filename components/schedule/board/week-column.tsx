@@ -5,6 +5,7 @@ import { clamp } from "@/components/ui/clamp"
 import { classNames } from "@/components/ui/class-names"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { clockOn } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Scene } from "./scene"
 import type { WeekColumn as Column, Hours } from "./week-geometry"
@@ -31,7 +32,8 @@ export function WeekColumn({
 }) {
   const t = useTranslations("finder.week")
   const { day, blocks } = column
-  const y = (minutes: number) => (Math.min(Math.max(minutes - day.from, hours.from), hours.to) - hours.from) * scale
+  const y = (minutes: number) =>
+    (Math.min(Math.max(clockOn(day.from, minutes, scene.plan.zone), hours.from), hours.to) - hours.from) * scale
   return (
     <ul className="m-0 h-full list-none p-0" aria-label={day.label}>
       {blocks.map(({ meeting, lane, lanes, bundle }) => {

@@ -1,4 +1,6 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Zone } from "@/lib/kernel/zoned"
+import { clockOn } from "@/lib/schedule/conflicts/rules/clock-days"
 import { type BoardDay, isScheduled, type Laned, lanesOf, ofDay, type ScheduledMeeting } from "./board-geometry"
 
 /** The hours shown for every day, in minutes after midnight. */
@@ -8,13 +10,13 @@ const EARLY = 8 * 60
 const LATE = 18 * 60
 
 /** 8 to 18 o'clock, extended for earlier or later meetings of any day; full hours. */
-export function hoursOf(meetings: readonly MeetingPlan[], days: readonly BoardDay[]): Hours {
+export function hoursOf(meetings: readonly MeetingPlan[], days: readonly BoardDay[], zone: Zone): Hours {
   let from = EARLY
   let to = LATE
   for (const day of days)
     for (const meeting of ofDay(meetings, day.from, day.to)) {
-      from = Math.min(from, Math.floor((Math.max(meeting.from, day.from) - day.from) / 60) * 60)
-      to = Math.max(to, Math.ceil((Math.min(meeting.to, day.to) - day.from) / 60) * 60)
+      from = Math.min(from, Math.floor(clockOn(day.from, meeting.from, zone) / 60) * 60)
+      to = Math.max(to, Math.ceil(clockOn(day.from, meeting.to, zone) / 60) * 60)
     }
   return { from: Math.max(0, from), to: Math.min(1440, to) }
 }

@@ -2,6 +2,7 @@
 
 import { classNames } from "@/components/ui/class-names"
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { clockOn } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { BoardDay } from "./board-geometry"
 import { isTimed } from "./hand/spots"
 import { useHand } from "./hand/use-held"
@@ -15,8 +16,8 @@ export function WeekGhost({ scene, day, hours, scale }: { scene: Scene; day: Boa
   const { from, to } = inHand.spot
   if (from >= day.to || to <= day.from) return null
   const bad = scene.judgement.findings(inHand).some(blocksPublishing)
-  const top = Math.max(from - day.from, hours.from)
-  const bottom = Math.min(to - day.from, hours.to)
+  const top = Math.max(clockOn(day.from, from, scene.plan.zone), hours.from)
+  const bottom = Math.min(clockOn(day.from, to, scene.plan.zone), hours.to)
   return (
     <div
       aria-hidden="true"

@@ -1,5 +1,6 @@
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
-import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { OccurrenceChoice, OccurrencePreview } from "@/lib/schedule/bookings/schema"
 
 /** The value of an occurrence's select: "" undecided, "as" as the rule says, "skip", "keep", "offer:<n>", "custom". */
@@ -13,8 +14,8 @@ export const mayKeep = ({ clash }: OccurrencePreview): boolean =>
 export function spokenTime(slot: Interval, zone: Zone) {
   const from = fromMinutes(slot.from)
   const to = fromMinutes(slot.to)
-  const midnight = timeOf(to, zone) === "00:00"
-  return { day: dayOf(from, zone), from: timeOf(from, zone), to: midnight ? "24:00" : timeOf(to, zone) }
+  const midnight = formTime(to, zone) === "00:00"
+  return { day: dayOf(from, zone), from: formTime(from, zone), to: midnight ? "24:00" : formTime(to, zone) }
 }
 
 /** The occurrence's time and room as initial values for a change. */

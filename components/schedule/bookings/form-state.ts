@@ -1,8 +1,9 @@
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { formTime, isEarlierTime } from "@/lib/kernel/clock-change"
 import { fromMinutes, type Interval, interval, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { dayOf, instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
 import type { Repeat } from "@/lib/schedule/bookings/rules/repeat"
 import type { BookingDto } from "@/lib/schedule/bookings/schema"
 import type { NamedPerson } from "./people-field"
@@ -47,8 +48,8 @@ export function formOf(booking: BookingDto, zone: Zone): BookingForm {
     title: booking.title,
     roomId: booking.roomId,
     day,
-    from: timeOf(from, zone),
-    to: timeOf(to, zone),
+    from: formTime(from, zone),
+    to: formTime(to, zone),
     endDay: last === day ? "" : last,
     layout: booking.layout,
     expected: booking.expected > 0 ? String(booking.expected) : "",
@@ -71,7 +72,7 @@ export function expectedOf({ expected, people }: BookingForm): number | null {
 export function fieldsOf(form: BookingForm) {
   const expected = expectedOf(form)
   const { day, from, to, endDay } = form
-  const right = day !== "" && from !== "" && to !== "" && (endDay > day || from < to)
+  const right = day !== "" && from !== "" && to !== "" && (endDay > day || isEarlierTime(from, to))
   if (form.roomId === "" || !right || expected === null) return null
   return {
     roomId: form.roomId,

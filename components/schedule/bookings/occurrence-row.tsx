@@ -3,7 +3,8 @@
 import { useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
 import { inputClass, SelectField } from "@/components/ui/field"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
@@ -101,14 +102,18 @@ export function OccurrenceRow({
                 </option>
               ))}
             </SelectField>
-            <TimeField
+            <ZonedTimeField
+              day={custom.day}
+              zone={zone}
               endField={`until ${when}`}
               label={t("fields.from")}
               hideLabel
               value={custom.from}
               onChange={(value) => value && setCustom({ from: value })}
             />
-            <TimeField
+            <ZonedTimeField
+              day={custom.day}
+              zone={zone}
               name={`until ${when}`}
               label={t("fields.to")}
               hideLabel

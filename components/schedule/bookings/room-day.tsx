@@ -29,8 +29,8 @@ type Sheet = {
   share: (minutes: number) => string
 }
 
-function sheetOf({ entries, day, office, now }: RoomsOfDay): Sheet {
-  const { from, to } = hoursOf(entries, day.from, office)
+function sheetOf({ entries, day, office, zone, now }: RoomsOfDay): Sheet {
+  const { from, to } = hoursOf(entries, day.from, office, zone)
   const hours: number[] = []
   for (let minute = from; minute <= to; minute += 60) hours.push(minute)
   const share = (minutes: number) => `${(100 * minutes) / (to - from)}%`
@@ -93,7 +93,7 @@ function RoomRow({ room, board, sheet }: { room: RoomDto; board: RoomsOfDay; she
   )
   const { laned, lanes } = inLanes(own)
   const closed = room.openDays === "WORKDAYS" && day.off
-  const free = mayBook && room.bookable !== false && !closed ? gapsOf(room, own, day.from, sheet, now) : []
+  const free = mayBook && room.bookable !== false && !closed ? gapsOf(room, own, day.from, sheet, now, zone) : []
   return (
     <div className="flex border-line-2 border-b last:border-b-0">
       <div

@@ -5,10 +5,11 @@ import { Fragment } from "react"
 import { Link } from "@/components/ui/link"
 import { Scroller } from "@/components/ui/scroller"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { clockText } from "@/lib/kernel/day-minutes"
 import { inLanes } from "@/lib/kernel/lanes"
-import { timeOf, type Zone } from "@/lib/kernel/zoned"
+import type { Zone } from "@/lib/kernel/zoned"
 import type { RoomEntry } from "@/lib/schedule/bookings/schema"
+import { atClock, clockOn } from "@/lib/schedule/conflicts/rules/clock-days"
 import { DayName } from "./day-name"
 import { MARGIN } from "./entry-look"
 import { GapLink } from "./gap-link"
@@ -36,10 +37,10 @@ type Week = {
 type Sheet = { first: number; last: number; hours: readonly number[]; y: (minutes: number) => number }
 
 /** The same hours for every day: as many as the fullest day needs. */
-function sheetOf({ entries, days, office }: Week): Sheet {
-  const needed = days.map((day) => ({ day, ...hoursOf(entries, day.from, office) }))
-  const first = Math.min(...needed.map(({ day, from }) => from - day.from))
-  const last = Math.max(...needed.map(({ day, to }) => to - day.from))
+function sheetOf({ entries, days, office, zone }: Week): Sheet {
+  const needed = days.map((day) => ({ day, ...hoursOf(entries, day.from, office, zone) }))
+  const first = Math.min(...needed.map(({ day, from }) => clockOn(day.from, from, zone)))
+  const last = Math.max(...needed.map(({ day, to }) => clockOn(day.from, to, zone)))
   const hours: number[] = []
   for (let minute = first; minute <= last; minute += 60) hours.push(minute)
   return {
@@ -53,7 +54,7 @@ function sheetOf({ entries, days, office }: Week): Sheet {
 /** One room's week: days as columns, time downwards. */
 export function RoomWeek(week: Week) {
   const t = useTranslations("bookings")
-  const { room, days, zone } = week
+  const { room, days } = week
   const sheet = sheetOf(week)
   return (
     <Scroller label={t("board.roomWeekLabel", { room: room.name })} className="rounded-lg border border-line bg-white">
@@ -76,7 +77,7 @@ export function RoomWeek(week: Week) {
           >
             {sheet.hours.slice(0, -1).map((minute) => (
               <span key={minute} className="absolute right-2" style={{ top: sheet.y(minute) + 1 }}>
-                {timeOf(fromMinutes((days[0]?.from ?? 0) + minute), zone)}
+                {clockText(minute)}
               </span>
             ))}
           </div>
@@ -92,17 +93,18 @@ export function RoomWeek(week: Week) {
 function DayColumn({ day, week, sheet }: { day: BoardDay; week: Week; sheet: Sheet }) {
   const { room, entries, zone, now, mayBook } = week
   const { first, last, hours, y } = sheet
+  const topOf = (instant: number): number => y(clockOn(day.from, instant, zone))
   const own = within(entries, day)
   const { laned, lanes } = inLanes(own)
   const closed = room.openDays === "WORKDAYS" && day.off
-  const drawn = { from: day.from + first, to: day.from + last }
-  const free = mayBook && room.bookable !== false && !closed ? gapsOf(room, own, day.from, drawn, now) : []
+  const drawn = { from: atClock(day.from, first, zone), to: atClock(day.from, last, zone) }
+  const free = mayBook && room.bookable !== false && !closed ? gapsOf(room, own, day.from, drawn, now, zone) : []
   const margin = (from: number, to: number) =>
     to > from ? (
       <span
         aria-hidden="true"
         className="absolute right-1 left-1"
-        style={{ top: y(from - day.from), height: y(to - day.from) - y(from - day.from), background: MARGIN }}
+        style={{ top: topOf(from), height: topOf(to) - topOf(from), background: MARGIN }}
       />
     ) : null
   return (
@@ -128,11 +130,11 @@ function DayColumn({ day, week, sheet }: { day: BoardDay; week: Week; sheet: She
           dayFrom={day.from}
           upright
           className="absolute right-1 left-1"
-          style={{ top: y(gap.from - day.from), height: ((gap.to - gap.from) / 60) * HOUR }}
+          style={{ top: topOf(gap.from), height: topOf(gap.to) - topOf(gap.from) }}
         />
       ))}
       {laned.map(({ item: entry, lane }) => {
-        const tall = Math.max(22, y(entry.to - day.from) - y(entry.from - day.from) - 1)
+        const tall = Math.max(22, topOf(entry.to) - topOf(entry.from) - 1)
         return (
           <Fragment key={`${entry.kind}${entry.id}`}>
             {margin(entry.from - entry.setUpMinutes, entry.from)}
@@ -144,7 +146,7 @@ function DayColumn({ day, week, sheet }: { day: BoardDay; week: Week; sheet: She
               lines={Math.max(1, Math.floor((tall - AROUND) / LINE))}
               className="absolute"
               style={{
-                top: y(entry.from - day.from),
+                top: topOf(entry.from),
                 height: tall,
                 left: `calc(${(100 * lane) / lanes}% + 3px)`,
                 width: `calc(${100 / lanes}% - 6px)`,
@@ -157,7 +159,7 @@ function DayColumn({ day, week, sheet }: { day: BoardDay; week: Week; sheet: She
         <span
           aria-hidden="true"
           className="absolute right-0 left-0 border-seal border-t"
-          style={{ top: y(now - day.from), pointerEvents: "none" }}
+          style={{ top: topOf(now), pointerEvents: "none" }}
         />
       ) : null}
     </section>

@@ -12,7 +12,7 @@ import { useRoomWords } from "./use-room-words"
 export function RoomsList({ venues, entries, day, office, zone, now, mayBook }: RoomsOfDay) {
   const t = useTranslations("bookings")
   const { span } = useRoomWords(zone)
-  const drawn = hoursOf(entries, day.from, office)
+  const drawn = hoursOf(entries, day.from, office, zone)
   return (
     <ul className="m-0 flex list-none flex-col gap-3 p-0">
       {venues.flatMap((venue) =>
@@ -22,7 +22,7 @@ export function RoomsList({ venues, entries, day, office, zone, now, mayBook }: 
             day,
           )
           const closed = room.openDays === "WORKDAYS" && day.off
-          const gap = closed || room.bookable === false ? undefined : gapsOf(room, own, day.from, drawn, now)[0]
+          const gap = closed || room.bookable === false ? undefined : gapsOf(room, own, day.from, drawn, now, zone)[0]
           return (
             <li key={room.id} className="rounded-lg border border-line bg-white px-3 py-2">
               <div className="flex items-start gap-2">

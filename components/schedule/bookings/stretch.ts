@@ -1,6 +1,9 @@
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { DAY } from "@/lib/kernel/day-minutes"
 import type { Interval } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
 import type { RoomEntry } from "@/lib/schedule/bookings/schema"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 
 /** The entries within a period. */
 export const within = (entries: readonly RoomEntry[], { from, to }: Interval): RoomEntry[] =>
@@ -14,15 +17,19 @@ export function hoursOf(
   entries: readonly RoomEntry[],
   dayFrom: number,
   office: { from: number; to: number },
+  zone: Zone,
 ): Interval {
   const hour = (minutes: number, up: boolean) => {
     const hours = (minutes - dayFrom) / 60
     return dayFrom + (up ? Math.ceil(hours) : Math.floor(hours)) * 60
   }
-  const day = { from: dayFrom, to: dayFrom + 1440 }
+  const day = { from: dayFrom, to: atClock(dayFrom, DAY, zone) }
   const own = within(entries, day)
-  const from = Math.min(hour(dayFrom + office.from, false), ...own.map((entry) => hour(entry.from, false)))
-  const to = Math.max(hour(dayFrom + office.to, true), ...own.map((entry) => hour(entry.to, true)))
+  const from = Math.min(
+    hour(atClock(dayFrom, office.from, zone), false),
+    ...own.map((entry) => hour(entry.from, false)),
+  )
+  const to = Math.max(hour(atClock(dayFrom, office.to, zone), true), ...own.map((entry) => hour(entry.to, true)))
   return { from: Math.max(day.from, from), to: Math.min(day.to, to) }
 }
 
@@ -38,9 +45,10 @@ export function gapsOf(
   dayFrom: number,
   drawn: Interval,
   now: number,
+  zone: Zone,
 ): Interval[] {
-  const first = Math.max(drawn.from, dayFrom + room.opensAt, Math.ceil(now / 5) * 5)
-  const last = Math.min(drawn.to, dayFrom + room.closesAt)
+  const first = Math.max(drawn.from, atClock(dayFrom, room.opensAt, zone), Math.ceil(now / 5) * 5)
+  const last = Math.min(drawn.to, atClock(dayFrom, room.closesAt, zone))
   const taken = entries
     .map((entry) => ({
       from: entry.from - entry.setUpMinutes - room.clearAwayMinutes,

@@ -2,7 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
+import { isEarlierTime } from "@/lib/kernel/clock-change"
+import { officeZone } from "@/lib/kernel/office-profile"
 
 export type TimeFieldsValue = { day: string; from: string; to: string; endDay: string }
 
@@ -19,7 +22,8 @@ export function TimeFields({
 }) {
   const t = useTranslations("bookings")
   const [overnight, setOvernight] = useState(value.endDay !== "")
-  const wrong = value.from !== "" && value.to !== "" && value.endDay <= value.day && value.from >= value.to
+  const wrong =
+    value.from !== "" && value.to !== "" && value.endDay <= value.day && !isEarlierTime(value.from, value.to)
   const lastDay = severalDays || overnight
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
@@ -30,7 +34,9 @@ export function TimeFields({
         value={value.day}
         onChange={(day) => onChange({ day })}
       />
-      <TimeField
+      <ZonedTimeField
+        day={value.day}
+        zone={officeZone()}
         endField="to"
         label={t("fields.from")}
         required
@@ -46,7 +52,9 @@ export function TimeFields({
           onChange={(endDay) => onChange({ endDay })}
         />
       ) : null}
-      <TimeField
+      <ZonedTimeField
+        day={value.endDay || value.day}
+        zone={officeZone()}
         name="to"
         label={t("fields.to")}
         required

@@ -78,7 +78,7 @@ export function PeopleBoard({ scene, initialMeetingId }: { scene: Scene; initial
   // Uses the available width, but stays readable.
   const room = (width - names - 1) / (days.length * (SESSION_HOURS.to - SESSION_HOURS.from)) - 0.01
   const scale = Math.max(SCALE[span], room)
-  const axis = useMemo(() => axisOf(days, SESSION_HOURS, scale), [days, scale])
+  const axis = useMemo(() => axisOf(days, SESSION_HOURS, scale, scene.plan.zone), [days, scale, scene.plan.zone])
   const { open } = scene
   const openMeeting = useCallback((meetingId: string) => open({ what: "panel", meetingId }), [open])
   const meeting = subject?.kind === "meeting" ? subject.meeting : null

@@ -1,4 +1,6 @@
 import type { Interval } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 
 /** The hours of one or several days side by side, in pixels. */
 export type Axis = {
@@ -16,18 +18,19 @@ export function axisOf(
   days: readonly { iso: string; label: string; from: number; to: number }[],
   hours: Interval,
   scale: number,
+  zone: Zone,
 ): Axis {
-  const length = (hours.to - hours.from) * scale
-  const drawn = days.map((day, index) => ({
-    iso: day.iso,
-    label: day.label,
-    from: day.from + hours.from,
-    to: Math.min(day.to, day.from + hours.to),
-    left: index * (length + GAP),
-  }))
+  let next = 0
+  const drawn = days.map((day) => {
+    const from = atClock(day.from, hours.from, zone)
+    const to = Math.min(day.to, atClock(day.from, hours.to, zone))
+    const left = next
+    next += (to - from) * scale + GAP
+    return { iso: day.iso, label: day.label, from, to, left }
+  })
   return {
     days: drawn,
-    width: drawn.length * (length + GAP) - (drawn.length > 0 ? GAP : 0),
+    width: Math.max(0, next - GAP),
     scale,
     pieces: (from, to) =>
       drawn.flatMap((day) => {

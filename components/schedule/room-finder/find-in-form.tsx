@@ -5,8 +5,9 @@ import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { rosterOfPeople, type ScopeFields, scopesOfForm } from "@/lib/core/meetings/rules/form-scopes"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { type FinderDay, slotOfQuery } from "./query"
 import { RoomFinder } from "./room-finder"
@@ -68,7 +69,7 @@ export function FindInForm({
           onTake={(roomId, from, to) => {
             const day = dayOf(fromMinutes(from), zone)
             const end = dayOf(fromMinutes(to), zone)
-            const clock = (minutes: number) => timeOf(fromMinutes(minutes), zone)
+            const clock = (minutes: number) => formTime(fromMinutes(minutes), zone)
             onFound({ roomId: roomId ?? "", day, from: clock(from), to: clock(to), endDay: end === day ? "" : end })
             setSought(null)
           }}

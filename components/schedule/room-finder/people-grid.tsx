@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
 import { Scroller } from "@/components/ui/scroller"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { Finder } from "@/lib/schedule/conflicts/rules/finder/finder"
 import type { FinderDay } from "./query"
 import type { FinderWords } from "./use-finder-words"
@@ -13,8 +14,8 @@ const SHOWN = 12
 export function PeopleGrid({ finder, day, words }: { finder: Finder; day: FinderDay; words: FinderWords }) {
   const t = useTranslations("finder")
   const { hours } = finder.ask
-  const from = day.from + hours.from
-  const to = day.from + hours.to
+  const from = atClock(day.from, hours.from, finder.prepared.plan.zone)
+  const to = atClock(day.from, hours.to, finder.prepared.plan.zone)
   const { roster, slots } = finder.prepared
   const lines = useMemo(() => {
     const rows = finder.classes.map(({ people, required, slot }) => ({

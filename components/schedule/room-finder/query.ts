@@ -1,6 +1,6 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { impliedEndDay } from "@/lib/kernel/clock-change"
+import { fromMinutes, type Interval, interval, toMinutes } from "@/lib/kernel/interval"
 import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
 import { adHocInput, type FinderInput, inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
@@ -32,11 +32,9 @@ export function queryOf(input: FinderInput, slot: Interval, zone: string): Query
 /** The time in the fields. An end before the start is on the next day. Null = no time. */
 export function slotOfQuery({ day, from, to }: Query, zone: string): Interval | null {
   const start = instantOf(day, from, zone)
-  const end = instantOf(day, to, zone)
+  const end = instantOf(impliedEndDay({ day, from, to }), to, zone)
   if (!start || !end) return null
-  const a = toMinutes(start)
-  const b = toMinutes(end)
-  return { from: a, to: b <= a ? b + DAY : b }
+  return interval(toMinutes(start), toMinutes(end))
 }
 
 /** The request of the meeting (or an empty one), with the values of the fields. */

@@ -102,6 +102,8 @@ export type EventSettings = z.output<typeof eventSettings>
 
 export const isoDay = z.string().regex(/^\d{4}-\d{2}-\d{2}$/)
 export const clockTime = z.string().regex(/^([01]?\d|2[0-3]):[0-5]\d$|^24:00$/)
+/** A time on a known day. A or B behind it picks one of two equal times (lib/kernel/clock-change.ts). */
+export const zonedClockTime = z.string().regex(/^(([01]?\d|2[0-3]):[0-5]\d|24:00)[AB]?$/)
 export const idInput = z.string().min(1).max(64)
 
 export type EventHead = {

@@ -1,7 +1,8 @@
 import { z } from "zod"
-import { clockTime, idInput, isoDay } from "@/lib/core/events/schema"
+import { idInput, isoDay, zonedClockTime } from "@/lib/core/events/schema"
 import type { HoldRefusal } from "@/lib/core/holds/schema"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { LocalTimeRefusal } from "@/lib/kernel/clock-change"
 import { kindFromWords } from "./schema/kinds"
 
 /** The roles a person can have at a meeting. */
@@ -90,8 +91,8 @@ export type MeetingPlan = {
  */
 const when = {
   day: z.union([isoDay, z.literal("")]).default(""),
-  from: z.union([clockTime, z.literal("")]).default(""),
-  to: z.union([clockTime, z.literal("")]).default(""),
+  from: z.union([zonedClockTime, z.literal("")]).default(""),
+  to: z.union([zonedClockTime, z.literal("")]).default(""),
   endDay: z.union([isoDay, z.literal("")]).default(""),
 }
 
@@ -217,7 +218,7 @@ export type MeetingRefusal =
   | { readonly code: "meeting_ring" }
   | { readonly code: "meeting_waits_ring" }
   | { readonly code: "code_taken"; readonly meetingCode: string; readonly title: string }
-  | { readonly code: "bad_time" }
+  | LocalTimeRefusal
   | { readonly code: "ends_before_start" }
   | { readonly code: "meeting_too_long"; readonly hours: number }
   | { readonly code: "meeting_changed_meanwhile"; readonly title: string; readonly now: string }

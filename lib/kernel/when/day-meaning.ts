@@ -1,3 +1,4 @@
+import { leadingDatePart } from "./date-order"
 import type { DayWords, MonthWords, YearWords } from "./day-words"
 import { dayAfter, daysOf, openDays, realDay, weekdayOf } from "./days"
 import { FESTIVALS } from "./festival-names"
@@ -35,14 +36,18 @@ function coming(days: readonly (string | null)[], today: string): string[] {
 
 function datesMeant(part: DayPart, { today, after }: DayContext): string[] {
   if (after !== null) {
-    const read = daysOf([{ part, join: null, weekday: null }], { near: after, last: after, first: null })
+    const read = daysOf([{ part, join: null, weekday: null }], { near: after, last: after, first: leadingDatePart() })
     return "days" in read ? [...read.days] : []
   }
   switch (part.kind) {
     case "full":
       return [realDay(part.year, part.month, part.date)].filter(isDay)
-    case "open":
-      return Object.values(openDays(part)).filter(isDay)
+    case "open": {
+      const readings = openDays(part)
+      const first = leadingDatePart()
+      const usual = first && readings[first]
+      return usual ? [usual] : Object.values(readings).filter(isDay)
+    }
     case "short":
       return coming(
         yearsMeant(null, today).map((year) => realDay(year, part.month, part.date)),

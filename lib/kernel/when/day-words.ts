@@ -153,12 +153,26 @@ function dateWords(cursor: Cursor): DayWords | null {
   return loose?.is === "day" ? { kind: "date", part: loose.day, loose: !cursor.take(DAY_SIGN) } : null
 }
 
+const ENGLISH_NEAR = sticky("(?:today|(tomorrow))(?![a-z'’])")
+const ENGLISH_WEEK = sticky("(?:(last)|this|(next)) ")
+
+/** Today, tomorrow, this Friday. "Next Friday" is the one of next week. */
+function englishWords(cursor: Cursor): DayWords | null {
+  const near = cursor.take(ENGLISH_NEAR)
+  if (near) return { kind: "near", days: near[1] ? 1 : 0 }
+  const week = cursor.take(ENGLISH_WEEK)
+  const token = week && cursor.token()
+  if (!week || token?.is !== "weekday") return null
+  return { kind: "weekday", weeks: week[1] ? -1 : week[2] ? 1 : null, weekday: token.weekday }
+}
+
 /** Reads the day that is named at the cursor: 1月11日, 明天, 下周的周五, 下个月15号, 1月底, 春节, 正月初八. */
 export function dayWordsAt(cursor: Cursor): DayWords | null {
   const near = cursor.take(NEAR)
   if (near) return { kind: "near", days: NEAR_DAYS.indexOf(near[1] ?? "") - NEAR_DAYS.indexOf("今") }
   return (
     cursor.attempt(() => dateWords(cursor)) ??
+    cursor.attempt(() => englishWords(cursor)) ??
     cursor.attempt(() => weekWords(cursor)) ??
     cursor.attempt(() => lunarWords(cursor)) ??
     cursor.attempt(() => {

@@ -26,11 +26,14 @@ const ENDS_IN_LIMIT = /[前内后]$/
 const ENDS = sticky(WORD_END)
 const LEAD_IN =
   /(?:请|务必|必须|须|需要?|应当?|要|争取|力争|确保)?(?:赶?在|于|(最[迟晚]在?|不[晚迟]于|(?:截[止至](?:时间|日期|到)?|期限|时限|完成时[间限]):? ?))?$/
+const ENGLISH_LEAD_IN = /\b(?:due(?: by| on|:)?|by|before) $/i
 const PREPOSITION = /(?<![关对由定现放存正属至])[于在]$/
 
 /** The words that lead up to a time (请于, 最迟), from their first place. */
 function leadIn(text: string, at: number, marked: boolean): { at: number; marked: boolean } {
   const before = text.slice(Math.max(0, at - 10), at)
+  const [english] = ENGLISH_LEAD_IN.exec(before) ?? []
+  if (english) return { at: at - english.length, marked: true }
   const [words = "", limit] = LEAD_IN.exec(before) ?? []
   if (limit || beginsClause(text, at - words.length)) return { at: at - words.length, marked: marked || Boolean(limit) }
   return { at: marked && PREPOSITION.test(before) ? at - 1 : at, marked }

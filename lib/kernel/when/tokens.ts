@@ -1,3 +1,4 @@
+import { leadingDatePart } from "./date-order"
 import { LONGEST_WHEN } from "./spelling"
 
 /** The part of the day that stands beside a clock time. `night` is the time after midnight (凌晨). */
@@ -26,6 +27,8 @@ type Match = RegExpExecArray
 type Rule = readonly [pattern: RegExp, make: (found: Match) => Token | null]
 
 const MONTHS = "jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec"
+/** The rest of a month's name, so that "3 decks" and "2 markers" are no dates. */
+const MONTH_END = "(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?(?![a-z])"
 const WEEKDAYS = "sun|mon|tue|wed|thu|fri|sat"
 const n = (found: Match, group: number): number => Number(found[group])
 const monthOf = (word: string | undefined): number =>
@@ -40,6 +43,12 @@ const open = (first: number, second: number, year: number): Token => ({
   is: "day",
   day: { kind: "open", first, second, year: century(year) },
 })
+/** 3/5 in the country's order, unless only the other order gives a day. */
+function numericShort(first: number, second: number): Token {
+  const leading = leadingDatePart()
+  const isDateFirst = leading !== null && second <= 12 && (leading === "date" || first > 12)
+  return isDateFirst ? short(second, first) : short(first, second)
+}
 const half = (name: Half) => (): Token => ({ is: "half", half: name })
 const sign = (is: "next" | "nextAfter" | "to" | "and" | "allDay" | "iso") => (): Token => ({ is })
 const rule = (pattern: string, make: Rule[1]): Rule => [new RegExp(pattern, "iy"), make]
@@ -64,10 +73,10 @@ const PLAIN: readonly Rule[] = [
   rule("(\\d{1,2})\\s*([/.-])\\s*(\\d{1,2})\\s*\\2\\s*(\\d{4})(?!\\d)", (m) => open(n(m, 1), n(m, 3), n(m, 4))),
   rule(`(\\d{1,2})-(${MONTHS})[a-z]*-(\\d{4}|\\d{2})(?!\\d)`, (m) => full(n(m, 3), monthOf(m[2]), n(m, 1))),
   rule(`(\\d{1,2})-(${MONTHS})(?![a-z-])`, (m) => short(monthOf(m[2]), n(m, 1))),
-  rule(`(\\d{1,2})(?:st|nd|rd|th)? (${MONTHS})[a-z]*\\.?(?:,? (\\d{4})(?!\\d))?`, (m) =>
+  rule(`(\\d{1,2})(?:st|nd|rd|th)?(?:\\.? | of )?(${MONTHS})${MONTH_END}\\.?(?:,? (\\d{4})(?!\\d))?`, (m) =>
     m[3] ? full(n(m, 3), monthOf(m[2]), n(m, 1)) : short(monthOf(m[2]), n(m, 1)),
   ),
-  rule(`(${MONTHS})[a-z]*\\.? (\\d{1,2})(?:st|nd|rd|th)?(?![\\d:])(?:,? (\\d{4})(?!\\d))?`, (m) =>
+  rule(`(${MONTHS})${MONTH_END}\\.? (\\d{1,2})(?:st|nd|rd|th)?(?![\\d:])(?:,? (\\d{4})(?!\\d))?`, (m) =>
     m[3] ? full(n(m, 3), monthOf(m[1]), n(m, 2)) : short(monthOf(m[1]), n(m, 2)),
   ),
   rule("(\\d{1,2})\\s*[日号]", (m) => ({ is: "day", day: { kind: "date", date: n(m, 1) } })),
@@ -90,6 +99,8 @@ const PLAIN: readonly Rule[] = [
     is: "offset",
     minutes: (m[1] === "-" ? -1 : 1) * (n(m, 2) * 60 + Number(m[3] ?? 0)),
   })),
+  rule("(?:12(?:[:.]00)? ?)?(?:noon|midday)(?![a-z])", () => clock(12, 0)),
+  rule("(?:12(?:[:.]00)? ?)?midnight(?![a-z])", () => clock(24, 0)),
   rule("t(?=\\d)", sign("iso")),
   rule("(\\d{1,2}) ?: ?(\\d{2})(?::(\\d{2})(?:\\.\\d+)?)?(?![\\d:])", (m) =>
     clock(n(m, 1), n(m, 2), Number(m[3] ?? 0)),
@@ -104,6 +115,7 @@ const PLAIN: readonly Rule[] = [
 const FILLERS: readonly Rule[] = [
   rule("约|大约|左右|前后|暂定|预计|拟定?于?", (m) => ({ is: "remark", text: m[0] })),
   rule("第\\s*[一二三四五六七八九十\\d]+\\s*[天日]", () => null),
+  rule("day \\d{1,2}(?: ?[:-]|(?![\\d/.]))", () => null),
   rule("(?:会议)?(?:日期|时间) ?:", () => null),
   rule(
     "准时|正式|开始|召开|开会|开幕|举行|报到|结束|散会|闭幕|每天|每日|当天|当日|同日|北京时间|共 ?\\d+ ?天",
@@ -121,18 +133,19 @@ const DATE_BEFORE_DATE = rule("(\\d{1,2})(?=\\s*(?:[-、,]|至|到|和)\\s*\\d{1
   is: "day",
   day: { kind: "date", date: n(m, 1) },
 }))
-/** 26.3.5 and 3/5/26; where both readings are possible, neither is taken. */
+/** 26.3.5 and 3/5/26; where both readings are possible, neither is taken unless the country puts the year last. */
 const SHORT_YEAR = rule("(\\d{1,2})([/.-])(\\d{1,2})\\2(\\d{1,2})(?![\\d:])", (m) => {
   const first = n(m, 1)
   const last = n(m, 4)
+  if (leadingDatePart() !== null && m[4]?.length === 2) return open(first, n(m, 3), last)
   const yearFirst = first >= 20
   const yearLast = last >= 20
   if (yearFirst === yearLast) return { is: "remark", text: UNREAD }
   return yearFirst ? full(first, n(m, 3), last) : open(first, n(m, 3), last)
 })
-const MONTH_AND_DATE = rule("(\\d{1,2}) ?[/.-] ?(\\d{1,2})(?![\\d:])", (m) => short(n(m, 1), n(m, 2)))
+const MONTH_AND_DATE = rule("(\\d{1,2}) ?[/.-] ?(\\d{1,2})(?![\\d:])", (m) => numericShort(n(m, 1), n(m, 2)))
 /** 3/5 14:00 in a column of times. */
-const DATE_BEFORE_CLOCK = rule("(\\d{1,2})/(\\d{1,2})(?= [^:]*\\d:\\d{2})", (m) => short(n(m, 1), n(m, 2)))
+const DATE_BEFORE_CLOCK = rule("(\\d{1,2})/(\\d{1,2})(?= [^:]*\\d:\\d{2})", (m) => numericShort(n(m, 1), n(m, 2)))
 const DATE_ALONE = rule("(\\d{1,2})(?![\\d:.])", (m) => ({ is: "day", day: { kind: "date", date: n(m, 1) } }))
 
 const DOTTED_CLOCK = rule("(\\d{1,2})\\.(\\d{2})(?![\\d.])", (m) => clock(n(m, 1), n(m, 2)))

@@ -1,9 +1,10 @@
 import { clockText, DAY } from "../day-minutes"
 import { hourOf } from "./clock"
 import { Cursor } from "./cursor"
+import { leadingDatePart } from "./date-order"
 import { daysMeant } from "./day-meaning"
 import { dayWordsAt } from "./day-words"
-import { nearestDay, realDay, weekdayOf } from "./days"
+import { daysOf, weekdayOf } from "./days"
 import { plainWithPlaces } from "./spelling"
 import { readWritten, type Written } from "./written"
 
@@ -24,6 +25,8 @@ function withDate(typed: string, today: string): string {
   const cursor = new Cursor(text, 0)
   const words = dayWordsAt(cursor)
   if (words?.kind !== "near" && words?.kind !== "weekday") return typed
+  // "Saturday 27 March" names its day itself.
+  if (words.kind === "weekday" && readWritten(typed, "day")?.days.length) return typed
   const [day] = daysMeant(words, { today, works: () => true, latest: false, after: null })
   return `${day} ${typed.slice(places[cursor.at])}`
 }
@@ -31,12 +34,9 @@ function withDate(typed: string, today: string): string {
 function dayIn({ days: [day, ...more] }: Written, near: string): string | null {
   if (!day || more.length > 0) return null
   const { part, weekday } = day
-  const found =
-    part.kind === "full" && part.year >= 1000
-      ? realDay(part.year, part.month, part.date)
-      : part.kind === "short"
-        ? nearestDay(part.month, part.date, near)
-        : null
+  if ("year" in part && part.year < 1000) return null
+  const read = daysOf([day], { near, last: null, first: leadingDatePart() })
+  const found = "days" in read ? (read.days[0] ?? null) : null
   return found !== null && (weekday === null || weekdayOf(found) === weekday) ? found : null
 }
 

@@ -1,5 +1,6 @@
 import { z } from "zod"
-import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
+import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
+import type { LocalTimeRefusal } from "@/lib/kernel/clock-change"
 
 const BOOKING_STATUSES = ["REQUESTED", "CONFIRMED", "DECLINED", "CANCELLED", "FREED"] as const
 export type BookingStatus = (typeof BOOKING_STATUSES)[number]
@@ -24,8 +25,8 @@ const bookingFields = z.object({
   expected: z.number().int().min(0).max(100_000).default(0),
   equipment: z.array(z.string().trim().min(1).max(30)).max(20).default([]),
   day: calendarDay,
-  from: clockTime,
-  to: clockTime,
+  from: zonedClockTime,
+  to: zonedClockTime,
   endDay: z.union([calendarDay, z.literal("")]).default(""),
   confidential: z.boolean().default(false),
   people,
@@ -46,8 +47,8 @@ const occurrenceChoice = z.discriminatedUnion("choice", [
     recurrenceId: z.string().max(20),
     choice: z.literal("move"),
     day: calendarDay,
-    from: clockTime,
-    to: clockTime,
+    from: zonedClockTime,
+    to: zonedClockTime,
     roomId: idInput,
   }),
 ])
@@ -103,9 +104,9 @@ export const closureInput = z.object({
   title: z.string().trim().min(1).max(100),
   note: z.string().trim().max(500).default(""),
   day: calendarDay,
-  from: clockTime,
+  from: zonedClockTime,
   endDay: z.union([calendarDay, z.literal("")]).default(""),
-  to: clockTime,
+  to: zonedClockTime,
   /** The user has seen the entries in conflict. */
   confirmed: z.boolean().default(false),
 })
@@ -118,9 +119,9 @@ export const appointmentInput = z.object({
   note: z.string().trim().max(500).default(""),
   venueId: idInput.nullable().default(null),
   day: calendarDay,
-  from: clockTime,
+  from: zonedClockTime,
   endDay: z.union([calendarDay, z.literal("")]).default(""),
-  to: clockTime,
+  to: zonedClockTime,
   tentative: z.boolean().default(false),
   confidential: z.boolean().default(false),
   /** The person is absent from the office, and not only busy. That is never tentative. */
@@ -234,7 +235,7 @@ export type BookingRefusal =
   | { readonly code: "no_such_room" }
   | { readonly code: "no_such_person" }
   | { readonly code: "room_not_bookable"; readonly room: string }
-  | { readonly code: "bad_time" }
+  | LocalTimeRefusal
   | { readonly code: "ends_before_start" }
   | { readonly code: "meeting_too_long"; readonly hours: number }
   | { readonly code: "room_closed"; readonly room: string; readonly opens: string; readonly closes: string }
@@ -245,7 +246,6 @@ export type BookingRefusal =
   | { readonly code: "rule_never"; readonly rule: string }
   | { readonly code: "rule_without_end"; readonly rule: string }
   | { readonly code: "no_such_occurrence"; readonly when: string }
-  | { readonly code: "no_such_time"; readonly time: string; readonly next: string }
   | { readonly code: "no_such_hold" }
   | { readonly code: "no_such_meeting" }
   | { readonly code: "booking_not_begun"; readonly title: string }

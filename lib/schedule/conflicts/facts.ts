@@ -32,7 +32,7 @@ const facts = (
     travel,
     outside,
     said: plainPresence(presence),
-    settings: conflictSettings(event.settings, office),
+    settings: conflictSettings(event, office),
     confirmations: sortedBy(RoomConfirmation, ({ meetingId }) => [meetingId]).map((row) => ({
       ...pick(row, ["meetingId", "roomId", "status"]),
       from: toMinutes(new Date(row.startsAt)),

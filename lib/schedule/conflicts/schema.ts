@@ -50,6 +50,8 @@ export type ConflictSettings = {
   holidays?: boolean
   /** Days on which the office differs from the calendar (ISO day → works). */
   ownDays?: OwnDays
+  /** The first and last day on which weekends, holidays and office hours do not count. Rooms keep their opening times. */
+  unrestrictedDays?: { startsOn: string; endsOn: string }
 }
 
 /** Everything the conflict engine reads. */

@@ -12,6 +12,7 @@ import { shiftsOf } from "@/lib/day/duty/queries"
 import { slotOf } from "@/lib/day/duty/rules/slots"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -135,7 +136,7 @@ export async function previewHolidayNotice(
   now: Date,
   tx: Tx = db(),
 ): Promise<Outcome<NoticePreview>> {
-  if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+  if (!mayEditOffice(actor) || !isInChina()) return refuse({ code: "not_allowed" })
   const { ownDays, zone } = await officeSettingsOf(tx)
   const notice = readHolidayNotice(text, Number(dayOf(now, zone).slice(0, 4)))
   if (!notice.ok) return notice

@@ -8,6 +8,7 @@ import { lockOfficeSettings, storeOfficeSettings } from "@/lib/core/office/store
 import { recountItems } from "@/lib/follow-up/follow-up/store/recount"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -67,7 +68,7 @@ async function changeYear(
 /** Enters the State Council's notice of a year, in place of an earlier one. Refusals: not_allowed, and those of `readHolidayNotice`. */
 export const enterHolidayNotice = (actor: Actor, { text }: { text: string }, now: Date) =>
   inTransaction<Outcome<Entered>>(async (tx) => {
-    if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+    if (!mayEditOffice(actor) || !isInChina()) return refuse({ code: "not_allowed" })
     const settings = await lockOfficeSettings(tx)
     const notice = readHolidayNotice(text, Number(dayOf(now, settings.zone).slice(0, 4)))
     return notice.ok ? changeYear(tx, actor, settings, notice.value, now) : notice
@@ -76,7 +77,7 @@ export const enterHolidayNotice = (actor: Actor, { text }: { text: string }, now
 /** Takes the notice of a year out again. Refusals: not_allowed, no_such_holiday_notice. */
 export const removeHolidayNotice = (actor: Actor, { year }: { year: number }, now: Date) =>
   inTransaction<Outcome<Entered>>(async (tx) => {
-    if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
+    if (!mayEditOffice(actor) || !isInChina()) return refuse({ code: "not_allowed" })
     const settings = await lockOfficeSettings(tx)
     if (noticeOfYear(year, settings.ownDays) === null) return refuse({ code: "no_such_holiday_notice" })
     return changeYear(tx, actor, settings, { year, holidays: null }, now)

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
+import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { leavePart } from "@/lib/core/presence/schema"
 import { CHANGE_METHODS } from "@/lib/seating/schema/change"
@@ -54,7 +54,7 @@ const whatHappened = z.discriminatedUnion("what", [
     what: z.literal("time"),
     meetingId: idInput,
     day: calendarDay,
-    from: clockTime,
+    from: zonedClockTime,
     roomId: z.string().max(64).default(""),
   }),
   /** A room that cannot be used for a part of the event. */

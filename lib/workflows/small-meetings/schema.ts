@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
+import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
 import { roomInput, roomLayout } from "@/lib/core/venues/schema"
 
 /** A larger meeting is planned as an event. */
@@ -38,8 +38,8 @@ export type WhoFields = z.output<typeof whoFields>
 const meetingForm = whoFields.extend({
   title: z.string().trim().min(1).max(120),
   day: calendarDay,
-  from: clockTime,
-  to: clockTime,
+  from: zonedClockTime,
+  to: zonedClockTime,
   /** "" = it ends on the same day. */
   endDay: z.union([z.literal(""), calendarDay]).default(""),
   roomId: idInput,

@@ -7,8 +7,11 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
+import { isEarlierTime } from "@/lib/kernel/clock-change"
 import type { Editing } from "@/lib/kernel/editing"
+import { officeZone } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
@@ -49,7 +52,7 @@ function WhatAndWhen({ form, errors, dayOff, change }: WhenProps) {
     error: errors[name],
     onChange: (value: string) => change({ [name]: value }),
   })
-  const endsEarlier = form.from !== "" && form.to !== "" && form.to <= form.from
+  const endsEarlier = form.from !== "" && form.to !== "" && !isEarlierTime(form.from, form.to)
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-[1.4fr_1fr_1fr]">
       <TextField
@@ -68,8 +71,8 @@ function WhatAndWhen({ form, errors, dayOff, change }: WhenProps) {
         autoFocus={form.title !== "" && form.day === ""}
         hint={dayOff ? `▲ ${t("dayOff")}` : undefined}
       />
-      <TimeField {...field("from")} endField="to" required />
-      <TimeField {...field("to")} name="to" required />
+      <ZonedTimeField day={form.day} zone={officeZone()} {...field("from")} endField="to" required />
+      <ZonedTimeField day={form.endDay || form.day} zone={officeZone()} {...field("to")} name="to" required />
       {endsEarlier || form.endDay !== "" ? (
         <DayField {...field("endDay")} name="endDay" className="col-span-full" hint={t("endDayHint")} />
       ) : null}

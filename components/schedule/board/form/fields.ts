@@ -1,6 +1,7 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { Placement } from "../board-geometry"
 
 /** The text values of a meeting's form. `day` "": unscheduled. `endDay` "": ends on the same day. */
@@ -30,7 +31,7 @@ export function fieldsOf(
 ): MeetingFields {
   const spot = meeting ?? place
   const day = (minutes: number | null) => (minutes === null ? "" : dayOf(fromMinutes(minutes), zone))
-  const clock = (minutes: number | null) => (minutes === null ? "" : timeOf(fromMinutes(minutes), zone))
+  const clock = (minutes: number | null) => (minutes === null ? "" : formTime(fromMinutes(minutes), zone))
   return {
     code: meeting?.code ?? "",
     title: meeting?.title ?? "",

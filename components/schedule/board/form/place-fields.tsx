@@ -3,7 +3,8 @@
 import { useTranslations } from "next-intl"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
 import { SelectField } from "@/components/ui/field"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Scene } from "../scene"
 import type { MeetingDraft } from "./use-meeting-form"
@@ -34,14 +35,24 @@ export function PlaceFields({
         onChange={putWhen("day")}
         error={bad("day")}
       />
-      <TimeField
+      <ZonedTimeField
+        day={fields.day}
+        zone={scene.plan.zone}
         endField="to"
         label={t("form.from")}
         value={fields.from}
         onChange={putWhen("from")}
         error={bad("from")}
       />
-      <TimeField name="to" label={t("form.to")} value={fields.to} onChange={putWhen("to")} error={bad("to")} />
+      <ZonedTimeField
+        day={fields.endDay || fields.day}
+        zone={scene.plan.zone}
+        name="to"
+        label={t("form.to")}
+        value={fields.to}
+        onChange={putWhen("to")}
+        error={bad("to")}
+      />
       <DayField
         className="sm:col-span-2"
         name="endDay"

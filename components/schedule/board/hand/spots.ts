@@ -1,6 +1,7 @@
 import type { MeetingPlace } from "@/lib/core/meetings/rules/steps"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { type BoardDay, snap } from "../board-geometry"
 
 /** The part of a meeting that is dragged: the whole, its start or its end. */
@@ -57,9 +58,8 @@ export type KeyContext = {
  */
 export function keyed(spot: MeetingPlace, { key, shift, ctrl, alt }: Key, context: KeyContext): MeetingPlace | null {
   if (key === "Delete" || key === "Backspace") return { ...spot, from: null, to: null }
-  const timed: Timed = isTimed(spot)
-    ? spot
-    : { ...spot, from: context.dayFrom + 9 * 60, to: context.dayFrom + 9 * 60 + context.length }
+  const nine = atClock(context.dayFrom, 9 * 60, context.zone)
+  const timed: Timed = isTimed(spot) ? spot : { ...spot, from: nine, to: nine + context.length }
   const step = shift ? LONG_STEP : STEP
   const grip: Grip = ctrl ? (alt ? "start" : "end") : "move"
   const at = context.roomIds.indexOf(spot.roomId ?? "")

@@ -6,6 +6,7 @@ import { scrollBox } from "@/components/ui/pointer/scroll"
 import type { Drag } from "@/components/ui/pointer/track-press"
 import { isSamePlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { Scene } from "../scene"
 import type { Hours } from "../week-geometry"
 import { lengthOf } from "./board-place"
@@ -77,7 +78,11 @@ function dragOf(box: HTMLElement, event: PointerEvent, week: () => Week): Drag |
       })
       const day = scene.days.find(({ iso }) => iso === column?.dataset.column)
       if (!column || !day) return
-      const minute = day.from + hours.from + (at.y - grab - column.getBoundingClientRect().top) / scale
+      const minute = atClock(
+        day.from,
+        hours.from + (at.y - grab - column.getBoundingClientRect().top) / scale,
+        scene.plan.zone,
+      )
       const spot = placeAt(inHand.spot, grip, minute, lengthOf(meeting))
       if (!isSamePlace(spot, inHand.spot)) hand.set({ ...inHand, spot })
     },

@@ -17,6 +17,8 @@ type AssemblyTraits = {
   readonly recordsEthnicity: boolean
   /** The menu and the overview show the five main jobs, and leave out the gates of a large session. */
   readonly hasShortMenu: boolean
+  /** Sessions are expected within working days and office hours, also during the event. */
+  readonly keepsOfficeHours: boolean
   /** A secretariat prepares it: only staff own tasks, and every plenary needs the key tasks. */
   readonly hasSecretariat: boolean
 }
@@ -26,6 +28,7 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   followsCongressRules: true,
   recordsEthnicity: true,
   hasShortMenu: false,
+  keepsOfficeHours: true,
   hasSecretariat: true,
 }
 
@@ -38,6 +41,7 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
     followsCongressRules: false,
     recordsEthnicity: false,
     hasShortMenu: true,
+    keepsOfficeHours: false,
     hasSecretariat: false,
   },
 }

@@ -1,5 +1,5 @@
-import { addDays } from "date-fns/addDays"
 import { toMinutes } from "@/lib/kernel/interval"
+import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { instantOf, type Zone } from "@/lib/kernel/zoned"
 
 /**
@@ -16,9 +16,8 @@ export function eventDays(
   others: readonly string[] = [],
 ): EventDay[] {
   const days = new Set(others)
-  const last = new Date(`${event.endsOn}T00:00:00Z`)
-  for (let day = new Date(`${event.startsOn}T00:00:00Z`); day <= last && days.size < MOST_DAYS; day = addDays(day, 1))
-    days.add(day.toISOString().slice(0, 10))
+  const count = daysBetween(event.startsOn, event.endsOn) + 1
+  for (let nth = 0; nth < count && days.size < MOST_DAYS; nth += 1) days.add(dayAfter(event.startsOn, nth))
   return [...days].sort().flatMap((iso) => {
     const from = instantOf(iso, "00:00", event.zone)
     const to = instantOf(iso, "24:00", event.zone)

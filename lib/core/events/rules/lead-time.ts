@@ -1,9 +1,10 @@
 import { workingDaysBefore } from "@/lib/core/office/rules/deadline"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
+import { dayOf, daysLater, type Zone } from "@/lib/kernel/zoned"
 import type { EventHead } from "../schema"
 
 type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">
@@ -64,7 +65,9 @@ export function leadDeadline(lead: OfMeeting, context: LeadContext): Date | null
   if (leadDays === null) {
     const anchor = anchorOf(stage, meetingsMeant(meetingId, context))
     if (anchor === null || leadMinutes === null) return null
-    return fromMinutes(stage === "before" ? anchor - leadMinutes : anchor + leadMinutes)
+    const minutes = stage === "before" ? -leadMinutes : leadMinutes
+    // Whole days keep the time of day across a clock change.
+    return daysLater(fromMinutes(anchor + (minutes % DAY)), Math.trunc(minutes / DAY), event.zone)
   }
   const day = dayCountedFrom(lead, context)
   return day === null ? null : workingDaysBefore(day, leadDays, event.zone, worksFor(event, ownDays))
@@ -92,12 +95,17 @@ export const hasLeadTime = ({ leadDays, leadMinutes }: LeadTime): boolean => lea
 
 function atSameDistance(
   { stage, dueAt }: TaskDeadline,
+  zone: Zone,
   earlier: readonly MeetingTimes[] = [],
   later: readonly MeetingTimes[] = [],
 ): Date | null {
   const was = anchorOf(stage, earlier)
   const is = anchorOf(stage, later)
-  return dueAt && was !== null && is !== null ? new Date(dueAt.getTime() + (is - was) * 60_000) : null
+  if (!dueAt || was === null || is === null) return null
+  // The deadline follows by calendar days, and then by what the meeting has moved within its day.
+  const days = Math.round((is - was) / DAY)
+  const rest = is * 60_000 - daysLater(fromMinutes(was), days, zone).getTime()
+  return new Date(daysLater(dueAt, days, zone).getTime() + rest)
 }
 
 /**
@@ -113,7 +121,9 @@ export function movedDeadlines<Task extends TaskDeadline>(
   const now = groupedBy(context.meetings, ({ id }) => id)
   return tasks.flatMap((task) => {
     const id = task.meetingId ?? ""
-    const dueAt = hasLeadTime(task) ? leadDeadline(task, context) : atSameDistance(task, then.get(id), now.get(id))
+    const dueAt = hasLeadTime(task)
+      ? leadDeadline(task, context)
+      : atSameDistance(task, context.event.zone, then.get(id), now.get(id))
     return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
   })
 }

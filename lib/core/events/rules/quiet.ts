@@ -1,4 +1,5 @@
 import { DAY } from "@/lib/kernel/day-minutes"
+import { fromWallClock, instantsAt, wallClock } from "@/lib/kernel/zone-offset"
 import type { Zone } from "@/lib/kernel/zoned"
 import { minuteOfDay } from "@/lib/kernel/zoned"
 import type { LimitSettings } from "../schema/limits"
@@ -9,5 +10,9 @@ export function quietMinutesLeft(
   now: Date,
 ): number {
   const sinceStart = (minute: number): number => (minute - quietFrom * 60 + DAY) % DAY
-  return Math.max(0, sinceStart(quietTo * 60) - sinceStart(minuteOfDay(now, zone)))
+  const left = Math.max(0, sinceStart(quietTo * 60) - sinceStart(minuteOfDay(now, zone)))
+  if (left === 0) return 0
+  const wall = wallClock(now, zone).getTime() + left * 60_000
+  const end = instantsAt(wall, zone).find((instant) => instant > now.getTime()) ?? fromWallClock(wall, zone)
+  return (end - now.getTime()) / 60_000
 }

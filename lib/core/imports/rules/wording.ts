@@ -1,8 +1,10 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { type PlainValue, plainValues } from "@/lib/kernel/sentence"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
+import { datePattern } from "@/lib/kernel/zoned"
 import { KEEP, OMIT, type Question, type Shown, TYPED } from "../schema/preview"
 
 export type ImporterWords = {
@@ -32,7 +34,10 @@ const shortened = (value: PlainValue): PlainValue =>
 
 /** The words for a preview. `fields`: each field's label is the message `<fields>.<field>`. */
 export function importerWords(message: Message, locale: Locale, fields: string): ImporterWords {
-  const days = new Intl.DateTimeFormat(locale, { dateStyle: "long", timeZone: "UTC" })
+  const days = new Intl.DateTimeFormat(isInChina() ? locale : datePattern(locale), {
+    dateStyle: "long",
+    timeZone: "UTC",
+  })
   const shown = (value: Shown): string =>
     typeof value === "string" ? value : "day" in value ? days.format(new Date(value.day)) : message(value.word)
   const use = (key: string): string =>

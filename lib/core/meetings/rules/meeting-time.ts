@@ -1,13 +1,13 @@
-import { toMinutes } from "@/lib/kernel/interval"
+import { type LocalTimeRefusal, resolveLocalSpan } from "@/lib/kernel/clock-change"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { instantOf, type Zone } from "@/lib/kernel/zoned"
+import type { Zone } from "@/lib/kernel/zoned"
 
 export const LONGEST_MEETING = 36 * 60
 
 type Spoken = { day: string; from: string; to: string; endDay: string }
 export type Slot = { from: number | null; to: number | null }
 export type TimeRefusal =
-  | { readonly code: "bad_time" }
+  | LocalTimeRefusal
   | { readonly code: "ends_before_start" }
   | { readonly code: "meeting_too_long"; readonly hours: number }
 
@@ -22,12 +22,10 @@ export function checkSlot(from: number | null, to: number | null): Outcome<Slot,
 
 /**
  * Converts the day and clock times of a form to minutes since the epoch. All empty = unscheduled. Refuses times that a
- * clock change skips.
+ * clock change skips or repeats.
  */
 export function slotOf({ day, from, to, endDay }: Spoken, zone: Zone): Outcome<Slot, TimeRefusal> {
   if (day === "" && from === "" && to === "") return accept({ from: null, to: null })
-  const start = instantOf(day, from, zone)
-  const end = instantOf(endDay === "" ? day : endDay, to, zone)
-  if (!start || !end) return refuse({ code: "bad_time" })
-  return checkSlot(toMinutes(start), toMinutes(end))
+  const span = resolveLocalSpan({ day, from, to, endDay }, zone)
+  return span.ok ? checkSlot(span.value.from, span.value.to) : span
 }

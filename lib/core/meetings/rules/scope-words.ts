@@ -19,6 +19,12 @@ const CATEGORY_WORDS: readonly (readonly [RegExp, Category])[] = [
   [/^(?:全体|各位|所有)?旁听(?:人员|公民|群众|代表)?$/, "AUDITOR"],
   [/^(?:全体|各位|所有|大会)*(?:工作|会务)人员$/, "STAFF"],
   [/^(?:全体|各位|所有)?(?:新闻|媒体|随会|采访)*(?:记者|媒体)$/, "PRESS"],
+  [/^(?:all)?(?:attendees|participants|delegates|members)$/i, "DEPUTY"],
+  [/^(?:all)?speakers$/i, "SPEAKER"],
+  [/^(?:all)?observers$/i, "OBSERVER"],
+  [/^(?:all)?(?:invited)?guests$/i, "INVITED"],
+  [/^(?:event)?staff$/i, "STAFF"],
+  [/^(?:press|media)$/i, "PRESS"],
 ]
 
 const PLAIN_WORDS: readonly (readonly [RegExp, Meant])[] = [
@@ -53,7 +59,8 @@ export const plainWord = (text: string): string =>
 
 /** Words for several categories at once. */
 const EVERYBODY: readonly (readonly [RegExp, readonly Category[]])[] = [
-  [/^(?:全体|全部|所有)(?:人员|同志|人)$|^全体$|^全员$/, CATEGORIES],
+  [/^(?:全体|全部|所有)(?:人员|同志|人)$|^全体$|^全员$|^(?:公司)?(?:全体|全部|所有)(?:员工|职工|同事)$/, CATEGORIES],
+  [/^(?:every(?:one|body)|all|all(?:attendees|participants|employees|staff|-?hands))\.?$/i, CATEGORIES],
   [/^(?:全体|全部|所有)(?:与会|参会|参加)(?:人员|同志)$/, ["DEPUTY", "OBSERVER", "INVITED"]],
 ]
 

@@ -1,4 +1,6 @@
 import { saysAway, usualOrder, withoutPost } from "@/lib/core/names/rules/behind"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { plainWord, sameItem, wordMeanings } from "./scope-words"
 
@@ -20,7 +22,8 @@ export type ParsedScope = {
 
 /** Separators, strongest first, because the name of a group may contain a weaker one (解放军和武警代表团). */
 const SEPARATORS = [/[;；\n\r]+/, /[,，、/]+/] as const
-const JOINTS = /以及|[和及与]/g
+const LATIN_JOINT = /(?:^|\s)(?:and|&|\+)\s/i
+const JOINTS = new RegExp(`以及|[和及与]|${LATIN_JOINT.source}`, "gi")
 
 /** 张伟 李娜: names parted by spaces only, of which 李 娜 may have one inside. */
 const SPACED_NAMES = /^(?:\p{Script=Han}{2,4}(?:[（(][^()（）\s]*[)）])?(?:\s+|$)){2,}$/u
@@ -35,6 +38,26 @@ const REMARK_BEHIND = /^([^()]+)\(([^()]*)\)$/
 
 /** A name without the remark behind it. */
 export const bareName = (name: string): string => plainWord(name).replace(REMARK_BEHIND, "$1")
+
+const HONORIFICS = /^(?:(?:dr|prof|professor|mr|mrs|ms|miss|mx|sir|dame|rev|cllr)\.?\s+){1,3}/i
+
+/** What the spellings of a Latin name share: Dr Seán O’Brien and Sean O'Brien. */
+const latinKey = (name: string): string =>
+  bareName(name.trim().replace(HONORIFICS, ""))
+    .normalize("NFD")
+    .replace(/[\p{M}'’.-]/gu, "")
+    .toLowerCase()
+
+const latinNames = oncePer((participants: ScopeRoster["participants"]) =>
+  groupedBy(participants, ({ name }) => latinKey(name)),
+)
+
+/** The roster's spelling of a Latin name, if exactly one person has it. */
+function listedSpelling(written: string, { participants }: ScopeRoster): string {
+  if (!/[a-z]/i.test(written)) return written
+  const [only, other] = latinNames(participants).get(latinKey(written)) ?? []
+  return only && !other ? only.name : written
+}
 
 type NameIndex = ReadonlyMap<string, readonly string[]>
 const indexes = new WeakMap<ScopeRoster["participants"], NameIndex>()
@@ -95,6 +118,7 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
   }
   const meansSomething = (word: string): boolean =>
     wordMeanings(word).length > 0 || groupNamed(word, roster) !== null || names.has(word)
+  const isKnown = (written: string): boolean => meansSomething(plainWord(listedSpelling(written, roster)))
   const keep = (piece: string): void => {
     parsed.unknown.push(piece)
     add({ role, kind: "TEXT", ref: piece, participationId: null })
@@ -107,7 +131,9 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
       parsed.away.push(name)
       return
     }
-    const bare = [bareName(piece), withoutPost(bareName(piece))].find((name) => names.has(name))
+    const bare = [bareName(piece), withoutPost(bareName(piece)), plainWord(listedSpelling(piece, roster))].find(
+      (name) => names.has(name),
+    )
     if (bare !== undefined && known(bare)) return
     const spaced = piece.trim().replace(INNER_SPACE, "$1$2$3")
     if (SPACED_NAMES.test(spaced)) {
@@ -118,7 +144,8 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
       piece.slice(0, index),
       piece.slice(index + joint.length),
     ])
-    const says = (cut: readonly string[]): number => cut.filter((side) => meansSomething(plainWord(side))).length
+    const says = (cut: readonly string[]): number =>
+      cut.filter((side) => isKnown(side) || side.split(LATIN_JOINT).some(isKnown)).length
     const [best] = cuts.sort((x, y) => says(y) - says(x))
     if (best && says(best) > 0) for (const side of best) readJoined(side)
     else keep(piece.trim())
@@ -129,7 +156,10 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
       parsed.away.push(...names.split(/[,，、\s]+/).filter((name) => name !== ""))
       return
     }
-    const piece = usualOrder(TAKES_PART.test(label) ? names : written)
+    const list = TAKES_PART.test(label) ? names : written
+    // "Clarke, Zoë" is one person, but "Guests, Staff" is a list.
+    const turned = usualOrder(list)
+    const piece = turned !== list && !isKnown(turned) && list.split(",").some(isKnown) ? list : turned
     const word = plainWord(piece)
     if (word === "" || known(word)) return
     const separator = SEPARATORS[level]

@@ -1,3 +1,5 @@
+import { isCongressOffice } from "@/lib/kernel/office-profile"
+
 type KindRules = {
   /** Names used in files and by people, the usual one first. Compared case-insensitively. */
   readonly words: readonly [string, ...string[]]
@@ -107,13 +109,29 @@ export const kindFromWords = (words: string, names: KindNames = {}): string => {
   return isMeetingKind(text) ? text : (BY_WORD.get(name) ?? text)
 }
 
-/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. Any other title is OTHER. */
+/** The last word decides: "Annual dinner" is a meal, and "Dinner committee" is not. */
+const EVERYDAY_TITLES: readonly (readonly [RegExp, MeetingKind])[] = [
+  [
+    /^(?:\w+ (?:and |& )?)?(?:registration|check-in|sign-in)(?:$|,| (?:opens|desk|and|&)(?: |$))|(?:报到|签到)$/i,
+    "REGISTRATION",
+  ],
+  [
+    /^(?:[\w'’&/-]+ ){0,2}(?:breakfast|brunch|lunch|luncheon|dinner|supper|banquet|coffee|tea|refreshments?)(?: break| (?:and|&) (?:networking|exhibition|posters|awards))?$/i,
+    "MEAL",
+  ],
+  [/(?:[早午中晚用就]餐|[午晚]宴|自助餐|茶歇)$/, "MEAL"],
+]
+
+/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. Other offices than a congress also get meals and registration. */
 export function kindOfTitle(title: string): string {
   const plain = (title.split(/[:：]/u)[0] ?? "")
     .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")
     .replace(/^.{1,20}(?=代表团)/, "")
   const kind = BY_WORD.get(plain.toLowerCase()) ?? "OTHER"
-  return kindRules(kind).order === "free" ? "OTHER" : kind
+  if (kindRules(kind).order !== "free") return kind
+  if (isCongressOffice()) return "OTHER"
+  const head = (title.split(/[:：(（]| [-–—] /u)[0] ?? "").trim()
+  return EVERYDAY_TITLES.find(([pattern]) => pattern.test(head))?.[1] ?? "OTHER"
 }
 
 /** The name of each kind in the reader's language; see lib/core/meetings/queries/kind-labels.ts. */

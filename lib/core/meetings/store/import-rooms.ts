@@ -2,12 +2,14 @@ import { roomInput } from "@/lib/core/venues/schema"
 import { openVenues } from "@/lib/core/venues/store/open"
 import { type RoomRefusal, writeRoom } from "@/lib/core/venues/store/room"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import type { UnknownRoom } from "../rules/exchange/match-rooms"
 
 /** The default layout of a new room. */
-const LAYOUT = "课桌式"
+const LAYOUT: Record<Locale, string> = { "zh-CN": "课桌式", en: "Classroom" }
 
 /**
  * Creates the rooms the user chose to create. Returns their ids by the key of the choice. The actor must be allowed to
@@ -24,7 +26,11 @@ export async function makeRooms(
   const opened = await openVenues(tx, actor)
   if (!opened.ok) return opened
   for (const { key, name, venueId, capacity } of wanted) {
-    const input = roomInput.parse({ venueId, name: name.slice(0, 60), layouts: [{ layout: LAYOUT, capacity }] })
+    const input = roomInput.parse({
+      venueId,
+      name: name.slice(0, 60),
+      layouts: [{ layout: LAYOUT[officeLocale()], capacity }],
+    })
     const room = await writeRoom(tx, actor, input)
     if (!room.ok) return room
     ids.set(key, room.value.id)

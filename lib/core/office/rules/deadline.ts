@@ -1,4 +1,3 @@
-import { DAY } from "@/lib/kernel/day-minutes"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { monthsAfter, workingDayAfter } from "@/lib/kernel/when/period"
 import { dayOf, instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
@@ -16,9 +15,7 @@ const MOST_DAYS = 14
 export function inOfficeHours(latest: Date, zone: Zone, works: (day: string) => boolean): Date {
   const time = timeOf(latest, zone)
   if (works(dayOf(latest, zone)) && time >= OPENS && time <= CLOSES) return latest
-  const days = Array.from({ length: MOST_DAYS }, (_, back) =>
-    dayOf(new Date(latest.getTime() - back * DAY * 60_000), zone),
-  )
+  const days = Array.from({ length: MOST_DAYS }, (_, back) => dayAfter(dayOf(latest, zone), -back))
   const closings = days.filter(works).flatMap((day) => instantOf(day, CLOSES, zone) ?? [])
   return closings.find((closing) => closing <= latest) ?? latest
 }

@@ -1,4 +1,5 @@
 import chineseDays from "chinese-days"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { Recent } from "@/lib/kernel/recent"
 import { isWeekend } from "@/lib/kernel/when/days"
 import type { Holiday, OwnDays } from "../schema"
@@ -61,10 +62,12 @@ function byNotice(day: string, ownDays: OwnDays): WorkingDay | null {
 /**
  * Whether the office works on this ISO day. Its own choice comes first, then the yearly notice that it has entered, then the
  * calendar of public holidays and 调休. In a year that none of them has, weekends and the days that the law gives are off.
+ * Outside China only weekends and its own choice count.
  */
 export function workingDay(day: string, ownDays: OwnDays = {}): WorkingDay {
   const own = ownDays[day]
   if (typeof own === "boolean") return own ? WORKS : { works: false, reason: "own", name: "" }
+  if (!isInChina()) return isWeekend(day) ? WEEKEND : WORKS
   const announced = byNotice(day, ownDays)
   if (announced) return announced
   const found = known.get(day) ?? byCalendar(day)
@@ -80,6 +83,7 @@ export const worksBy =
 
 /** The years between two ISO days, in either order, whose notice is missing. Working days counted in them are provisional. */
 export function provisionalYears(from: string, to: string, ownDays: OwnDays = {}): number[] {
+  if (!isInChina()) return []
   const [first = 0, last = 0] = [from, to].map((day) => Number(day.slice(0, 4))).sort((a, b) => a - b)
   return Array.from({ length: last - first + 1 }, (_, more) => first + more).filter(
     (year) => !calendarHasYear(year) && noticeOfYear(year, ownDays) === null,

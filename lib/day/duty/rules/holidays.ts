@@ -1,6 +1,7 @@
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { enumerated } from "@/lib/kernel/listed"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { FESTIVALS } from "@/lib/kernel/when/festival-names"
 import { festivalDay } from "@/lib/kernel/when/festivals"
@@ -13,6 +14,7 @@ const NEW_YEAR_DAYS = ["除夕", "春节", ..."二三四五六七八九十"].map
 
 /** What the calendar calls a day: 除夕, 春节, 初二 while the holiday lasts, or another festival. Else "". */
 export function festivalOn(day: string, ownDays: OwnDays): string {
+  if (!isInChina()) return ""
   const year = Number(day.slice(0, 4))
   const newYear = festivalDay("春节", year)
   const at = newYear ? NEW_YEAR_DAYS.findIndex((_, nth) => dayAfter(newYear, nth - 1) === day) : -1

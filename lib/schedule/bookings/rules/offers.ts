@@ -1,4 +1,5 @@
 import type { Interval } from "@/lib/kernel/interval"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { holderIn, type SeriesWorld } from "./clash"
 import type { RoomFacts } from "./facts"
 import { isOpen } from "./opening"
@@ -12,7 +13,7 @@ export type Offer = { roomId: string; from: number; to: number }
 /** The working hours (minutes after local midnight) on the day of a slot, in minutes since the epoch. */
 function officeDay(slot: Interval, zone: string, dayFrom: number, dayTo: number): Interval {
   const midnight = atWall(`${wallText(slot.from, zone).slice(0, 10)}T00:00`, zone)?.at ?? slot.from
-  return { from: midnight + dayFrom, to: midnight + dayTo }
+  return { from: atClock(midnight, dayFrom, zone), to: atClock(midnight, dayTo, zone) }
 }
 
 /**

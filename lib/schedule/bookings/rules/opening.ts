@@ -1,7 +1,7 @@
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import type { Zone } from "@/lib/kernel/zoned"
+import { dayNumber, dayText } from "@/lib/schedule/conflicts/rules/clock-days"
 import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
 
 export type OpeningFacts = { opensAt: number; closesAt: number; openDays: string }
@@ -9,9 +9,9 @@ type Slot = { from: number; to: number }
 
 /** True when the slot touches a day on which the office does not work. */
 export function onDayOff(slot: Slot, zone: Zone, ownDays: OwnDays): boolean {
-  const days = new Set([dayOf(fromMinutes(slot.to - 1), zone)])
-  for (let at = slot.from; at < slot.to; at += 1440) days.add(dayOf(fromMinutes(at), zone))
-  return [...days].some((day) => !workingDay(day, ownDays).works)
+  for (let day = dayNumber(slot.from, zone); day <= dayNumber(slot.to - 1, zone); day += 1)
+    if (!workingDay(dayText(day), ownDays).works) return true
+  return false
 }
 
 /** True when the room is open during the whole slot: within its hours, and on a working day if it opens only then. */

@@ -22,5 +22,11 @@ export function seriesTimes(
   const slot = spokenSlot(input, "UTC", MAX_BOOKING_MINUTES)
   if (!slot.ok) return slot
   const found = expandRule({ rule: input.rule, startsLocal, minutes, zone }, { now, days: bookAhead })
-  return found.ok ? accept({ occurrences: found.value, minutes }) : found
+  if (!found.ok) return found
+  // The form has asked which of two equal times is meant on the first day.
+  const first = spokenSlot(input, zone)
+  const occurrences = found.value.map((occurrence) =>
+    first.ok && occurrence.recurrenceId === startsLocal ? { ...occurrence, ...first.value } : occurrence,
+  )
+  return accept({ occurrences, minutes })
 }

@@ -1,3 +1,4 @@
+import { bareTime } from "@/lib/kernel/clock-change"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayOf, instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 
@@ -21,7 +22,7 @@ export const wallBetween = (from: string, to: string): number =>
 
 /** "9:05" → "09:05"; "24:00" of a day is "00:00" of the next. */
 export function wallOf(day: string, time: string): string {
-  const [hours = 0, minutes = 0] = time.split(":").map(Number)
+  const [hours = 0, minutes = 0] = bareTime(time).split(":").map(Number)
   return wallPlus(`${day}T00:00`, hours * 60 + minutes)
 }
 

@@ -70,7 +70,7 @@ export async function conflictPlan({ event, meetings, ...known }: KnownPlan, tx:
     travel,
     outside,
     said: plainPresence(presence),
-    settings: conflictSettings(event.settings, office),
+    settings: conflictSettings(event, office),
     confirmations,
   }
 }

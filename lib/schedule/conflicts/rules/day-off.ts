@@ -18,7 +18,14 @@ export function dayOff(from: number, to: number, room: RoomDto | null, plan: Con
     const { works, reason, name } = workingDay(day, plan.settings?.ownDays)
     if (works) continue
     if (onlyWorkdays) return { kind: "day_off", day, reason: "closed", name, roomId: room.id }
+    if (isUnrestricted(day, plan)) continue
     return { kind: "day_off", day, reason: reason === "weekend" ? "weekend" : "holiday", name, roomId: null }
   }
   return null
+}
+
+/** True for an ordinary event's own days, on which the office's calendar and hours do not count. */
+export function isUnrestricted(day: string, { settings }: ConflictPlan): boolean {
+  const days = settings?.unrestrictedDays
+  return days !== undefined && days.startsOn <= day && day <= days.endsOn
 }

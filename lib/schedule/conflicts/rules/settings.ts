@@ -1,4 +1,5 @@
-import type { EventSettings } from "@/lib/core/events/schema"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import { type ConflictSettings, FINDING_KINDS, type FindingKind } from "../schema"
@@ -18,12 +19,15 @@ const ofKnownKinds = (chosen: Chosen): Partial<Record<FindingKind, SeverityChoic
  * office's own working days.
  */
 export const conflictSettings = (
-  event: Pick<EventSettings, "severities" | "meals" | "termChanges">,
+  event: Pick<EventHead, "kind" | "settings" | "startsOn" | "endsOn">,
   office: OfficeSettings,
 ): ConflictSettings => ({
-  severities: { ...ofKnownKinds(office.severities), ...ofKnownKinds(event.severities) },
-  meals: event.meals,
-  termChanges: event.termChanges,
+  severities: { ...ofKnownKinds(office.severities), ...ofKnownKinds(event.settings.severities) },
+  meals: event.settings.meals,
+  termChanges: event.settings.termChanges,
   holidays: true,
   ownDays: office.ownDays,
+  ...(eventTraits(event).keepsOfficeHours
+    ? {}
+    : { unrestrictedDays: { startsOn: event.startsOn, endsOn: event.endsOn } }),
 })

@@ -1,10 +1,9 @@
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { lastDayOfNotice, workingDaysBefore } from "@/lib/core/office/rules/deadline"
-import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, midnightOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, daysLater, midnightOf, type Zone } from "@/lib/kernel/zoned"
 import type { LetterContent } from "../schema"
 
 /** The last minute (since the epoch) in which a letter is sent in time. Null without a lead time, or while its meeting has no time. */
@@ -22,5 +21,5 @@ export function lastMinuteToSend(
     workingDays && leadMonths === 0
       ? workingDaysBefore(day, leadDays, zone, works)
       : workingDaysBefore(dayAfter(lastDayOfNotice(day, leadDays, leadMonths), 1), 1, zone, works)
-  return due ? toMinutes(midnightOf(due, zone)) + DAY - 1 : null
+  return due ? toMinutes(midnightOf(daysLater(due, 1, zone), zone)) - 1 : null
 }

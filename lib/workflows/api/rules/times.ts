@@ -1,7 +1,8 @@
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { formTime } from "@/lib/kernel/clock-change"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes, uncovered } from "@/lib/kernel/interval"
-import { dayOf, daysLater, instantOf, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, daysLater, instantOf, midnightOf, type Zone } from "@/lib/kernel/zoned"
 import type { RoomFacts } from "@/lib/schedule/bookings/rules/facts"
 import { onDayOff } from "@/lib/schedule/bookings/rules/opening"
 
@@ -9,7 +10,7 @@ import { onDayOff } from "@/lib/schedule/bookings/rules/opening"
 export function formTimes(startsAt: Date, endsAt: Date, zone: Zone) {
   const day = dayOf(startsAt, zone)
   const endDay = dayOf(endsAt, zone)
-  return { day, from: timeOf(startsAt, zone), to: timeOf(endsAt, zone), endDay: endDay === day ? "" : endDay }
+  return { day, from: formTime(startsAt, zone), to: formTime(endsAt, zone), endDay: endDay === day ? "" : endDay }
 }
 
 type Office = Pick<OfficeSettings, "zone" | "ownDays">

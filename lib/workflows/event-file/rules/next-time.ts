@@ -34,6 +34,14 @@ function changeOf(column: NamedColumn, days: number, zone: string): ((value: unk
   return moved
 }
 
+const lengthOf = ({ startsAt, endsAt }: AnyRow): number => Date.parse(String(endsAt)) - Date.parse(String(startsAt))
+
+/** A clock change can put a moved start at or after its end. The row then keeps its original length. */
+function withPositiveLength(moved: AnyRow, original: AnyRow): AnyRow {
+  if (!(lengthOf(moved) <= 0)) return moved
+  return { ...moved, endsAt: new Date(Date.parse(String(moved.startsAt)) + lengthOf(original)).toISOString() }
+}
+
 /** The plan for another time: moved to `startsOn` exactly, or else by whole weeks, so that every meeting keeps its weekday. */
 export function forNextTime(
   declared: Tables,
@@ -48,8 +56,8 @@ export function forNextTime(
   const leaves = (table: Table, row: AnyRow): boolean => Boolean(table.staysBehind?.(row)) && !working.has(row.id)
   const plan = planRows(declared, given, leaves)
   const copied = inFileOrder(declared).map(([name, table]) => {
-    const changed =
-      table.kind === "plan" ? rowsIn(plan, name).map(rowChanger(table, (column) => changeOf(column, days, zone))) : []
+    const change = rowChanger(table, (column) => changeOf(column, days, zone))
+    const changed = table.kind === "plan" ? rowsIn(plan, name).map((row) => withPositiveLength(change(row), row)) : []
     return [name, changed.map((row) => ({ ...row, ...table.nextTime?.(row, { title, now }) }))]
   })
   return { ...given, ...Object.fromEntries(copied) }

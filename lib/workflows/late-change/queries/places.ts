@@ -5,6 +5,7 @@ import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import { resolveLocalTime } from "@/lib/kernel/clock-change"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { instantOf } from "@/lib/kernel/zoned"
@@ -88,9 +89,9 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
   const { happened, places, prefer } = input
   if (happened.what === "time") {
     const meeting = plans.find(({ id }) => id === happened.meetingId)
-    const start = instantOf(happened.day, happened.from, event.zone)
-    if (!meeting || !start || meeting.from === null || meeting.to === null) return null
-    const from = toMinutes(start)
+    const start = resolveLocalTime(happened.day, happened.from, event.zone)
+    if (!meeting || !start.ok || meeting.from === null || meeting.to === null) return null
+    const from = start.value
     const roomId = happened.roomId || meeting.roomId
     const move = { meetingId: meeting.id, from, to: from + meeting.to - meeting.from, roomId, family: true }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""

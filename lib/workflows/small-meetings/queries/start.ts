@@ -6,9 +6,10 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { UserActor } from "@/lib/kernel/actor"
 import { chineseNumber } from "@/lib/kernel/chinese-number"
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
-import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
@@ -27,7 +28,12 @@ const blankForm = (actor: UserActor): MeetingForm =>
 
 function timesOf(from: Date, to: Date, zone: Zone): Pick<MeetingForm, "day" | "from" | "to" | "endDay"> {
   const day = dayOf(from, zone)
-  return { day, from: timeOf(from, zone), to: timeOf(to, zone), endDay: dayOf(to, zone) === day ? "" : dayOf(to, zone) }
+  return {
+    day,
+    from: formTime(from, zone),
+    to: formTime(to, zone),
+    endDay: dayOf(to, zone) === day ? "" : dayOf(to, zone),
+  }
 }
 
 /** The accounts that can own a key task: the actor, and colleagues whose details that would not give away. */

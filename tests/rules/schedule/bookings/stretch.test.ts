@@ -63,7 +63,7 @@ describe("when a room can still be taken", () => {
     ["a day that is over", [], {}, "19:00", []],
     ["one that began the day before", [{ ...entry("09:00", "10:00"), from: DAY - 60 }], {}, "00:00", ["10:00–18:00"]],
   ])("%s", (_, entries, more, now, expected) => {
-    expect(words(gapsOf(room(more), entries, DAY, drawn, clock(now)))).toEqual(expected)
+    expect(words(gapsOf(room(more), entries, DAY, drawn, clock(now), "Asia/Shanghai"))).toEqual(expected)
   })
 
   test("a click takes the half hour before it, never more than there is", () => {
@@ -77,10 +77,12 @@ describe("when a room can still be taken", () => {
 
 test("the hours drawn are the office's, wider where something is earlier or later", () => {
   const office = { from: 480, to: 1080 }
-  expect(words([hoursOf([], DAY, office)])).toEqual(["08:00–18:00"])
-  expect(words([hoursOf([entry("07:30", "08:00"), entry("19:00", "20:10")], DAY, office)])).toEqual(["07:00–21:00"])
+  expect(words([hoursOf([], DAY, office, "Asia/Shanghai")])).toEqual(["08:00–18:00"])
+  expect(words([hoursOf([entry("07:30", "08:00"), entry("19:00", "20:10")], DAY, office, "Asia/Shanghai")])).toEqual([
+    "07:00–21:00",
+  ])
   const overnight = { ...entry("22:00", "23:00"), to: DAY + 1440 + 120 }
-  expect(hoursOf([overnight], DAY, office).to).toBe(DAY + 1440)
+  expect(hoursOf([overnight], DAY, office, "Asia/Shanghai").to).toBe(DAY + 1440)
 })
 
 test("what overlaps stands side by side, back to back does not", () => {

@@ -28,7 +28,10 @@ export function readScheduleTables(tables: Table[], context, answers = {}) {
 const ROOMS = ["第一会议室", "第二会议室", "大礼堂"].map((name) => room(name, { name }))
 
 /** What importing a schedule into an empty event of March 2026 would do. */
-export function judgedSchedule(tables: Table[], { existing = [], imported = new Map(), groups = [], ...options } = {}) {
+export function judgedSchedule(
+  tables: Table[],
+  { existing = [], imported = new Map(), groups = [], event = {}, ...options } = {},
+) {
   const sheets = sheetContext(ROOMS)
   const days = { zone: "Asia/Shanghai", startsOn: "2026-03-01", endsOn: "2026-03-25" }
   const context = {
@@ -38,6 +41,7 @@ export function judgedSchedule(tables: Table[], { existing = [], imported = new 
     roster: { groups, participants: [] },
     knownCodes: [],
     kindNames: {},
+    ...event,
   }
   const situation = { existing, imported, rooms: ROOMS, venues: [{ id: "v", name: "机关" }] }
   return readSheets(SCHEDULE, sheets, tables, {

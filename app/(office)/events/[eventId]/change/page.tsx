@@ -5,9 +5,10 @@ import { PageHead } from "@/components/ui/page-head"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
+import { formTime } from "@/lib/kernel/clock-change"
 import { listed } from "@/lib/kernel/listed"
 import { sentenceText } from "@/lib/kernel/sentence"
-import { dayLabel, dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
+import { dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -78,11 +79,12 @@ async function placesToChoose(
   const named = ({ id, name }: { id: string; name: string }): Choice => ({ value: id, label: name })
   const dayWords = (at: Date): string => dayLabel(at, event.zone, locale)
   return {
+    zone: event.zone,
     meetings: meetings.map(({ id, title, startsAt }) => ({
       value: id,
       label: `${title} ${dayWords(new Date(startsAt))}`,
       day: dayOf(new Date(startsAt), event.zone),
-      from: timeOf(new Date(startsAt), event.zone),
+      from: formTime(new Date(startsAt), event.zone),
     })),
     days: eventDays(event).map(({ iso }) => ({
       value: iso,

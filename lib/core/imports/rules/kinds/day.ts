@@ -1,4 +1,5 @@
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { leadingDatePart } from "@/lib/kernel/when/date-order"
 import { dayAfter, daysBetween, realDay } from "@/lib/kernel/when/days"
 import { plainWhen } from "@/lib/kernel/when/plain"
 import type { CellAt, Kind } from "../../schema/list"
@@ -58,7 +59,9 @@ function partsOf(text: string, at: At, rules: DayRules): Parts | null {
     if (part.kind !== "open")
       return { year: part.kind === "full" ? part.year : null, month: part.month, date: part.date }
     const { first, second: other, year } = part
-    const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(DATE_ORDER) !== "dateFirst"
+    const usual = leadingDatePart()
+    const doubt = usual ? { ...DATE_ORDER, assumed: `${usual}First` } : DATE_ORDER
+    const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(doubt) !== "dateFirst"
     return { year, month: isMonthFirst ? first : other, date: isMonthFirst ? other : first }
   }
   const range = rules.isDeadline
@@ -139,6 +142,7 @@ export function withLostZero(
   { cell, field, ask }: Pick<At, "cell" | "field" | "ask">,
 ): string | undefined {
   if (!LOST_ZERO.test(text) || text === "2.3") return text
+  if (leadingDatePart() === "date" && !text.endsWith(".1")) return text
   const doubt = { key: `lost_zero:${field}`, code: "lost_zero", data: { value: text }, lasting: [] }
   const likely = typeof cell === "string" ? "withoutZero" : undefined
   const answer = ask({ ...doubt, options: plainOptions("withoutZero", "withZero"), likely })

@@ -1,6 +1,7 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { Cell } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { leadingDatePart } from "@/lib/kernel/when/date-order"
 import { nearestDay, openDays, realDay, weekdayOf } from "@/lib/kernel/when/days"
 import { plainWhen } from "@/lib/kernel/when/plain"
 import type { DayPart, Role } from "@/lib/kernel/when/tokens"
@@ -51,6 +52,12 @@ function firstNumber(dates: readonly Dated[], given: GivenDays): DaySense["first
   })
   const [vote] = votes
   return vote !== undefined && votes.every((other) => other === vote) ? vote : null
+}
+
+/** The order of the office's country, unless a day of the file exists only in the other order. */
+function customaryOrder(dates: readonly Dated[]): DaySense["first"] {
+  const usual = leadingDatePart()
+  return usual && dates.every(({ part }) => part.kind !== "open" || openDays(part)[usual] !== null) ? usual : null
 }
 
 /** The year in which all weekdays are right, as near to today as possible. */
@@ -104,7 +111,7 @@ export function senseOf(
   const written = rows.flatMap((cells) => COLUMNS.flatMap(([field, role]) => read(cells[field], role) ?? []))
   const dates = written.flatMap(datesIn)
   const year = yearOf(dates, titles, given)
-  const first = firstNumber(dates, given)
+  const first = firstNumber(dates, given) ?? customaryOrder(dates)
   const hours = written.flatMap(({ spans }) => spans.flatMap(({ from, to }) => [from, to]))
   const notes: FileNote[] = []
   const count = dates.filter(({ part }) => part.kind === "short").length

@@ -1,5 +1,6 @@
 import type { Columns, Kind } from "@/lib/core/imports/schema/list"
-import { enumerated } from "@/lib/kernel/listed"
+import { listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { type Cell, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 
@@ -16,13 +17,14 @@ const written = (holds: string, more: Partial<Kind<Cell>> = {}): Kind<Cell> => (
 })
 const hasWords = (text: string): boolean => /\p{L}/u.test(text)
 const speaksOfTime = (text: string): boolean =>
-  !/^\d{1,2}$/.test(text) && /\p{N}|[一二三四五六七八九十两午晚早天日后待]/u.test(text.normalize("NFKC"))
+  !/^\d{1,2}$/.test(text) &&
+  /\p{N}|[一二三四五六七八九十两午晚早天日后待]|day|noon|midnight/iu.test(text.normalize("NFKC"))
 const text = written("any text")
 const day = written("a day, or several", { fits: speaksOfTime })
 const clock = written("a time, with or without its day", { fits: speaksOfTime })
 const people = written("names, groups and categories", {
   fits: hasWords,
-  join: (...cells) => enumerated(cells.map(textOf)),
+  join: (...cells) => listed(cells.map(textOf), officeLocale()),
 })
 
 /** With the headings of offices, and of programs that export calendars and bookings: Outlook, 钉钉, 企业微信, WPS, MRBS, pretalx, Indico. */
@@ -35,17 +37,21 @@ export const SCHEDULE_COLUMNS = {
   parent: { headings: "上级|所属|上级编号|上级会议|所属会议|父会议|隶属|Parent", kind: written("a number or a title") },
   title: {
     headings:
-      "会议名称|会议|活动名称|活动|会议活动|会议或活动|会议活动名称|会议主题|日程标题|日程主题|日程名称|会议标题|会议安排|日程安排|活动安排|Title|Meeting|Subject|Proposal title|Session title",
+      "会议名称|会议|活动名称|活动|会议活动|会议或活动|会议活动名称|会议主题|日程标题|日程主题|日程名称|会议标题|会议安排|日程安排|活动安排|Title|Meeting|Subject|Proposal title|Session title|Session name|Event title|Event name|Meeting title|Meeting name|Talk title",
     fallback:
-      "名称|事项|会议议题|主题|标题|日程|活动内容|会议事项|安排|工作安排|预定事由|内容|会议内容|主要内容|工作内容|议题|事由|议程|会议议程|主要议程|环节|流程|项目|组别|Summary|Brief description|Event",
+      "名称|事项|会议议题|主题|标题|日程|活动内容|会议事项|安排|工作安排|预定事由|内容|会议内容|主要内容|工作内容|议题|事由|议程|会议议程|主要议程|环节|流程|项目|组别|Summary|Brief description|Session|Event|Activity|Topic|Talk|Presentation|Workshop|Agenda item|Item|Programme|Program|What",
     kind: text,
     needed: true,
     isRanked: true,
   },
-  kind: { headings: "类型|会议类型|类别|会议类别|Kind", fallback: "Type|Session type|Categories", kind: text },
+  kind: {
+    headings: "类型|会议类型|类别|会议类别|Kind",
+    fallback: "Type|Session type|Event type|Categories",
+    kind: text,
+  },
   day: {
     headings:
-      "日期|会议日期|召开日期|开始日期|预定日期|起始日期|活动日期|日期及星期|日期星期|月日|年月日|Date|Start date",
+      "日期|会议日期|召开日期|开始日期|预定日期|起始日期|活动日期|日期及星期|日期星期|月日|年月日|Date|Start date|Session date|Event date",
     fallback: "Day",
     kind: {
       ...day,
@@ -59,17 +65,18 @@ export const SCHEDULE_COLUMNS = {
   allDay: { headings: "全天事件|全天|是否全天|全天日程|All day event|All day", kind: written("yes or no") },
   from: {
     headings:
-      "开始|开始时间|起始时间|起始|起|开会时间|会议开始时间|预定开始时间|日程开始时间|Start|From|Start time|Starts|Begin",
+      "开始|开始时间|起始时间|起始|起|开会时间|会议开始时间|预定开始时间|日程开始时间|Start|From|Start time|Starts|Begin|Begins|Starts at|Time from",
     kind: clock,
     telling: true,
   },
   to: {
-    headings: "结束|结束时间|终止时间|散会时间|止|会议结束时间|预定结束时间|日程结束时间|End|To|End time|Ends|Finish",
+    headings:
+      "结束|结束时间|终止时间|散会时间|止|会议结束时间|预定结束时间|日程结束时间|End|To|End time|Ends|Finish|Finishes|Finish time|Ends at|Until|Time to",
     kind: clock,
   },
   time: {
     headings:
-      "时间|会议时间|起止时间|召开时间|预定时间|预定时段|日程时间|使用时间|具体时间|活动时间|时间段|时间安排|日期时间|日期及时间|日期和时间|Time|When",
+      "时间|会议时间|起止时间|召开时间|预定时间|预定时段|日程时间|使用时间|具体时间|活动时间|时间段|时间安排|日期时间|日期及时间|日期和时间|Time|When|Times|Time slot|Timing|Date and time|Date & time|Date/time",
     kind: { ...clock, betrays: (cell: string) => /^\D{0,3}\d{1,2}[:：]\d\d ?[-—–~～至]/u.test(cell) },
     telling: true,
   },
@@ -77,7 +84,7 @@ export const SCHEDULE_COLUMNS = {
   venue: { headings: "场馆|楼宇|Venue|Area", kind: text },
   room: {
     headings:
-      "会场|地点|会议地点|会议室|场地|场所|会议场所|活动场所|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
+      "会场|地点|会议地点|会议室|场地|场所|会议场所|活动场所|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where|Room name|Meeting room|Hall|Space",
     kind: {
       ...written("one room or several"),
       names: (line: string, { isRoom }: SheetContext) => isRoom(line),
@@ -89,24 +96,30 @@ export const SCHEDULE_COLUMNS = {
   layout: { headings: "布局|摆台|台型|Layout", kind: text },
   scope: {
     headings:
-      "参加范围|参加人员|参会人员|出席范围|参会范围|与会人员|出席人员|参加对象|范围|参会人|参加|出席|参会|必需的与会者|必需与会者|与会者|参与人|参与者|参加者|出席领导|参加领导|Scope|Attendees|People|Required attendees|Participants|Speaker names",
-    fallback: "Speakers",
+      "参加范围|参加人员|参会人员|出席范围|参会范围|与会人员|出席人员|参加对象|范围|参会人|参加|出席|参会|必需的与会者|必需与会者|与会者|参与人|参与者|参加者|出席领导|参加领导|Scope|Attendees|People|Required attendees|Participants|Speaker names|Audience|Who|Who attends|Invitees|Attendance",
     kind: people,
     several: true,
     above: true,
   },
   chair: {
-    headings: "主持|主持人|会议主持|主持领导|Chair",
-    fallback: "召集人|会议组织者|组织者|Meeting organizer",
+    headings: "主持|主持人|会议主持|主持领导|Chair|Chairs|Chairperson|Chaired by|Session chair",
+    fallback: "召集人|会议组织者|组织者|Meeting organizer|Organiser|Organizer",
     kind: people,
+  },
+  speaker: {
+    headings:
+      "Speaker|Speakers|Speaker name|Presenter|Presenters|Presented by|Host|Hosts|Moderator|Facilitator|Lead|Led by|Trainer|Panellists|Panelists",
+    kind: people,
+    several: true,
   },
   agenda: { headings: "具体议程|Agenda items", fallback: "议程|会议议程|主要议程|Agenda", kind: text },
   note: {
-    headings: "内容/备注|备注|Note|Notes|Remarks",
-    fallback: "内容|主要内容|会议内容|议程|主要议程|说明|会议描述|日程描述|描述|Description|Full description|Abstract",
+    headings: "内容/备注|备注|Note|Notes|Remarks|Comments",
+    fallback:
+      "内容|主要内容|会议内容|议程|主要议程|说明|会议描述|日程描述|描述|Description|Full description|Abstract|Details",
     kind: text,
   },
-  dress: { headings: "着装|着装要求|Dress", kind: text },
+  dress: { headings: "着装|着装要求|Dress|Dress code", kind: text },
   state: { headings: "状态|会议状态|预定状态|日程状态|State|Status", kind: written("已取消 leaves the row out") },
 } as const satisfies Columns<SheetContext>
 

@@ -6,6 +6,7 @@ import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { leadingDatePart } from "@/lib/kernel/when/date-order"
 import type { MeetingPlan } from "../../schema"
 import { readRoomChoice, type UnknownRoom } from "../exchange/match-rooms"
 import { askRoom, type House } from "./ask-room"
@@ -51,10 +52,8 @@ export function sheetsOfRows(
   { startsOn, endsOn }: Pick<ScheduleContext, "startsOn" | "endsOn">,
 ): ScheduleSheets {
   const isInEvent = (text: string): boolean => {
-    const day = text
-      .split(".")
-      .map((part) => part.padStart(2, "0"))
-      .join("-")
+    const parts = text.split(".").map((part) => part.padStart(2, "0"))
+    const day = (leadingDatePart() === "date" ? parts.reverse() : parts).join("-")
     return (
       startsOn !== null &&
       endsOn !== null &&
@@ -91,6 +90,18 @@ function asksOf({ rowAt }: ScheduleSheets, house: House, ask: Ask, newRooms: Map
       const key = `new:${name}`
       newRooms.set(key, { key, name, nearest, count: 1, choice })
       return key
+    },
+    repeated(place, day, time) {
+      const row = rowAt(place)
+      const doubt: Doubt = {
+        key: `time_repeated:${place.sheet}:${place.row}:${day}T${time}`,
+        code: "time_repeated",
+        data: { day: { day }, time },
+        options: plainOptions("beforeClockChange", "afterClockChange"),
+        lasting: [],
+      }
+      const answer = row?.ask(row.hasColumn("from") ? "from" : "time", doubt, textOf(row.values.title))
+      return answer === "afterClockChange" ? "B" : "A"
     },
     order: () => (ask(DATE_ORDER) === "dateFirst" ? "date" : "month"),
   }

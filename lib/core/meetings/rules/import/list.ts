@@ -1,4 +1,4 @@
-import type { List, Reshaped } from "@/lib/core/imports/schema/list"
+import type { List, Reshaped, ToldColumn } from "@/lib/core/imports/schema/list"
 import { isBlank, linesOf, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { daysInText } from "@/lib/kernel/when/plain"
 import { SCHEDULE_COLUMNS, type SheetContext } from "./fields"
@@ -52,6 +52,10 @@ function asText(table: Table, { when, isRoom }: SheetContext): Reshaped | null {
 const isHeadings = ({ rows, lines }: Table, row: number): boolean =>
   !rows[row]?.some((cell) => /\d[:：]\d\d/u.test(textOf(cell))) && !/[:：]./u.test(lines?.[row] ?? "")
 
+/** In a programme without a column of rooms, "Venue" names the room. */
+const isOnlyPlace = (columns: readonly ToldColumn[], at: number): boolean =>
+  columns[at]?.heading.trim().toLowerCase() === "venue" && !columns.some(({ known }) => known.includes("room"))
+
 /** A schedule: a list, a grid, or lines of text. */
 export const SCHEDULE: List<SheetContext, typeof SCHEDULE_COLUMNS> = {
   name: "schedule",
@@ -62,7 +66,7 @@ export const SCHEDULE: List<SheetContext, typeof SCHEDULE_COLUMNS> = {
   most: MOST_ROWS,
   repeats: true,
   readsAllLines: true,
-  tell: (columns, { when }) => timeColumns(columns, when),
+  tell: (columns, { when }) => timeColumns(columns, when).map((use, at) => (isOnlyPlace(columns, at) ? "room" : use)),
   reshape(table, { first, known, hasMain }, context) {
     const isList = known >= (hasMain ? 2 : 3) && isHeadings(table, first)
     return asGrid(table, context) ?? (isList ? null : asText(table, context))

@@ -1,6 +1,8 @@
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
@@ -27,6 +29,8 @@ export type Asks = {
   minutes(place: Place): number | null
   /** The id of the room that an unknown name means, or null for none. */
   room(place: Place, name: string, nearest: readonly string[]): string | null
+  /** Which of two equal times is meant on the night when the clocks go back. */
+  repeated(place: Place, day: string, time: string): "A" | "B"
   order(): DaySense["first"]
 }
 
@@ -62,7 +66,7 @@ const MAX_TEXT: Partial<Record<ScheduleField, number>> = {
 }
 
 /** A place that is not decided yet is no room. */
-const UNDECIDED = /^(?:待定|未定|另定|待通知|另行通知|tbd|tba)$/i
+const UNDECIDED = /^(?:待定|未定|另定|待通知|另行通知|tbd|tba|tbc)$/i
 
 /**
  * The rooms of a row by their ids; null when one of them is not known, which is told. An online meeting has none. A cell may
@@ -151,7 +155,15 @@ export function readScheduleRow(
   const title = text("title")
   if (title === "" && !isFormula(record.cells.title)) tell("title_missing", "title")
   const { asks, zone, startsOn, endsOn } = context
-  const timing = asks ? { zone, startsOn, endsOn, askMinutes: () => asks.minutes(place) } : context
+  const timing = asks
+    ? {
+        zone,
+        startsOn,
+        endsOn,
+        askMinutes: () => asks.minutes(place),
+        askRepeated: (day: string, time: string) => asks.repeated(place, day, time),
+      }
+    : context
   const time = readRowTime(record.cells, timing, sense, above, read, tell)
   if (isDeclined) return { drafts: [], above: time.above, times: [] }
   const [venue, roomText] = isBlank(record.cells.room) ? ["", ""] : [text("venue"), text("room")]
@@ -213,7 +225,14 @@ export function readScheduleRow(
     // People are in the first room; the others are held for the same meeting.
     const others = (slot ? (rooms ?? []).slice(1) : []).map((roomId) => {
       const name = context.rooms?.find((room) => room.id === roomId)?.name ?? ""
-      return { ...timed, title: `${title}（${name}）`, roomId, scopeText: "", chairText: "", scopes: [] }
+      return {
+        ...timed,
+        title: officeLocale() === DEFAULT_LOCALE ? `${title}（${name}）` : `${title} (${name})`,
+        roomId,
+        scopeText: "",
+        chairText: "",
+        scopes: [],
+      }
     })
     return [timed, ...others]
   })

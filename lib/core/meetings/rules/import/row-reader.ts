@@ -1,4 +1,5 @@
-import { DAY } from "@/lib/kernel/day-minutes"
+import { resolveLocalTime } from "@/lib/kernel/clock-change"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import { type Cell, isBlank, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
@@ -19,6 +20,7 @@ export type TimeContext = {
   endsOn: string | null
   minutes?: number | null
   askMinutes?: () => number | null
+  askRepeated?: (day: string, time: string) => "A" | "B"
 }
 export type Tell = (
   code: ScheduleProblemCode,
@@ -117,9 +119,23 @@ export class RowReader {
     return { value: textOf(this.cells[field]).trim().slice(0, 60) }
   }
 
+  /** Like `minutesAt`, but reports a time that the clocks skip, and asks about one that they repeat. */
+  private instant(day: string, clock: number, offset: number | null, field: ScheduleField): number | null {
+    const { zone, askRepeated } = this.context
+    if (offset !== null) return minutesAt(day, clock, zone, offset)
+    const date = dayAfter(day, Math.floor(clock / DAY))
+    const time = clockText(clock % DAY)
+    let found = resolveLocalTime(date, time, zone)
+    if (!found.ok && found.refusal.code === "time_repeated" && askRepeated)
+      found = resolveLocalTime(date, time + askRepeated(date, time), zone)
+    if (found.ok) return found.value
+    const { refusal } = found
+    if (refusal.code === "no_such_time") return this.tell("time_skipped", field, { time, next: refusal.next })
+    return refusal.code === "time_repeated" ? this.tell("time_repeated", field, { time }) : null
+  }
+
   private withoutEnd(day: string, span: WrittenSpan, clock: ClockSpan, field: ScheduleField): Interval | null {
-    const { zone } = this.context
-    const from = minutesAt(day, clock.from, zone, span.from.offset)
+    const from = this.instant(day, clock.from, span.from.offset, field)
     const length = isBlank(this.cells.length) ? null : minutesIn(textOf(this.cells.length))
     if (length && from !== null) return { from, to: from + length }
     const minutes = this.bad ? null : (this.context.askMinutes?.() ?? this.context.minutes)
@@ -132,13 +148,13 @@ export class RowReader {
 
   /** The span on this day. Its end may lie on a day of its own. */
   interval(day: string, span: WrittenSpan, clock: ClockSpan, field: ScheduleField): Interval | null {
-    const { zone } = this.context
     if (!span.to || clock.to === null) return this.withoutEnd(day, span, clock, field)
     const part = span.to.day
     const own = part && daysOf([{ part, join: null, weekday: null }], { ...this.sense, near: day, last: day })
     const toDay = own ? ("days" in own ? own.days[0] : undefined) : day
-    const from = minutesAt(day, clock.from, zone, span.from.offset)
-    const to = toDay === undefined ? null : minutesAt(toDay, clock.to, zone, span.to.offset)
+    const from = this.instant(day, clock.from, span.from.offset, field)
+    const to = toDay === undefined ? null : this.instant(toDay, clock.to, span.to.offset, field)
+    if (this.bad) return null
     if (from === null || to === null) return this.tell("time_unreadable", field, this.value(field))
     if (to <= from) return this.tell("ends_before_start", "to")
     if (to - from > LONGEST) return this.tell("meeting_too_long", "to", { hours: Math.round((to - from) / 60) })

@@ -20,6 +20,8 @@ export type ScheduleProblemCode =
   | "day_missing"
   | "time_unreadable"
   | "time_only_half"
+  | "time_skipped"
+  | "time_repeated"
   | "time_missing"
   | "time_absent"
   | "time_from_above"

@@ -4,6 +4,8 @@ import { isWanted } from "@/lib/core/imports/rules/row"
 import type { Section } from "@/lib/core/imports/rules/sections"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { clauses } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import type { ScheduleField } from "./fields"
@@ -29,6 +31,11 @@ function recordOf(row: ScheduleRow): SheetRecord {
   const cells: Record<string, Cell> = { ...row.values }
   for (const { use } of source.columns)
     if (use !== null && use !== KEEP && use !== OMIT) cells[use] = row.values[use as ScheduleField] ?? null
+  // A session has one text for all who lead it.
+  if ("speaker" in cells) {
+    const { chair = null, speaker = null } = cells
+    cells.chair = isBlank(chair) ? speaker : clauses([textOf(chair), textOf(speaker)], officeLocale())
+  }
   const length = source.section.columns[source.columns.findIndex(({ use }) => use === "length")]
   if (length && /^[\d.]+$/.test(textOf(cells.length))) cells.length = textOf(cells.length) + remarkOf(length)
   const filled = line.cells.filter((cell) => !isBlank(cell))

@@ -8,7 +8,7 @@ export const tidy = (cell: Cell | undefined): string =>
 
 const UNIT = "座|人|席|个|位|分钟|分|min|mins|minutes|seats?|people|persons?|pax"
 const NUMBER = new RegExp(
-  `^(?:约|共|≈|≤|最多|至多|不超过|可坐|可容纳|容纳)?\\s*(\\d{1,9})(?:\\.0+)?\\s*[余多+]?\\s*(?:${UNIT})?(?:左右|以上|以内|以下)?$`,
+  `^(?:up to|max\\.?|about|约|共|≈|≤|最多|至多|不超过|可坐|可容纳|容纳)?\\s*(\\d{1,9})(?:\\.0+)?\\s*[余多+]?\\s*(?:${UNIT})?(?:左右|以上|以内|以下)?$`,
   "i",
 )
 /** 40桌×10人, 40桌（每桌10人）, 10排×20座; 40桌/400人 says the whole itself. */
@@ -32,7 +32,9 @@ export function wholeNumber(text: string): number | null {
   return match ? Number(match[1]) : null
 }
 
-const FORM = "\\p{Script=Han}{1,6}(?:式|形|型|桌)|[UVTI]\\s?[形型式]|剧院|课桌|教室|宴会|酒会|沙发围坐"
+export const ENGLISH_LAYOUTS =
+  "Theatre|Theater|Classroom|Boardroom|Banquet|Cabaret|U-shape|Horseshoe|Hollow square|Reception"
+const FORM = `(?:${ENGLISH_LAYOUTS})(?: style)?|\\p{Script=Han}{1,6}(?:式|形|型|桌)|[UVTI]\\s?[形型式]|剧院|课桌|教室|宴会|酒会|沙发围坐`
 const LAYOUT = new RegExp(`^(${FORM})\\s*[:(]?\\s*(.+?)\\)?$`, "iu")
 const LAYOUT_BEHIND = new RegExp(`^(.+?)\\s*\\(?(${FORM})\\)?$`, "iu")
 

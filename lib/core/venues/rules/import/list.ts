@@ -6,7 +6,7 @@ import type { CellAt, Columns, Kind, List, ValuesOf } from "@/lib/core/imports/s
 import { normaliseHeader, type Table } from "@/lib/kernel/sheets/sheet"
 import { MAX_CAPACITY, MAX_MARGIN_MINUTES, MAX_TRAVEL_MINUTES, type RoomLayout, roomInput } from "../../schema"
 import { type Hours, readClock, readHours } from "../hours"
-import { layoutsIn, listOf, tidy, wholeNumber } from "./cells"
+import { ENGLISH_LAYOUTS, layoutsIn, listOf, tidy, wholeNumber } from "./cells"
 import { isVenueName } from "./places"
 import { travelRows } from "./read-travel"
 
@@ -87,6 +87,7 @@ const LAYOUTS = [
     .split("|")
     .flatMap((stem) => [..."式形型"].map((ending) => stem + ending)),
   ..."剧院|课桌|教室|宴会|酒会|圆桌|长桌|沙发围坐".split("|"),
+  ...ENGLISH_LAYOUTS.split("|").flatMap((name) => [name, `${name} style`]),
 ]
 
 const equipment: Kind<readonly string[]> = {
@@ -118,13 +119,13 @@ function wholeMinutes(most: number): Kind<number> {
 const columns = {
   venue: {
     headings:
-      "场馆|场馆名称|地点|场所|所在场馆|所属场馆|所在地点|酒店|宾馆|酒店名称|宾馆名称|楼宇|大楼|楼栋|所在楼宇|所在楼栋|所在大楼|Area|Building|Site|Venue",
+      "场馆|场馆名称|地点|场所|所在场馆|所属场馆|所在地点|酒店|宾馆|酒店名称|宾馆名称|楼宇|大楼|楼栋|所在楼宇|所在楼栋|所在大楼|Area|Building|Site|Venue|Venue name|Hotel",
     kind: { ...line(60), names: isVenueName },
     above: true,
   },
   name: {
     headings:
-      "会场|会场名称|会议室|会议室名称|房间|房间名称|厅室|厅室名称|会议厅|会议厅名称|场地|场地名称|名称|Room|Room name|Meeting room|Name",
+      "会场|会场名称|会议室|会议室名称|房间|房间名称|厅室|厅室名称|会议厅|会议厅名称|场地|场地名称|名称|Room|Room name|Meeting room|Name|Space|Hall|Function room",
     kind: line(60),
     needed: true,
   },
@@ -132,12 +133,12 @@ const columns = {
   location: { headings: "位置|所在位置|具体位置|会议室位置|会场位置|Location", kind: line(200) },
   capacity: {
     headings:
-      "容量|座位数|座位|可容纳人数|容纳人数|可容纳|最大人数|人数|席位|席位数|座席数|坐席数|座位数量|最大容量|最大容纳人数|最多容纳人数|可坐人数|容纳|会场容量|会议室容量|Capacity|Seats",
+      "容量|座位数|座位|可容纳人数|容纳人数|可容纳|最大人数|人数|席位|席位数|座席数|坐席数|座位数量|最大容量|最大容纳人数|最多容纳人数|可坐人数|容纳|会场容量|会议室容量|Capacity|Seats|Max capacity|Maximum capacity|Seating capacity|Max occupancy|Pax",
     kind: withRanges(capacity),
   },
   layout: {
     headings:
-      "布局|摆放|摆台|形式|台型|桌型|桌形|会场布局|摆放形式|摆台形式|摆台方式|摆放方式|布置形式|布局形式|Layout|Setup style",
+      "布局|摆放|摆台|形式|台型|桌型|桌形|会场布局|摆放形式|摆台形式|摆台方式|摆放方式|布置形式|布局形式|Layout|Setup style|Style|Room layout|Seating style|Configuration",
     kind: layout,
   },
   byLayout: { headings: LAYOUTS.join("|"), kind: withRanges(byLayout), several: true },
@@ -151,7 +152,8 @@ const columns = {
   },
   address: { headings: "地址|详细地址|场馆地址|Address", kind: line(120) },
   equipment: {
-    headings: "设备|设施|设备设施|会议设备|设施设备|配套设施|配套设备|主要设备|设备配置|设备情况|Equipment",
+    headings:
+      "设备|设施|设备设施|会议设备|设施设备|配套设施|配套设备|主要设备|设备配置|设备情况|Equipment|Facilities|AV",
     kind: equipment,
     several: true,
   },
@@ -169,7 +171,8 @@ const columns = {
 export type VenueRow = ImportRow<ValuesOf<typeof columns>>
 
 /** A schedule or a list of people may name rooms too. */
-const OF_OTHER_LISTS = /^(?:日期|时间|开始时间|会议|会议名称|议程|姓名|参加人员|参加范围|房号|床位)$/u
+const OF_OTHER_LISTS =
+  /^(?:日期|时间|开始时间|会议|会议名称|议程|姓名|参加人员|参加范围|房号|床位|date|time|start|starttime|session|speaker|attendees|email)$/u
 
 /** The fields that the headings of a sheet name, and whether they are those of another list. */
 function headingsOf({ rows }: Table): { fields: Set<string>; isOther: boolean } {
@@ -188,6 +191,13 @@ export const VENUES: List<unknown, typeof columns> = {
   action: "venues.import",
   columns,
   main: "name",
+  // "Set-up" heads either the minutes that it takes or the layout.
+  tell: (found) =>
+    found.map(({ heading, sample }) =>
+      /^set[ -]?up$/i.test(heading) && sample.length > 0 && !sample.some((cell) => /\d/.test(tidy(cell)))
+        ? "layout"
+        : undefined,
+    ),
   takesUnnamed: true,
   sheetsDiffer: true,
   most: 20_000,

@@ -3,6 +3,8 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { RoomDto, RoomLayout } from "../../schema"
 import { type Hours, hoursAreRight } from "../hours"
 import { splitAddress, splitLocation } from "./address"
@@ -34,7 +36,11 @@ export type FileTravel = {
 const FLOOR_LIMIT = 20
 const MOST_LAYOUTS = 12
 /** The name of a layout is free text. A capacity without one belongs to the usual layout. */
-const USUAL_LAYOUT = "常用"
+const USUAL_LAYOUT: Record<Locale, string> = { "zh-CN": "常用", en: "Standard" }
+const KEPT_HEADINGS: Record<Locale, { location: string; capacity: string }> = {
+  "zh-CN": { location: "位置", capacity: "容量" },
+  en: { location: "Location", capacity: "Capacity" },
+}
 
 /** A floor and the place within the building, which may repeat it. */
 function floorOf(row: VenueRow, venue: string, ofAddress: string): string | undefined {
@@ -44,7 +50,7 @@ function floorOf(row: VenueRow, venue: string, ofAddress: string): string | unde
   if (within === "") return floor
   const whole = within.startsWith(floor ?? "") ? within : `${floor} ${within}`
   if (whole.length > FLOOR_LIMIT) {
-    row.kept = joinKept(row.kept, [{ heading: "位置", text: location }])
+    row.kept = joinKept(row.kept, [{ heading: KEPT_HEADINGS[officeLocale()].location, text: location }])
     row.note("location", "location_kept", "warning")
     return floor
   }
@@ -53,10 +59,10 @@ function floorOf(row: VenueRow, venue: string, ofAddress: string): string | unde
 }
 
 function layoutsOf(row: VenueRow): readonly RoomLayout[] {
-  const { byLayout, capacity, layout = USUAL_LAYOUT } = row.values
+  const { byLayout, capacity, layout = USUAL_LAYOUT[officeLocale()] } = row.values
   if (byLayout && capacity?.some((each) => byLayout.every((other) => other.capacity !== each.capacity))) {
     const text = enumerated(capacity.map((each) => `${each.layout}${each.capacity}`))
-    row.kept = joinKept(row.kept, [{ heading: "容量", text }])
+    row.kept = joinKept(row.kept, [{ heading: KEPT_HEADINGS[officeLocale()].capacity, text }])
     row.note("capacity", "capacity_kept", "warning")
   }
   if (byLayout) return byLayout

@@ -1,5 +1,6 @@
 import type { EventDay } from "@/lib/core/events/rules/event-days"
 import { overlaps } from "@/lib/kernel/interval"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { dayOff } from "@/lib/schedule/conflicts/rules/day-off"
 import { expectedPeople } from "@/lib/schedule/conflicts/rules/fit"
 import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
@@ -72,12 +73,14 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: P
     return days.flatMap(({ iso }, at) => (wanted.includes(iso) ? [at] : []))
   })
 
+  const opens = days.map((day) => atClock(day.from, wishes.dayFrom, zone))
+  const closes = days.map((day) => atClock(day.from, wishes.dayTo, zone))
+
   const at = (index: number, from: number, room: number): Spot | null => {
     const { length, now } = pieces[index] as Piece
-    const day = daysFor(index).find((dayIndex) => {
-      const midnight = days[dayIndex]?.from ?? 0
-      return from >= midnight + wishes.dayFrom && from + length <= midnight + wishes.dayTo
-    })
+    const day = daysFor(index).find(
+      (dayIndex) => from >= (opens[dayIndex] as number) && from + length <= (closes[dayIndex] as number),
+    )
     // A meeting that only changes its room keeps its time, whatever the hours are.
     const on = day ?? (from === now.from ? now.day : -1)
     if (on < 0 || from < notBefore || !roomsFor(index).includes(room) || !isOpen(room, from, from + length)) return null
@@ -89,9 +92,7 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: P
       const { length, now } = pieces[index] as Piece
       const starts = new Set([now.from])
       for (const day of daysFor(index)) {
-        const midnight = days[day]?.from ?? 0
-        for (let from = midnight + wishes.dayFrom; from + length <= midnight + wishes.dayTo; from += TIDY)
-          starts.add(from)
+        for (let from = opens[day] as number; from + length <= (closes[day] as number); from += TIDY) starts.add(from)
       }
       return roomsFor(index).flatMap((room) =>
         [...starts].flatMap((from) => (from === now.from && room === now.room ? [] : (at(index, from, room) ?? []))),

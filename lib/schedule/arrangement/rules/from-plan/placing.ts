@@ -55,7 +55,7 @@ function besideParent(meeting: MeetingPlan, parent: Timed, rows: Rows, plan: Con
 /** The possible rooms and starts of each meeting that can move. */
 export function placingOf(plan: ConflictPlan, wishes: ArrangeWishes, prepared: Prepared, grid: PlanGrid) {
   const free = plan.rooms.map((room) => freeGrains(room, grid, prepared))
-  const starts = startsIn(grid, wishes, wishes.keepMeals ? mealStretches(plan, grid) : [], free)
+  const starts = startsIn(grid, wishes, wishes.keepMeals ? mealStretches(plan, grid) : [], free, plan.zone)
   const everywhere = (meeting: MeetingPlan): Rows => {
     const now = hasTime(meeting) ? span(grid, meeting.from, meeting.to) : null
     const minutes = hasTime(meeting) ? meeting.to - meeting.from : (meeting.minutes ?? 0)

@@ -1,5 +1,7 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Interval } from "@/lib/kernel/interval"
+import type { Zone } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { ArrangeWishes, PlanGrid } from "../../schema/wishes"
 import { span } from "./grid"
 import { overMeal } from "./meals"
@@ -18,6 +20,7 @@ export function startsIn(
   wishes: Pick<ArrangeWishes, "days" | "dayFrom" | "dayTo">,
   meals: readonly Interval[],
   free: readonly Uint8Array[],
+  zone: Zone,
 ): (input: Input, room: number) => readonly number[] {
   const known = new Map<string, number[]>()
   const work = ({ length, minutes, days }: Input, room: number): number[] => {
@@ -25,8 +28,8 @@ export function startsIn(
     const starts: number[] = []
     for (const day of grid.days) {
       if (!days.includes(day.iso)) continue
-      const last = Math.min(day.from + wishes.dayTo, day.to) - minutes
-      for (let at = day.from + wishes.dayFrom; at <= last; at += TIDY) {
+      const last = Math.min(atClock(day.from, wishes.dayTo, zone), day.to) - minutes
+      for (let at = atClock(day.from, wishes.dayFrom, zone); at <= last; at += TIDY) {
         const { start } = span(grid, at, at + 1)
         let open = true
         for (let grain = start; open && grain < start + length; grain += 1) open = bare[grain] === 1

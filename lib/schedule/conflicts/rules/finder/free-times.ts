@@ -1,3 +1,4 @@
+import { atClock } from "../clock-days"
 import { compareOrders } from "./compare"
 import type { Finder } from "./finder"
 import { type Moment, momentOf } from "./moment"
@@ -85,11 +86,12 @@ export function timeOffer(finder: Finder, from: number, to: number): TimeOffer {
  */
 export function freeTimes(finder: Finder, days: readonly Day[], step: number = STEP): TimeOffer[] {
   const { hours, minutes, allowedDays, now } = finder.ask
+  const { zone } = finder.prepared.plan
   const offers: TimeOffer[] = []
   for (const day of days) {
     if (allowedDays.length > 0 && !allowedDays.includes(day.iso)) continue
-    const last = Math.min(day.to, day.from + hours.to) - minutes
-    for (let from = day.from + hours.from; from <= last; from += step)
+    const last = Math.min(day.to, atClock(day.from, hours.to, zone)) - minutes
+    for (let from = atClock(day.from, hours.from, zone); from <= last; from += step)
       offers.push(timeOffer(finder, from, from + minutes))
   }
   const order = (offer: TimeOffer): number[] => [

@@ -1,4 +1,5 @@
 import { DAY } from "@/lib/kernel/day-minutes"
+import { isUnrestricted } from "../day-off"
 import type { Finder } from "./finder"
 import { mealCrossed, mealTaken } from "./meals"
 import type { Moment } from "./moment"
@@ -50,6 +51,7 @@ export function timeReasons(finder: Finder, moment: Moment): TimeReason[] {
   const crossed = ask.meal || meal ? null : mealCrossed(finder.classes, prepared, from, to, wallFrom)
   if (crossed) found.push({ code: "meal_moved", name: crossed.name })
   if (anywhere.busyOptional > 0) found.push({ code: "optional_busy", people: anywhere.busyOptional })
+  if (isUnrestricted(day, prepared.plan)) return found
   const minute = wallFrom % DAY
   if (minute < CORE.from || minute + to - from > CORE.to) found.push({ code: "off_hours" })
   if (!works) found.push({ code: "day_off", day, name })

@@ -68,7 +68,7 @@ describe("the first free hour of a room", () => {
     ],
     ["nine o'clock again when the day is full", [{ from: 0, to: 1440 }], h9],
   ])("%s", (_, taken, from) => {
-    expect(freeHour(taken, 0)).toEqual({ from, to: from + 60 })
+    expect(freeHour(taken, 0, "UTC")).toEqual({ from, to: from + 60 })
   })
 })
 

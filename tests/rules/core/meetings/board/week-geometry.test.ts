@@ -5,13 +5,15 @@ import { at, meeting } from "@/tests/rules/schedule/conflicts/plans"
 const day = { iso: "2027-01-12", label: "", from: at("00:00"), to: at("2027-01-13 00:00") }
 
 test("the hours are 8 to 18, wider where meetings are; midnight is the end", () => {
-  expect(hoursOf([], [day])).toEqual({ from: 480, to: 1080 })
-  expect(hoursOf([meeting("a", "06:20-07:00", "A", ""), meeting("b", "18:30-19:10", "A", "")], [day])).toEqual({
+  expect(hoursOf([], [day], "Asia/Shanghai")).toEqual({ from: 480, to: 1080 })
+  expect(
+    hoursOf([meeting("a", "06:20-07:00", "A", ""), meeting("b", "18:30-19:10", "A", "")], [day], "Asia/Shanghai"),
+  ).toEqual({
     from: 360,
     to: 1200,
   })
   const night = meeting("n", "2027/01/12 22:00-2027/01/13 02:00", "A", "")
-  expect(hoursOf([night], [day])).toEqual({ from: 480, to: 1440 })
+  expect(hoursOf([night], [day], "Asia/Shanghai")).toEqual({ from: 480, to: 1440 })
 })
 
 test("what overlaps shares the width, what stands alone has all of it", () => {

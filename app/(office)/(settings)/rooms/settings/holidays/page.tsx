@@ -1,8 +1,9 @@
-import { notFound } from "next/navigation"
+import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -15,6 +16,7 @@ export async function generateMetadata() {
 
 export default async function HolidaysPage() {
   if (!mayEditOffice(await requireActor())) notFound()
+  if (!isInChina()) redirect("/rooms/settings?topic=ownDays")
   const [{ zone, ownDays }, t] = await Promise.all([officeSettingsOf(), getTranslations("holidays")])
   return (
     <>

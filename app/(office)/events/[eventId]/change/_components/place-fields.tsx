@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
-import { TimeField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import { Options } from "./happened-fields"
 import type { Choice, PlaceChoices } from "./types"
@@ -71,7 +71,9 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
         <>
           {pick("meetingId", t("place.meeting"), places.meetings)}
           {pick("day", t("place.day"), places.days)}
-          <TimeField
+          <ZonedTimeField
+            day={own.day ?? ""}
+            zone={places.zone}
             label={t("place.from")}
             value={own.from ?? ""}
             required

@@ -1,4 +1,5 @@
-import { clauses, enumerated, phrases } from "@/lib/kernel/listed"
+import { clauses, listed, phrases } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { onlyNames } from "../../person-name"
@@ -105,12 +106,12 @@ class CellReader {
     for (const part of inside.split(/[,，;；]/).map((piece) => piece.trim())) {
       const key = this.partOf(part)
       if (!key) rest.push(part)
-      else if (key === "room") into.room = phrases([into.room, part], "zh-CN")
-      else into[key] = enumerated([into[key], part.replace(ROLE_BEHIND, "").trimEnd()].filter(Boolean))
+      else if (key === "room") into.room = phrases([into.room, part], officeLocale())
+      else into[key] = listed([into[key], part.replace(ROLE_BEHIND, "").trimEnd()].filter(Boolean), officeLocale())
     }
     if (inside === "" || rest.length === inside.split(/[,，;；]/).length) return title
     const bare = this.fromBrackets(before, into)
-    return rest.length === 0 ? bare : `${bare}（${phrases(rest, "zh-CN")}）`
+    return rest.length === 0 ? bare : `${bare}（${phrases(rest, officeLocale())}）`
   }
 
   titled(text: string, into: CellMeeting): void {
@@ -137,7 +138,7 @@ class CellReader {
       const again = (part === "title" || part === "time") && current?.title !== "" && current?.[part] !== ""
       const into = current && !again ? current : this.begin()
       if (part === "title") this.titled(labelled.text, into)
-      else into[part] = clauses([into[part], labelled.text], "zh-CN")
+      else into[part] = clauses([into[part], labelled.text], officeLocale())
       return
     }
     const { time, half, rest } = this.timeOf(text)
@@ -165,11 +166,11 @@ class CellReader {
       Object.assign(current, Object.fromEntries(Object.entries(own).filter(([, part]) => part !== "")))
     else if (this.isWhere(text.replace(/^[（(](.*)[)）]$/u, "$1")) && current.room === "")
       current.room = text.replace(/^[（(](.*)[)）]$/u, "$1")
-    else if (onlyNames(text)) current.scope = enumerated([current.scope, text].filter(Boolean))
+    else if (onlyNames(text)) current.scope = listed([current.scope, text].filter(Boolean), officeLocale())
     else if (own.room !== "" || own.time !== "" || (MEETS.test(text) && MEETS.test(current.title))) {
       this.all.push(own)
       this.current = own
-    } else current.note = clauses([current.note, text], "zh-CN")
+    } else current.note = clauses([current.note, text], officeLocale())
   }
 }
 

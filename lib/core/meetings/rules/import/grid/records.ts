@@ -1,5 +1,6 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { clauses, enumerated } from "@/lib/kernel/listed"
+import { clauses, enumerated, listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { cellName, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
@@ -241,7 +242,7 @@ export function readGrid(
         time: piece.time || labelled,
         period,
         room: enumerated(piece.places) || null,
-        scope: enumerated(piece.people) || null,
+        scope: listed(piece.people, officeLocale()) || null,
         chair: piece.chair || null,
         note: clauses([label.other, piece.note], "zh-CN") || null,
       },
