@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 const PARTS = [
   { part: "people", href: "/directory" },
@@ -20,7 +21,7 @@ export function DirectoryHead({ part, actions }: { part: (typeof PARTS)[number][
     <>
       <PageHead
         title={t("title")}
-        lead={t(`leads.${part}`)}
+        lead={part === "bodies" && !isCongressOffice() ? t("leads.ordinaryBodies") : t(`leads.${part}`)}
         actions={
           <>
             <StepButtons area="directory" />

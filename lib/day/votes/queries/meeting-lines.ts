@@ -1,4 +1,5 @@
 import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { db } from "@/lib/platform/db"
@@ -12,7 +13,7 @@ export async function meetingLines({
   meeting,
   locale,
 }: MeetingInput): Promise<MeetingLine[]> {
-  if (kindRules(meeting.kind).quorum === "none") return []
+  if (kindRules(meeting.kind).quorum === "none" || !eventTraits(event).followsCongressRules) return []
   const t = wordsFor(locale, "votes.onPage")
   const ofMeeting = { eventId: event.id, meetingId: meeting.id }
   const [votes, elections] = await Promise.all([

@@ -10,8 +10,9 @@ export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<Shared
   const numbers = numbersIn(shared?.text ?? "")
   if (!shared || numbers.length === 0) return shared
   const rows = await tx.$queryRaw<{ digits: string }[]>`
-    SELECT digits FROM "Participation" place JOIN "Person" person ON person.id = place."personId", regexp_replace(phone, '[^0-9]', '', 'g') digits
-    WHERE place."eventId" = ${matter.eventId} AND digits = ANY(${numbers})`
+    SELECT typed AS digits FROM unnest(${numbers}::text[]) typed,
+      "Participation" place JOIN "Person" person ON person.id = place."personId", regexp_replace(phone, '[^0-9]', '', 'g') digits
+    WHERE place."eventId" = ${matter.eventId} AND (digits = typed OR (phone LIKE '+%' AND right(digits, 8) = right(typed, 8)))`
   const text = withoutNumbers(
     shared.text,
     rows.map(({ digits }) => digits),

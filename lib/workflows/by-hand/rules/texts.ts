@@ -2,7 +2,7 @@ import type { Translator } from "next-intl"
 import type { HandMessage, HandWords } from "@/lib/core/notices/schema/by-hand"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { officeLocale } from "@/lib/kernel/office-profile"
+import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import type { HandLine, Matter, SharedText } from "../schema"
 import { isOutset, namerOf } from "./lines"
 
@@ -178,12 +178,15 @@ export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string 
   })
 }
 
-const NUMBER = /\d[\d-]{5,18}\d/g
+/** Outside China, numbers are written with spaces and brackets. */
+const numberPattern = (): RegExp => (isInChina() ? /\d[\d-]{5,18}\d/g : /[+(]?\d[\d ().-]{5,20}\d/g)
 const digitsOf = (text: string): string => text.replace(/\D/g, "")
 
 /** What could be telephone numbers in a text, as digits. */
-export const numbersIn = (text: string): string[] => (text.match(NUMBER) ?? []).map(digitsOf)
+export const numbersIn = (text: string): string[] => (text.match(numberPattern()) ?? []).map(digitsOf)
 
 /** The text without these numbers, which are given as digits. */
 export const withoutNumbers = (text: string, numbers: readonly string[]): string =>
-  text.replace(NUMBER, (found) => (numbers.includes(digitsOf(found)) ? "" : found)).replace(/ (?=$|[，。；）])/gm, "")
+  text
+    .replace(numberPattern(), (found) => (numbers.includes(digitsOf(found)) ? "" : found))
+    .replace(/ (?=$|[，。；）])/gm, "")

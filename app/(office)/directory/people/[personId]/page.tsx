@@ -19,6 +19,7 @@ import { seriesIn, seriesTable } from "@/lib/day/absence-rules/rules/series"
 import { recordTable } from "@/lib/day/absence-rules/rules/words"
 import { keepsRecordOf } from "@/lib/deputies/deputy-record/queries/deputies"
 import { recordPath } from "@/lib/deputies/deputy-record/schema/record"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -58,7 +59,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   const t = await getTranslations("directory")
   const people = await getTranslations("people")
   const absences = wordsFor(await currentLocale(), "absenceRules")
-  const facts = PERSON_FIELDS.map(
+  const facts = PERSON_FIELDS.filter((field) => field !== "ethnicity" || isCongressOffice() || details.ethnicity).map(
     (field) => [people(`fields.${field}`), fieldText(field, details[field], people) || "—"] as const,
   )
   const edit = person.mayEdit ? (

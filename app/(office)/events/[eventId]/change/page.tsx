@@ -2,9 +2,10 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { formTime } from "@/lib/kernel/clock-change"
 import { listed } from "@/lib/kernel/listed"
 import { sentenceText } from "@/lib/kernel/sentence"
@@ -46,7 +47,10 @@ export default async function ChangePage({ params, searchParams }: Props) {
         checkers={pageData.checkers}
         said={await saidOf(event, preview)}
         scopes={await scopesOf(event)}
-        categories={CATEGORIES.map((value) => ({ value, label: people(`category.${value}`) }))}
+        categories={offeredCategories(assemblyOf(event)).map((value) => ({
+          value,
+          label: categoryLabel(value, assemblyOf(event), people),
+        }))}
         groups={pageData.groups.map(({ id, name }) => ({ value: id, label: name }))}
         unchecked={await goesOutUnchecked(actor, event)}
         mayPublishAhead={event.settings.checkAfterwards}

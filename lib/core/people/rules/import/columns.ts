@@ -88,7 +88,7 @@ export const PEOPLE_COLUMNS = {
   category: {
     headings:
       "类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category|Attendee type|Participant type",
-    fallback: "身份",
+    fallback: "身份|Type|Role|Registration type|Ticket type",
     kind: category,
     above: true,
     outer: true,

@@ -9,7 +9,7 @@ import { CATEGORIES, type Category, type PersonValues } from "../../schema"
 import { FIELD_NAMES, type FieldName } from "../../schema/fields"
 import { offeredCategories } from "../categories"
 import { isMasked } from "../masked-phone"
-import { needsFrom } from "../needs"
+import { dietInRemark, needsFrom } from "../needs"
 import { categoryIn } from "./category"
 import { type Complain, NO_NAME, type ReadName, readEthnicity, readName, readPresidiumDuty, wholeName } from "./cells"
 import type { PersonRow } from "./columns"
@@ -137,7 +137,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     listNumber: (cells.name?.names.length === 1 ? cells.listNumber : undefined) ?? position,
     rank: cells.rank?.[at] ?? null,
     executiveGroup: cells.executiveGroup ?? "",
-    diet: cells.diet || needs.diet,
+    diet: cells.diet || dietInRemark(remark),
     accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
     nearExit: cells.nearExit ?? (!row.hasColumn("nearExit") && needs.nearExit),

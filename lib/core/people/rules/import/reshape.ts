@@ -35,6 +35,10 @@ function isOnlyLines({ rows, lines, notes = [] }: Table): boolean {
   )
 }
 
+/** Typed lines in an alphabet have commas, but no columns unless all have as many. */
+const areUnevenLines = ({ rows, lines }: Table): boolean =>
+  isAlphabetic(lines?.join() ?? "") && new Set(rows.map(({ length }) => length).filter(Boolean)).size > 1
+
 /** The people of columns that were copied without their headings. A column that is not told by its cells goes by its letter. */
 function inColumns({ rows }: Table, mapping: Readonly<Record<string, number>>, context: PeopleContext): SheetPeople {
   const fields = new Map(Object.entries(mapping).map(([field, column]) => [column, field]))
@@ -121,7 +125,7 @@ export function reshapePeople(
   if ((hasMain || known > 1) && !isOnlyLines(table)) return null
   // The quotation marks of `"Lee, Ann" <ann@example.org>` make a mail program's list look like a spreadsheet's.
   const isAddressList = table.rows.some((row) => row.some((cell) => /\S ?<[^<>@]{1,64}@/.test(textOf(cell))))
-  const mapping = isAddressList ? {} : columnsByContent(table)
+  const mapping = isAddressList || areUnevenLines(table) ? {} : columnsByContent(table)
   if ("name" in mapping) {
     const first = table.rows.map((row) => row.filter((cell) => !isBlank(cell))).find((row) => row.length > 1) ?? []
     const areHeadings = first.every((cell) => ["other", "perhaps"].includes(kindOfWord(textOf(cell).trim())))

@@ -1,0 +1,64 @@
+import { expect, test } from "vitest"
+import { byName } from "@/lib/core/directory/rules/order"
+import { sortNames } from "@/lib/core/names/rules/order"
+import { normalisePhone } from "@/lib/core/names/rules/phone"
+import { matchesKey } from "@/lib/core/names/rules/search"
+import { searchKeyOf } from "@/lib/core/names/rules/search-key"
+import { LONDON, pretendProfile } from "@/tests/support/office-profile"
+
+test.each([
+  ["GB", "+44 (0)7700 900321", "+447700900321"],
+  ["GB", 7700900321, "+447700900321"],
+  ["GB", 447700900321, "+447700900321"],
+  ["GB", "+86 138 0000 1111", "+8613800001111"],
+  ["US", "1 (202) 555-0143", "+12025550143"],
+  ["US", "0044 7700 900321", "+447700900321"],
+  ["AU", "0491 570 156", "+61491570156"],
+  ["DE", "030/23125 123", "+493023125123"],
+  ["CN", "(+44) 7700 900321", "+447700900321"],
+  ["CN", "+86 138 0000 1111", "13800001111"],
+])("an office in %s stores %s as %s, and reads that again", (country, written, phone) => {
+  pretendProfile({ ...LONDON, country })
+  expect([normalisePhone(written), normalisePhone(phone)]).toEqual([{ phone }, { phone }])
+})
+
+test.each([
+  ["07700 9", "phone_short"],
+  ["07700 900321 99", "phone_long"],
+  ["07700 900321, 07700 900322", "phone_several"],
+  ["ask Ann", "phone_letters"],
+])("refuses %s as %s", (written, problem) => {
+  pretendProfile(LONDON)
+  expect(normalisePhone(written)).toEqual({ problem })
+})
+
+test.each([
+  [
+    "GB",
+    [
+      "Zoe Ábel",
+      "Eva de Silva",
+      "Tom King Jr.",
+      "Zak Lee, PhD",
+      "Ann Leeson",
+      "Yo Ma",
+      "Van Morris",
+      "Ian Oakes",
+      "Al O'Neill",
+      "Sir Adam Reed",
+      "Reed, Bo",
+      "Dr Carl Reed",
+      "Jan van den Bos",
+    ],
+  ],
+  ["NL", ["Jan van den Bos", "Tom King", "Eva de Silva"]],
+])("events and the directory in %s sort by surname", (country, names) => {
+  pretendProfile({ ...LONDON, country })
+  const people = names.map((name) => ({ name, unit: "", post: "" }))
+  expect(sortNames(people.toReversed(), { rule: "surname", nameOf: ({ name }) => name })).toEqual(people)
+  expect(people.toReversed().sort(byName)).toEqual(people)
+})
+
+test.each(["Sean", "oneill"])("%s finds Seán O’Neill", (query) => {
+  expect(matchesKey(searchKeyOf("Seán O’Neill"), query)).toBe(true)
+})
