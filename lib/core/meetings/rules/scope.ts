@@ -1,5 +1,6 @@
 import { saysAway, usualOrder, withoutPost } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { plainWord, sameItem, wordMeanings } from "./scope-words"
@@ -7,7 +8,7 @@ import { plainWord, sameItem, wordMeanings } from "./scope-words"
 /** The people and groups that the words of a scope can name. */
 export type ScopeRoster = {
   groups: readonly { name: string; shortName: string; kind?: string }[]
-  participants: readonly { id: string; name: string }[]
+  participants: readonly { id: string; name: string; category?: string }[]
 }
 
 export type ParsedScope = {
@@ -90,6 +91,17 @@ function groupNamed(word: string, roster: ScopeRoster): string | null {
   return null
 }
 
+/** The general meanings of a word that apply to this roster. */
+function meaningsIn(word: string, roster: ScopeRoster): ReturnType<typeof wordMeanings> {
+  // A team may be called Media or Members.
+  if (/^[a-z]/i.test(word) && groupNamed(word, roster) !== null) return []
+  const meanings = wordMeanings(word)
+  // A congress has no category of speakers, and importing its schedule again must not add one.
+  if (meanings.length < 2 || !isCongressOffice() || roster.participants.some(({ category }) => category === "SPEAKER"))
+    return meanings
+  return meanings.filter(({ ref }) => ref !== "SPEAKER")
+}
+
 /**
  * Reads 参加范围 or 主持 in the office's words ("全体代表；列席人员", "城关镇代表团", "执行主席第一组", names) into
  * scope items. Nothing is dropped: unknown words stay as TEXT items and are reported.
@@ -101,7 +113,7 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
     if (!parsed.items.some((known) => sameItem(known, item))) parsed.items.push(item)
   }
   const known = (word: string): boolean => {
-    const meanings = wordMeanings(word)
+    const meanings = meaningsIn(word, roster)
     const group = meanings.length > 0 ? null : groupNamed(word, roster)
     if (meanings.length > 0) for (const meant of meanings) add({ role, ...meant, participationId: null })
     else if (group !== null) add({ role, kind: "GROUP", ref: group, participationId: null })

@@ -57,6 +57,7 @@ function asSchedule(table: Table, today: string): AsSchedule {
   }
 }
 
+const NOTES_SHEET = /^(?:read ?me|notes?|instructions|about|info(?:rmation)?|cover|legend|key)$/i
 const FEWEST_SEATS = 8
 const ROW_LABEL = /^第?[\d一二三四五六七八九十]{1,3}排$/u
 
@@ -92,6 +93,8 @@ function kindOf(table: Table, schedule: AsSchedule, alone: boolean): ListKind | 
   // Beside other sheets, a single time is a remark: 请于8:30前入场.
   if (times > (alone ? 0 : 1)) return "schedule"
   if (isDrawing(table)) return "hall"
+  // Capitalised English words look like names, also in a sheet of notes or in the headings of a programme.
+  if (NOTES_SHEET.test(table.sheet) || ofMeetings.known >= 4) return null
   return EVENT_PEOPLE.reshape?.(table, ofPeople, { groups: [], hasGroups: true }) ? "people" : null
 }
 

@@ -4,14 +4,15 @@ import { kindOfTitle } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { VENUES } from "@/lib/core/venues/rules/import/list"
 import { readVenueRows } from "@/lib/core/venues/rules/import/read-rooms"
+import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { recogniseTables } from "@/lib/workflows/start/rules/recognise"
-import { room } from "@/tests/rules/schedule/conflicts/plans"
+import { meeting, person, planOf, room } from "@/tests/rules/schedule/conflicts/plans"
 import { judgedSchedule } from "@/tests/support/imports/lists/schedule"
 import { readSheets, sheetOf } from "@/tests/support/imports/read"
 import { CHINESE_COMPANY, LONDON, NEW_YORK, pretendProfile } from "@/tests/support/office-profile"
 
 const participants = ["Inés D'Arcy", "Jan de Wit", "Ann Lee"].map((name) => ({ id: name, name }))
-const roster = { groups: [], participants }
+const roster = { groups: [{ name: "Media", shortName: "" }], participants }
 const utc = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(5, 16)
 const rooms = [room("oak", { name: "Oak Room" })]
 const imported = (text: string, { zone }, answers = {}) =>
@@ -68,11 +69,13 @@ test.each([
   ["all attendees", CATEGORIES],
   ["全体员工", CATEGORIES],
   ["Guests, Staff", ["INVITED", "STAFF"]],
+  ["Media", ["Media"]],
   ["Lee, Ann", ["Ann Lee"]],
   ["Ann Lee, Jan de Wit, and Dr Ines D’Arcy", ["Ann Lee", "Jan de Wit", "Inés D'Arcy"]],
   ["Tom Roe and Ann Lee (Acme) & Kim Poe; Jan De Wit", ["Tom Roe", "Ann Lee", "Kim Poe", "Jan de Wit"]],
   ["Research and Development", ["Research and Development"]],
 ])("the people of %s", (text, expected) => {
+  pretendProfile(LONDON)
   expect(parseScope(text, roster).items.map(({ ref, participationId }) => participationId ?? ref)).toEqual(expected)
 })
 
@@ -109,4 +112,18 @@ test.each([
     { layout: "Theatre", capacity: 80 },
     { layout: "U-shape", capacity: 24 },
   ])
+})
+
+test("a speaker in two sessions at once is a conflict", () => {
+  pretendProfile(LONDON)
+  const text =
+    "Date|Time|Session|Speaker\n3/4/2027|9:00-10:00|Tax|Ann Lee and Jan de Wit\n3/4/2027|9:30-10:30|Law|Dr Ann Lee"
+  const meetings = imported(text, LONDON).writes.items.map(({ entry }) => meeting(entry.title, "", "", "", entry))
+  const found = findConflicts(planOf(meetings, { participants: participants.map(({ id }) => person(id)) }))
+  expect(found.flatMap(({ people }) => people)).toEqual(["Ann Lee"])
+})
+
+test("notes and an empty programme are not taken for people", () => {
+  const tables = [sheetOf("Spring Forum\nFinal Draft", { sheet: "Read me" }), sheetOf("Date|Start|End|Session|Room")]
+  expect(recogniseTables(tables, "2026-12-01").parts.map(({ kind }) => kind)).toEqual([null, null])
 })

@@ -131,7 +131,9 @@ export class RowReader {
     if (found.ok) return found.value
     const { refusal } = found
     if (refusal.code === "no_such_time") return this.tell("time_skipped", field, { time, next: refusal.next })
-    return refusal.code === "time_repeated" ? this.tell("time_repeated", field, { time }) : null
+    return refusal.code === "time_repeated"
+      ? this.tell("time_repeated", field, { time, example: `${time} UTC+1` })
+      : null
   }
 
   private withoutEnd(day: string, span: WrittenSpan, clock: ClockSpan, field: ScheduleField): Interval | null {
