@@ -1,4 +1,5 @@
 import { expect, it } from "vitest"
+import { parseScope } from "@/lib/core/meetings/rules/scope"
 import { wordMeanings } from "@/lib/core/meetings/rules/scope-words"
 import { categoryIn } from "@/lib/core/people/rules/import/category"
 
@@ -30,7 +31,8 @@ it.each([
   ["县政府组成人员", []],
 ])("%s as a scope names its categories", (word, categories) => {
   expect(
-    wordMeanings(word)
+    parseScope(word, { groups: [], participants: [] })
+      .items.filter(({ kind }) => kind !== "TEXT")
       .map(({ ref }) => ref)
       .sort(),
   ).toEqual(categories.sort())
