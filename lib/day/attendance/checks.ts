@@ -1,3 +1,4 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
@@ -69,7 +70,10 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
           const members = deputies.filter((id) => !out.has(id) && !suspended.has(id))
           const count = members.length - absentOf(members, presence, heldOf(meeting)).length
           const needed = quorumOf(deputiesInOffice(settings.deputiesInOffice, deputies.length, out), settings)
-          return count < needed ? { meeting, values: { count, needed } } : []
+          const ownRule = ASSEMBLIES[settings.eventType].followsCongressRules
+            ? {}
+            : { source: settings.attendance.localSource }
+          return count < needed ? { meeting, values: { count, needed }, ...ownRule } : []
         })
     },
   },

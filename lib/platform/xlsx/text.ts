@@ -34,7 +34,7 @@ export async function readText(bytes: Uint8Array, name: string): Promise<Table[]
   const lost = text.split("\ufffd").length - 1
   const notes: FileNote[] = [
     ...(lost > 0 ? [{ code: "damaged_text", data: { count: lost } }] : []),
-    ...(encoding === "gb18030" ? [{ code: "encoding", data: { encoding: "GB18030" } }] : []),
+    ...(encoding.startsWith("utf") ? [] : [{ code: "encoding", data: { encoding: encoding.toUpperCase() } }]),
   ]
   const tables = await tablesIn(text, name)
   return notes.length === 0 ? tables : tables.map((table) => ({ ...table, notes: [...notes, ...(table.notes ?? [])] }))

@@ -22,7 +22,7 @@ export const MEMBERS: PeopleList = peopleList({
   action: "directory.member_import",
   without: OF_EVENTS,
   further: {
-    duty: { headings: `${ROLE_HEADINGS}|Role in the body`, betrays: (cell) => ROLE.test(cell.replace(/\s/g, "")) },
+    duty: { headings: `${ROLE_HEADINGS}|Role in the body|Role`, betrays: (cell) => ROLE.test(cell.replace(/\s/g, "")) },
   },
 })
 

@@ -40,7 +40,7 @@ async function importerFor(tx: Tx, actor: Actor, eventId: string, { cannotAsk = 
       })
   const withoutSex = new Map(lacking.map(({ id, person }) => [id, person.name]))
   function judge(rows: readonly ReceiptRow[]): Judged<ReplyLine[]> {
-    const { writes, notes } = planReplies(rows, context, kept, cannotAsk)
+    const { writes, notes } = planReplies(rows, context, kept, cannotAsk, found?.gathering)
     return { writes, notes: [...notes, ...sexNotes(writes, withoutSex)] }
   }
   return { list: RECEIPTS, context, judge }

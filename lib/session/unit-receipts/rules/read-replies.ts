@@ -111,6 +111,7 @@ export function planReplies(
   { members }: ReceiptContext,
   kept: ReadonlyMap<string, KeptColumns>,
   cannotAsk = false,
+  event?: Parameters<typeof decideAnswer>[3],
 ): Judged<ReplyLine[]> {
   const memberOf = memberFinder(rows, members)
   const substitutes = substitutesOf(rows, members)
@@ -139,7 +140,7 @@ export function planReplies(
       const field = REPLY_FIELDS.find((name) => name === read.error.issues[0]?.path[0]) ?? "answer"
       return row.note(field, "reply_value", "error", refusedValue(field, given[field] ?? ""))
     }
-    const sound = decideAnswer(null, read.data, member.category)
+    const sound = decideAnswer(null, read.data, member.category, event)
     if (!sound.ok) return row.note("answer", "reply_unsound", "error", { why: sound.refusal.code })
     if (seen.size >= MOST_RECEIPT_LINES) return row.note(null, "reply_too_many", "error", { most: MOST_RECEIPT_LINES })
     seen.set(member.id, row.number)

@@ -15,6 +15,7 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { readTables } from "@/lib/platform/xlsx"
 import { readPastedNames } from "../rules/pasted-names"
 import { settleName } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
@@ -79,7 +80,8 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
 
 /** `listedIds`: those who come anyway, and are therefore not what a near name means. */
 async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly string[], tx: Tx): Promise<Invited> {
-  const { names, unread } = readPastedNames(who.names)
+  const tables = /[\t,;]/.test(who.names) ? await readTables({ name: "", bytes: Buffer.from(who.names) }) : null
+  const { names, unread } = readPastedNames(who.names, tables?.ok ? tables.value[0] : undefined)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
   const ownPhoneOf = await ownPhoneFinder(tx, actor)

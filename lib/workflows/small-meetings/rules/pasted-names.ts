@@ -1,9 +1,9 @@
 import { plainWord, wordMeanings } from "@/lib/core/meetings/rules/scope-words"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
-import { readPasted, unplacedWords } from "@/lib/core/people/rules/import/pasted"
+import { readPasted, readPastedTable, unplacedWords } from "@/lib/core/people/rules/import/pasted"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
-import { textOf } from "@/lib/kernel/sheets/sheet"
+import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { PastedName } from "../schema/people"
 
 const SHOWN = 60
@@ -17,13 +17,15 @@ function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doub
   return isAway ? "away" : null
 }
 
-/** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. */
-export function readPastedNames(text: string): { names: PastedName[]; unread: string[] } {
+/** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. `table`: the same text in cells. */
+export function readPastedNames(text: string, table?: Table): { names: PastedName[]; unread: string[] } {
   const lines = text.split(/\r\n?|\n/)
-  const { entries, unread } = readPasted(
-    lines.map((line) => (namesGroup(line) ? "" : line)),
-    "DEPUTY",
-  )
+  const { entries, unread } =
+    (table && readPastedTable(table, "DEPUTY")) ??
+    readPasted(
+      lines.map((line) => (namesGroup(line) ? "" : line)),
+      "DEPUTY",
+    )
   const blank = { unit: "", post: "", phone: "", email: "", remark: "", part: "DEPUTY" } as const
   const groups = lines.filter(namesGroup).map((line) => ({ ...blank, name: line.trim(), doubt: "group" as const }))
   const people = entries.map((entry): Omit<PastedName, "key"> => {
@@ -31,7 +33,7 @@ export function readPastedNames(text: string): { names: PastedName[]; unread: st
     const { name, post, phone, email, category } = entry.values
     const remark = splitAnnotation(written).annotation
     const unit = entry.values.unit || (remark !== "" && kindOfWord(remark) === "unit" ? remark : "")
-    const part = category === "DEPUTY" ? "DEPUTY" : "OBSERVER"
+    const part = category === "DEPUTY" || category === "SPEAKER" ? "DEPUTY" : "OBSERVER"
     return {
       name: name || written,
       unit,

@@ -42,6 +42,7 @@ test.each([
   ["Category", "Guest speaker", { category: "SPEAKER" }],
   ["Type", "Speaker", { category: "SPEAKER" }],
   ["Role", "Speaker", { category: "SPEAKER" }],
+  ["Role", "Press Officer", { category: "DEPUTY", post: "Press Officer" }],
   ["Type", "Early bird", { category: "DEPUTY" }],
 ])("reads the columns %s with %s", async (headings, cells, values) => {
   expect(await importWhole(`Forename,Surname,${headings}\nAnn J.,Lee,${cells}`)).toMatchObject([
@@ -55,6 +56,7 @@ test.each([
   ["Prof. Eva van der Meer eva2024001@example.org", ["Prof. Eva van der Meer|eva2024001@example.org"]],
   ["1. Ann Lee, Morgan Stanley, Director, +1 (202) 555-0143", ["Ann Lee|Morgan Stanley|Director|+12025550143"]],
   ["Ann Lee (Tate) tel: (020) 7946 0001", ["Ann Lee|Tate|+442079460001"]],
+  ["Ann\tLee\tann@example.org", ["Ann Lee|ann@example.org"]],
   ["Ann Lee, Leeds Council", ["Ann Lee|Leeds Council"]],
   ["Tom Reed, Jr., Ann Lee and Bo Chen", ["Tom Reed Jr.", "Ann Lee", "Bo Chen"]],
   ["Guests:\nO'Neill, Siobhán", ["Siobhán O'Neill"]],
@@ -128,4 +130,20 @@ test.each([
 test("an office that is no congress is offered none of its bodies", () => {
   pretendProfile(LONDON)
   expect(offeredBodyKinds()).toEqual(["chairpersons", "committee", "staff", "list"])
+})
+
+test.each(["GB", "CN"])("an office in %s reads a file from a Western edition of Excel", async (country) => {
+  pretendProfile({ ...LONDON, country })
+  const tables = await tablesOf("a.csv", Buffer.from("Name,Company\nSiobh\xe1n O\x92Neill,Tate", "latin1"))
+  expect(planOf(tables).create[0]?.values.name).toBe("Siobhán O’Neill")
+})
+
+test("the meeting form reads a pasted table by its headings, and names what it has no field for", async () => {
+  pretendProfile(LONDON)
+  const text = "First name,Last name,Company,Diet\nJan,van den Bos,Tate,No eggs"
+  const [table] = await tablesOf("", Buffer.from(text))
+  expect(readPastedNames(text, table)).toMatchObject({
+    names: [{ name: "Jan van den Bos", unit: "Tate", doubt: null }],
+    unread: ["No eggs"],
+  })
 })

@@ -10,6 +10,7 @@ import { isUsualBreak, rhythmOf } from "@/lib/workflows/year/rules/rhythm"
 import { type EventFact, type Happenings, standingLines } from "@/lib/workflows/year/rules/standing"
 import { monthsWithoutMeeting, plannedTime, type Surroundings, warningsOf } from "@/lib/workflows/year/rules/warnings"
 import { type Line, lineFields, SPANS } from "@/lib/workflows/year/schema"
+import { CHINESE_COMPANY, pretendProfile } from "@/tests/support/office-profile"
 
 const TODAY = "2026-03-01"
 const line = (given: Partial<Line> = {}): Line => ({
@@ -310,4 +311,11 @@ test("a line that is done no longer says that its topic is to be chosen", () => 
   const title = wordsFor("zh-CN", "year")("law.inspection.title")
   const lines = [line({ kind: "topic", title }), line({ id: "done", kind: "topic", title, doneOn: TODAY })]
   expect(standing(lines).map((own) => own.title)).toEqual([title, "组织执法检查"])
+})
+
+test("only a congress is proposed the duties of the law", () => {
+  const sources = () => proposeYear(context).map(({ source }) => source)
+  expect(sources()).toContain("law")
+  pretendProfile(CHINESE_COMPANY)
+  expect(new Set(sources())).toEqual(new Set(["rhythm", "lastYear"]))
 })

@@ -14,7 +14,7 @@ import { categoryIn } from "./category"
 import type { Complain } from "./cells"
 import { headingOf } from "./headings"
 import { MARKS, namesIn } from "./several-names"
-import { kindOfWord } from "./words"
+import { kindOfLatin, kindOfWord } from "./words"
 
 /** `groups`: those that the list has already. `hasGroups`: it keeps any, so that a town above its people is their delegation. */
 export type PeopleContext = {
@@ -130,7 +130,8 @@ const categoryChoice = (assembly?: Assembly): Kind<Category> =>
 export const category: Kind<Category, PeopleContext> = {
   holds: categoryChoice("congress").holds,
   read: (at) => categoryChoice(at.context.assembly).read(at),
-  fits: (text) => categoryMeant(text) !== undefined || SPEAKERS.test(text),
+  // A "Deputy Director" or a "Press Officer" is a post.
+  fits: (text) => (categoryMeant(text) !== undefined && kindOfLatin(text) !== "post") || SPEAKERS.test(text),
   // Nearly every title has the word 代表, and those who attend are what a list holds anyway.
   names: (text, context) =>
     headingOf(text)?.field === "category" ||

@@ -72,6 +72,8 @@ export function readLatinLine(line: string): Cells[] | null {
   const plain = line
     .normalize("NFKC")
     .replace(/ +/g, " ")
+    // Two columns of a spreadsheet have the given name first.
+    .replace(/^([\p{L}'’-]+)\t(?=[\p{L}'’ -]+(?:\t|$))/u, "$1 ")
     .replace(NUMBERING, "")
     .replace(/^[*–] /, "")
     .replace(CONTACT_LABEL, ",")

@@ -3,13 +3,14 @@ import { readList } from "@/lib/core/imports/rules/read-list"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { phrases } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import type { Category } from "../../schema"
 import { needsFrom } from "../needs"
 import { type Entry, entriesOf } from "./entry"
 import { isNameLike } from "./line"
 import { EVENT_PEOPLE, type PeopleList } from "./list"
 import { type PersonRecord, readNameLines } from "./name-lines"
-import { asRows } from "./reshape"
+import { asRows, hasEnglishHeadings } from "./reshape"
 import { kindOfWord } from "./words"
 
 /** A form has no remark. So a further unit or post joins the first, and an unknown word is the post of somebody who has a unit and none. */
@@ -48,4 +49,23 @@ export function readPasted(lines: readonly string[], usual: Category): { entries
   const rows = readList(list, { name: "", tables: [{ sheet: "", rows: [] }] }, context, new Doubts({}, new Map()))
   if (!rows.ok) throw new Error(`Pasted lines were refused: ${rows.refusal.code}`)
   return { entries: entriesOf(rows.value.records, { category: usual }), unread: read.remarks.map(({ text }) => text) }
+}
+
+/** The people of a table that was pasted with English headings, and what its other columns say. Null for any other text. */
+export function readPastedTable(table: Table, usual: Category): { entries: Entry[]; unread: string[] } | null {
+  if (!hasEnglishHeadings(table)) return null
+  const rows = readList(
+    EVENT_PEOPLE,
+    { name: "", tables: [table] },
+    { groups: [], hasGroups: true },
+    new Doubts({}, new Map()),
+  )
+  if (!rows.ok || rows.value.records.length === 0) return null
+  const { records } = rows.value
+  const unread = records.flatMap(({ kept, values }) => [
+    ...kept.map(({ text }) => text),
+    values.diet ?? "",
+    values.accessNeeds ?? "",
+  ])
+  return { entries: entriesOf(records, { category: usual }), unread: [...new Set(unread)].filter(Boolean) }
 }

@@ -16,6 +16,12 @@ const NAME_HEADINGS: ReadonlySet<string> = new Set(
   `${PEOPLE_COLUMNS.name.headings}|${PEOPLE_COLUMNS.name.fallback}`.split("|").map(normaliseHeader),
 )
 
+/** True for several columns below English headings. Only the headings show whether the surname stands first. */
+export const hasEnglishHeadings = ({ rows }: Table): boolean =>
+  (rows.find(({ length }) => length > 1) ?? [])
+    .map(textOf)
+    .some((text) => isAlphabetic(text) && /name/i.test(text) && NAME_HEADINGS.has(normaliseHeader(text)))
+
 /** True for typed lines in which something looks like a heading, and what stands below it is not in its columns. */
 function isOnlyLines({ rows, lines, notes = [] }: Table): boolean {
   if (!lines) return false
