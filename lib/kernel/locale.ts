@@ -17,3 +17,6 @@ export const isLocale = (text: unknown): text is Locale => LOCALES.includes(text
 
 /** The language somebody chose, as stored; the first one where nobody chose, or chose one that is gone. */
 export const localeOf = (chosen: unknown): Locale => (isLocale(chosen) ? chosen : DEFAULT_LOCALE)
+
+/** Whether a language or locale is set in Chinese fonts, with full-width marks and spaces. */
+export const usesChineseScript = (language: string): boolean => /^zh\b/.test(language)

@@ -1,5 +1,6 @@
 import path from "node:path"
 import { type CompileDocArgs, NodeCompiler } from "@myriaddreamin/typst-ts-node-compiler"
+import { usesLetterPaper } from "@/lib/kernel/paper-size"
 import { officeFamilies, printFontFiles } from "./fonts"
 import { joinPdfs } from "./join-pdf"
 import { isPdfAWanted } from "./pdf/archival"
@@ -72,7 +73,7 @@ function compiled<T>(parts: readonly DocumentPart[], make: (typst: NodeCompiler,
   try {
     return make(typst, {
       mainFilePath: path.join(productRoot(), "lib/session/documents/templates/document.typ"),
-      inputs: { parts: JSON.stringify(parts), fonts },
+      inputs: { parts: JSON.stringify(parts), fonts, series: usesLetterPaper() ? "letter" : "iso" },
     })
   } catch (error) {
     throw new Error(`Template ${parts.map(({ template }) => template).join(", ")} does not compile`, { cause: error })

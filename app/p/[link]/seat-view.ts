@@ -1,6 +1,7 @@
 import type { SeatView } from "@/components/session/itinerary/seat-plan"
 import type { LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { placeAround, tableRoom } from "@/lib/seating/rules/around/sides"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
 import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
@@ -25,6 +26,7 @@ async function seatView(
     page: `/p/${link}/seat/${meetingId}`,
     mark,
     way: wayTo(place, hall),
+    withoutStage: hall.stage === null && !isCongressOffice(),
   }
 }
 

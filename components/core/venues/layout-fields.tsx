@@ -3,11 +3,9 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
+import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 
 export type LayoutForm = { key: number; layout: string; capacity: string }
-
-/** The layouts that offices usually name. */
-export const USUAL_LAYOUTS = ["剧院式", "课桌式", "回形", "U形", "圆桌", "董事会式", "鱼骨式", "沙发围坐"]
 
 /** The capacity of a room for each layout. The first one is the usual one. */
 export function LayoutFields({ layouts, onChange }: { layouts: LayoutForm[]; onChange: (next: LayoutForm[]) => void }) {
@@ -19,7 +17,7 @@ export function LayoutFields({ layouts, onChange }: { layouts: LayoutForm[]; onC
     <fieldset className="m-0 flex flex-col gap-2 border-0 p-0 sm:col-span-2">
       <legend className="mb-1 p-0 text-[14px] text-ink-2">{t("fields.layouts")}</legend>
       <datalist id="known-layouts">
-        {USUAL_LAYOUTS.map((layout) => (
+        {defaultHallNames().layouts.map((layout) => (
           <option key={layout} value={layout} />
         ))}
       </datalist>

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
+import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 import { readLabels, readWhole, writeLabels } from "@/lib/core/venues/rules/edit/typed"
 import { rowLabels } from "@/lib/core/venues/rules/numbering"
 import type { HallNumbering } from "@/lib/core/venues/schema"
@@ -11,12 +12,12 @@ import { TypedField } from "./typed-field"
 
 const RUNS = ["row", "section", "block"] as const
 
-const namesFor = (blocks: number): string[] =>
-  blocks === 2
-    ? ["左", "右"]
-    : blocks === 3
-      ? ["左", "中", "右"]
-      : Array.from({ length: blocks }, (_, i) => `${i + 1}区`)
+function namesFor(count: number): string[] {
+  const { blocks, numberedBlock } = defaultHallNames()
+  if (count === 2) return [blocks.left, blocks.right]
+  if (count === 3) return [blocks.left, blocks.centre, blocks.right]
+  return Array.from({ length: count }, (_, index) => numberedBlock(index + 1))
+}
 
 /**
  * The numbering of seats, with examples for rows of seven and eight. `blocks`: the largest number of blocks in a row.

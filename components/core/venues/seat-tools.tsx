@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
 import { Button } from "@/components/ui/button"
+import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 import { partOf, seatPlace } from "@/lib/core/venues/rules/edit/parts"
 import { insertRow, removeRow } from "@/lib/core/venues/rules/edit/rows"
 import { addAtEnd, markSeats, removeSeats, restoreRow } from "@/lib/core/venues/rules/edit/seats"
@@ -148,7 +149,7 @@ function RowTools({
 
 /** A new label: the successor of the last one. */
 function unusedLabel(labels: readonly string[]): string {
-  let label = nextLabel(labels.at(-1) ?? "0") ?? "新"
+  let label = nextLabel(labels.at(-1) ?? "0") ?? defaultHallNames().newRow
   while (labels.includes(label)) label = nextLabel(label) ?? `${label}+`
   return label
 }

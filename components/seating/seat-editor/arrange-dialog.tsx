@@ -6,6 +6,7 @@ import { PreviewVerdicts } from "@/components/seating/seat-constraints/preview-v
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { useList } from "@/components/ui/use-list"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { SeatingPlanDto, SeatingSettings } from "@/lib/seating/schema"
 import { ArrangeFields } from "./arrange-fields"
 import type { PreviewFigures } from "./types"
@@ -14,6 +15,8 @@ import { useSeatingWords } from "./use-words"
 /** Somebody does not get what they need, although no requirement of the plan says so. */
 const isException = ({ code }: { code: string }): boolean =>
   code === "accessible_apart" || code === "no_accessible_seat" || code === "companion_without_seat"
+
+const lacksTopTable = ({ code }: { code: string }): boolean => code === "stage_too_small" || code === "no_stage"
 
 const REST = 250
 
@@ -34,7 +37,7 @@ export function ArrangeDialog({
   onClose: () => void
   onApply: (settings: SeatingSettings) => void
 }) {
-  const { t, note } = useSeatingWords()
+  const { t, note, assembly } = useSeatingWords()
   const list = useList()
   const router = useRouter()
   const path = usePathname()
@@ -103,7 +106,10 @@ export function ArrangeDialog({
               ) : null}
               <PreviewVerdicts
                 broken={preview.broken}
-                exceptions={preview.notes.some(isException)}
+                exceptions={
+                  preview.notes.some(isException) ||
+                  (!ASSEMBLIES[assembly].followsCongressRules && preview.notes.some(lacksTopTable))
+                }
                 plan={{
                   people: plan.people,
                   groups: plan.groups,

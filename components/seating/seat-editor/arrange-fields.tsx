@@ -4,6 +4,7 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { RotationFields } from "@/components/seating/rotation/rotation-fields"
 import { FillingFields } from "@/components/seating/seat-orders/filling-fields"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { DELEGATION_ORDERS, ROSTRUM_MODES, type SeatingSettings } from "@/lib/seating/schema"
 import { useSeatingWords } from "./use-words"
@@ -52,7 +53,7 @@ export function ArrangeFields({
   return (
     <div className="grid content-start gap-3 sm:grid-cols-2">
       {choice("rostrum", offered("rostrum", ROSTRUM_MODES))}
-      {choice("behindOrder", BEHIND)}
+      {ASSEMBLIES[assembly].followsCongressRules || value.behindOrder !== "rank" ? choice("behindOrder", BEHIND) : null}
       <FillingFields value={value} onChange={set} />
       {choice(
         "delegationOrder",

@@ -1,4 +1,5 @@
 import type { MessageKey, Translator } from "next-intl"
+import { onPaper, paperSheet } from "@/lib/kernel/paper-size"
 import { READING_ORDERS } from "@/lib/seating/rules/release/read-aloud"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
 import { CARD_FORMATS, CARD_GROUNDS, TILINGS } from "@/lib/session/documents/schema"
@@ -58,7 +59,7 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
     {
       kind: "seat-chart",
       options: [
-        choice("size", ["a3", "a4"], (value) => t(`choice.size.${value}`)),
+        choice("size", ["a3", "a4"], (value) => paperSheet(value).name),
         choice("tiles", TILINGS, (value) =>
           value === "1x1" ? t("choice.tiles.one") : t("choice.tiles.many", tilesOf(value)),
         ),
@@ -70,7 +71,7 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
     {
       kind: "name-cards",
       options: [
-        choice("cards", CARD_FORMATS, (value) => t(`choice.cards.${value}`)),
+        choice("cards", CARD_FORMATS, (value) => t(`choice.cards.${value}`, onPaper("a4"))),
         choice("ground", CARD_GROUNDS, (value) => t(`choice.ground.${value}`)),
         choice("posts", ["none", "guests", "all"], (value) => t(`choice.posts.${value}`)),
         ...parts,
@@ -81,8 +82,10 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
     {
       kind: "index",
       options: [
-        choice("order", ["strokes", "pinyin"], (value) => t(`choice.order.${value}`)),
-        choice("size", ["a3", "a4"], (value) => t(`choice.size.${value}`)),
+        ...(sheet.isAlphabetical
+          ? []
+          : [choice("order", ["strokes", "pinyin"], (value) => t(`choice.order.${value}`))]),
+        choice("size", ["a3", "a4"], (value) => paperSheet(value).name),
       ],
       formats: ["pdf", "xlsx"],
     },

@@ -4,6 +4,7 @@ import { type Translator, useTranslations } from "next-intl"
 import { useState } from "react"
 import { buttonClass } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import { messageOfData } from "@/lib/kernel/sentence"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
 import type { PaperKind } from "./paper-options"
@@ -77,7 +78,7 @@ export function PaperRow({ eventId, version, sheet, paper }: Props) {
                     onClick={() => way.better && choose({ size: way.better.size, tiles: way.better.tiles })}
                   >
                     {t("advice.take", {
-                      size: way.better.size.toUpperCase(),
+                      size: paperSheet(way.better.size).name,
                       sheets: way.better.sheets,
                       points: way.better.points,
                     })}

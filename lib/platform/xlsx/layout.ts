@@ -1,4 +1,6 @@
+import { paperSheet } from "@/lib/kernel/paper-size"
 import { xmlText } from "@/lib/kernel/xml-text"
+import { defaultAuthor } from "./page-setup"
 
 /** A positioned cell: column and row from 1, spanning `columns` × `rows`. Colours as "#rrggbb". */
 type LayoutCell = {
@@ -28,7 +30,6 @@ export type LayoutSheet = {
   author?: string
 }
 
-const PAPER_CODES = { a3: 8, a4: 9 } as const
 const argb = (colour: string): { argb: string } => ({ argb: `FF${colour.slice(1).toUpperCase()}` })
 
 /** Writes a workbook of one sheet with positioned cells. Every cell has the format of text, and never becomes a formula. */
@@ -36,11 +37,11 @@ export async function writeLayout(sheet: LayoutSheet): Promise<Buffer> {
   const { default: ExcelJS } = await import("exceljs")
   const book = new ExcelJS.Workbook()
   book.title = sheet.title ?? sheet.name
-  book.creator = sheet.author ?? "Huiwu 会务"
+  book.creator = sheet.author ?? defaultAuthor()
   const page = book.addWorksheet(sheet.name, {
     views: [{ showGridLines: false }],
     pageSetup: {
-      paperSize: PAPER_CODES[sheet.paper] as never,
+      paperSize: paperSheet(sheet.paper).excelCode as never,
       orientation: sheet.landscape ? "landscape" : "portrait",
       fitToPage: true,
       fitToWidth: 1,

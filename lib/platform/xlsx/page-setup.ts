@@ -1,3 +1,6 @@
+import { usesChineseScript } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import { xmlEscaped } from "@/lib/kernel/xml-text"
 
 /** What a workbook says about itself: in its properties, and on every printed page. */
@@ -9,7 +12,6 @@ export type BookAbout = {
   foot?: string
 }
 
-const A4 = 9
 /** Characters that stand side by side on a portrait page in a readable size. */
 const PORTRAIT_WIDTH = 96
 /** Excel reads at most 255 characters in a header or footer. */
@@ -21,7 +23,7 @@ const plain = (text: string): string => xmlEscaped(text.replace(/\s+/g, " ").sli
 /** Before the cells: as many pages as needed, one page wide. */
 export const FIT = '<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>'
 
-/** After the cells: A4 with lines between the cells, lying when the columns are wide, with title and page number. */
+/** After the cells: A4 or Letter with lines between the cells, lying when the columns are wide, with title and page number. */
 export function pageSetup(sheet: string, widths: readonly number[], { title = sheet, foot = "" }: BookAbout): string {
   const wide = widths.reduce((sum, width) => sum + width, 0) > PORTRAIT_WIDTH
   const header = `&amp;C&amp;&quot;-,Bold&quot;&amp;12 ${plain(title)}`
@@ -29,7 +31,7 @@ export function pageSetup(sheet: string, widths: readonly number[], { title = sh
   return [
     '<printOptions horizontalCentered="1" gridLines="1"/>',
     '<pageMargins left="0.5" right="0.5" top="0.75" bottom="0.65" header="0.35" footer="0.3"/>',
-    `<pageSetup paperSize="${A4}" orientation="${wide ? "landscape" : "portrait"}" fitToWidth="1" fitToHeight="0"/>`,
+    `<pageSetup paperSize="${paperSheet("a4").excelCode}" orientation="${wide ? "landscape" : "portrait"}" fitToWidth="1" fitToHeight="0"/>`,
     `<headerFooter><oddHeader>${header}</oddHeader><oddFooter>${footer}</oddFooter></headerFooter>`,
   ].join("")
 }
@@ -45,6 +47,8 @@ export const repeatedTitles = (names: readonly string[]): string =>
 
 const PROPERTIES = "http://schemas.openxmlformats.org/package/2006/metadata/core-properties"
 
+export const defaultAuthor = (): string => (usesChineseScript(officeLocale()) ? "Huiwu 会务" : "Huiwu")
+
 /** docProps/core.xml */
-export const coreProperties = ({ title = "", author = "Huiwu 会务" }: BookAbout): string =>
+export const coreProperties = ({ title = "", author = defaultAuthor() }: BookAbout): string =>
   `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n<cp:coreProperties xmlns:cp="${PROPERTIES}" xmlns:dc="http://purl.org/dc/elements/1.1/"><dc:title>${xmlEscaped(title)}</dc:title><dc:creator>${xmlEscaped(author)}</dc:creator></cp:coreProperties>`

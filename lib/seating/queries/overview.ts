@@ -8,9 +8,11 @@ import { chosenFindings } from "../checks"
 import type { RostrumAlarm } from "../rules/release/difference"
 import type { SeatingSituation } from "../rules/situation"
 import { type SeatingState, statesOf } from "../rules/states"
+import { seatsByGivenRank } from "../rules/top-table"
 import { historyOf } from "./history"
 import { rostrumAlarms } from "./release"
 import { seatingSituations } from "./situation"
+import { type UnseatedMeeting, unseatedMeetings } from "./unseated"
 
 /**
  * The seating of all meetings in rooms with a hall, with its findings. Registration is included only if it has a plan.
@@ -30,6 +32,8 @@ export type SeatingOverview = {
   states: SeatingState[]
   /** Meetings whose stage has changed since it was approved. */
   alarms: ReadonlyMap<string, RostrumAlarm>
+  /** In an ordinary event, the meetings that can still be seated. */
+  unseated: UnseatedMeeting[]
   mayEdit: boolean
 }
 
@@ -46,5 +50,6 @@ export async function seatingOverviewFor(actor: Actor, eventId: string): Promise
     ...state,
     plan: plan && { ...plan, findings: reads ? chosenFindings(plan.findings, chosen) : [] },
   }))
-  return { event, states, alarms: reads ? await rostrumAlarms(event, situations) : new Map(), mayEdit }
+  const unseated = seatsByGivenRank(event.settings) ? await unseatedMeetings(eventId) : []
+  return { event, states, unseated, alarms: reads ? await rostrumAlarms(event, situations) : new Map(), mayEdit }
 }

@@ -1,4 +1,5 @@
 import type { EventSettings } from "@/lib/core/events/schema"
+import { isInChina } from "@/lib/kernel/office-profile"
 import type { OrderKey } from "../schema/orders"
 
 export type ParityRule = Pick<EventSettings, "evenRule" | "twoPersonRule">
@@ -31,6 +32,8 @@ export function rostrumOrder(count: number, rule: ParityRule): number[] {
 }
 
 function mirrored(count: number, rule: ParityRule): boolean {
+  // By international protocol the place of honour is on the right, in rows of any length.
+  if (!isInChina()) return true
   if (count % 2 === 1) return false
   if (count === 2 && rule.twoPersonRule === "firstOnLeft") return true
   return evenRow(rule).mirrored

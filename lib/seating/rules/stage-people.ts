@@ -6,6 +6,7 @@ import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatHallInput, SeatingNote, SeatingSettings } from "../schema"
 import { tableRoom } from "./around/sides"
 import { attendingOf } from "./attending"
+import { seatsByGivenRank, topTablePeople } from "./top-table"
 
 type StageRole = "standing" | "executive" | "presidium" | "chair" | "guest" | "leader"
 export type StagePerson = { person: Participant; as: StageRole }
@@ -16,10 +17,16 @@ const STANDING = "常务主席"
 const NOT_ELECTED: StagePeople = { front: [], behind: [], notes: [{ code: "rostrum_not_elected" }] }
 
 type Input = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "chairIds" | "kind" | "settings"> &
-  Partial<Pick<SeatHallInput, "geometry">>
+  Partial<Pick<SeatHallInput, "geometry" | "customs">>
 
-export const rostrumModeOf = ({ settings, kind }: Pick<Input, "settings" | "kind">): SeatingSettings["rostrum"] =>
-  settings.rostrum === "byKind" ? kindRules(kind).rostrum : settings.rostrum
+export function rostrumModeOf({
+  settings,
+  kind,
+  customs,
+}: Pick<Input, "settings" | "kind" | "customs">): SeatingSettings["rostrum"] {
+  if (settings.rostrum !== "byKind") return settings.rostrum
+  return seatsByGivenRank(customs) ? "leaders" : kindRules(kind).rostrum
+}
 
 /** The usable seats of the stage; none where people sit around tables and leave it unused. */
 export const rostrumSeatsOf = (geometry: HallGeometry): Seat[] =>
@@ -49,18 +56,24 @@ function withLeaders(
  */
 export function stagePeople(input: Input, strokeRank: ReadonlyMap<string, number>): StagePeople {
   const mode = rostrumModeOf(input)
-  if (mode === "empty") return NOT_ELECTED
+  const byGivenRank = seatsByGivenRank(input.customs)
+  if (mode === "empty") return byGivenRank ? { ...NOT_ELECTED, notes: [] } : NOT_ELECTED
   const chairs = new Set(input.chairIds)
   const attending = attendingOf(input.attendIds)
   const present = (belongs: (person: Participant) => boolean): Participant[] =>
     input.participants.filter((person) => belongs(person) && attending.has(person.id)).sort(byRank)
   const stage = mode === "leaders" && input.geometry ? rostrumSeatsOf(input.geometry) : []
+  const firstRow = stage.filter(({ rowIndex }) => rowIndex === 0).length
+  if (stage.length > 0 && byGivenRank) {
+    const attendees = present(() => true)
+    return withLeaders(topTablePeople(attendees, chairs, stage.length), chairs, firstRow, ({ id }) => !chairs.has(id))
+  }
   if (stage.length > 0) {
     const opensSession = kindRules(input.kind).order === "opens"
     const isLeader = (person: Participant): boolean => isPresiding(person) || (opensSession && leadsCommittee(person))
     const leading = present((person) => chairs.has(person.id) || isLeader(person))
     if (opensSession && leading.length === 0) return NOT_ELECTED
-    return withLeaders(leading, chairs, stage.filter(({ rowIndex }) => rowIndex === 0).length, isLeader)
+    return withLeaders(leading, chairs, firstRow, isLeader)
   }
   if (mode === "chairs" || mode === "leaders") {
     return {

@@ -11,10 +11,12 @@ import { seatingSituations } from "../queries/situation"
 import { defaultConstraints } from "../rules/constraints/defaults"
 import type { SeatingSituation } from "../rules/situation"
 import { rostrumSeatsOf } from "../rules/stage-people"
+import { seatsByGivenRank } from "../rules/top-table"
 import { type CreatePlanInput, type SeatingSettings, seatingSettings } from "../schema"
 import type { Constraint } from "../schema/constraint"
 import type { SeatingRefusal } from "../schema/refusals"
 import { arrange } from "./arrange"
+import { prepareHall } from "./prepare-hall"
 
 type NewPlan = { planId: string; settings: SeatingSettings }
 
@@ -33,11 +35,14 @@ export async function writePlan(
 ): Promise<Outcome<NewPlan, SeatingRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "seating")
   if (!opened.ok) return opened
-  const [situation] = await seatingSituations(input.eventId, input.meetingId, tx)
-  if (!situation) return refuse({ code: "no_such_meeting" })
-  const { title } = situation.meeting
-  if (situation.meeting.closed) return refuse({ code: "meeting_closed", title })
-  if (situation.plan) return refuse({ code: "plan_exists", title })
+  const [found] = await seatingSituations(input.eventId, input.meetingId, tx)
+  if (!found) return refuse({ code: "no_such_meeting" })
+  const { title } = found.meeting
+  if (found.meeting.closed) return refuse({ code: "meeting_closed", title })
+  if (found.plan) return refuse({ code: "plan_exists", title })
+  const byGivenRank = seatsByGivenRank(opened.value.event.settings)
+  if (byGivenRank) await prepareHall(tx, actor, opened.value, found)
+  const [situation = found] = byGivenRank ? await seatingSituations(input.eventId, input.meetingId, tx) : []
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
   const settings = usualSettings(opened.value.event, situation)
   const plan = await tx.seatingPlan.create({

@@ -10,6 +10,7 @@ const seats = () => new File(["姓名,排\n赵新,3\n"], "seats.csv", { type: "t
 
 export const seatingInputs: Record<string, Trial> = {
   createPlanAction: { input: { eventId, meetingId: thirdMeetingId } },
+  seatEverybodyAction: { input: { eventId } },
   arrangeAction: { input: { ...plan, settings: seatingSettings.parse({}) } },
   moveAction: { input: { ...plan, moves: [{ participationId: thirdPersonId, from: null, to: "0/1/0" }] } },
   lockAction: { input: { ...plan, participationIds: [personId], locked: true } },

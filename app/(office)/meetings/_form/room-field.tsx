@@ -1,7 +1,6 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { USUAL_LAYOUTS } from "@/components/core/venues/layout-fields"
 import { useRoomWords } from "@/components/schedule/bookings/use-room-words"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
@@ -9,6 +8,7 @@ import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
+import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -124,7 +124,7 @@ export function RoomField(props: Props) {
             defaultValue={choices.rooms[0]?.venueName ?? t("ownVenue")}
           />
           <SelectField name="layout" label={t("layout")} defaultValue="回形">
-            {USUAL_LAYOUTS.map((layout) => (
+            {defaultHallNames().layouts.map((layout) => (
               <option key={layout}>{layout}</option>
             ))}
           </SelectField>

@@ -57,9 +57,11 @@ export const wayTo = (seat: Seat, geometry: HallGeometry): SeatWay => ({
 
 function sideOf(seat: Seat, geometry: HallGeometry): HallSide {
   const row = geometry.seats.filter((other) => other.area === seat.area && other.rowIndex === seat.rowIndex)
-  const offset = seat.x - geometry.axis
+  // All guests of a round table look for the same table.
+  const table = atRoundTable(seat) ? geometry.tables.find(({ id }) => id === seat.table) : undefined
+  const offset = (table ?? seat).x - geometry.axis
   if (Math.abs(offset) < 0.25) return "center"
-  const inMiddle = middlePart(row, seat, geometry.axis)
+  const inMiddle = table ? Math.abs(offset) <= geometry.width / 4 : middlePart(row, seat, geometry.axis)
   if (offset < 0) return inMiddle ? "centerLeft" : "left"
   return inMiddle ? "centerRight" : "right"
 }

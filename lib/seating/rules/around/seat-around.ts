@@ -3,8 +3,9 @@ import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatHallInput, SeatReason } from "../../schema"
 import { rostrumSeats } from "../rostrum-seats"
 import { type StagePerson, stagePeople } from "../stage-people"
+import { seatsByGivenRank } from "../top-table"
 import { zoneOrder } from "../zone"
-import { fromTheHead, oppositeOf, type TableRoom } from "./sides"
+import { facingSeats, fromTheHead, oppositeOf, type TableRoom } from "./sides"
 
 type Around = { given: SeatGiven[]; left: Participant[] }
 
@@ -43,7 +44,9 @@ export function seatAround(
   const guests = rest.filter(({ id }) => !facing.some(({ participationId }) => participationId === id))
   const inner = atTables.filter(({ id }) => !facing.some(({ seatId }) => seatId === id))
   const walk = byStrokes ? "round" : "alternate"
-  const places = [...fromTheHead(room, inner, walk), ...fromTheHead(room, room.behind, walk)]
+  const first = seatsByGivenRank(input.customs) ? (head[0] ?? headSeats(room, 1)[0]) : undefined
+  const middle = first ? facingSeats(room, first, people.length).filter((seat) => inner.includes(seat)) : []
+  const places = [...new Set([...middle, ...fromTheHead(room, inner, walk), ...fromTheHead(room, room.behind, walk)])]
   const queue = [...others, ...guests]
   for (const [index, seat] of places.entries()) {
     const person = queue[index]

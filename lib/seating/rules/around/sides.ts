@@ -1,4 +1,5 @@
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { isInChina } from "@/lib/kernel/office-profile"
 
 /** One side of a table: its seats from the right hand to the left hand of the people sitting there. */
 type Side = { angle: number; seats: { seat: Seat; along: number }[] }
@@ -112,4 +113,19 @@ export function fromTheHead(room: TableRoom, seats: readonly Seat[], walk: "alte
   for (let at = 0; at < Math.max(leftSide.length, rightSide.length); at++)
     for (const place of [leftSide[at], rightSide[at]]) if (place) turns.push(place.seat)
   return turns
+}
+
+/**
+ * Seats for `count` people who face each other: half of them around `first` on the head side, then the others across from them.
+ * Each side is in order of precedence.
+ */
+export function facingSeats(room: TableRoom, first: Seat, count: number): Seat[] {
+  // A small bias, which decides between the two seats at the same distance.
+  const honoured = isInChina() ? 0.1 : -0.1
+  const distance = ({ x, y }: Seat): number =>
+    Math.abs(alongLeftHand(x - first.x, y - first.y, room.head.angle) - honoured)
+  const outwards = (side: Side | undefined): Seat[] =>
+    (side?.seats ?? []).map(({ seat }) => seat).sort((a, b) => distance(a) - distance(b))
+  const across = outwards(oppositeOf(room)).slice(0, Math.floor(count / 2))
+  return [...outwards(room.head).slice(0, count - across.length), ...across]
 }

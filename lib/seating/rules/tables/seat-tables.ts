@@ -1,6 +1,7 @@
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { isInChina } from "@/lib/kernel/office-profile"
 import type { SeatGiven, SeatHallInput, SeatTaken } from "../../schema"
 import { type TableSettings, tableSettings } from "../../schema/table"
 import { companyOf, peopleIn } from "../constraints/who-where"
@@ -21,7 +22,9 @@ function mainTableByRank(people: readonly Participant[], { seats, tables }: Hall
   const main = tables.find((table) => table.main)
   const chairs = main ? seats.filter((seat) => seat.table === main.id && !seat.blocked).length : 0
   const ranked = people.filter((person) => person.rank !== null).sort(byRank)
-  const [host = null, deputyHost = null, ...guests] = ranked.slice(0, chairs).map(({ id }) => id)
+  const [host = null, ...guests] = ranked.slice(0, chairs).map(({ id }) => id)
+  // In China number two sits opposite the host, and elsewhere on the host's right.
+  const deputyHost = isInChina() ? (guests.shift() ?? null) : null
   return tableSettings.parse({ host, deputyHost, guests })
 }
 

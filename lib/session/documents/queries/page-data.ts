@@ -1,4 +1,6 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import type { Actor } from "@/lib/kernel/actor"
@@ -27,6 +29,7 @@ export type PrintPageData = {
   /** Everything of the event that has to be printed again. */
   stale: readonly StalePrints[]
   staleWhole: StaleWhole
+  offersCateringList: boolean
   prints: readonly PrintedRecord[]
 }
 
@@ -69,6 +72,7 @@ export async function printPageData(
     sheet: chosen ? await printSheet(of, chosen, records, locale) : null,
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
+    offersCateringList: !eventTraits(access.event).followsCongressRules && maySeePersonalData(actor, access.membership),
     prints: records,
   }
 }

@@ -7,6 +7,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { releaseHeads } from "@/lib/seating/queries/release"
 import type { ReleaseHead } from "@/lib/seating/schema/release"
 import { type ChartAdvice, chartWays } from "../rules/chart/advice"
+import { areMostlyLatin } from "../rules/latin-names"
 import type { Paper } from "../rules/paper"
 import { staleOf } from "../rules/printed/stale"
 import { cardChoices } from "../rules/printed/stale-cards"
@@ -36,6 +37,8 @@ export type PrintSheet = {
   /** The parts of the hall that can be printed separately; the stage is "stage". */
   sections: readonly { area: string; name: string }[]
   hasTables: boolean
+  /** Lists go by surname, so there is no order of names to choose. */
+  isAlphabetical: boolean
   assembly: Assembly
   /** The possible paper formats of the chart by section ("" = the whole hall), as seen from the hall. */
   ways: Readonly<Record<string, ChartAdvice[]>>
@@ -83,6 +86,7 @@ export async function printSheet(
     onStage: seats.filter((seat) => seat.seatId.startsWith("stage/")).length,
     sections,
     assembly,
+    isAlphabetical: areMostlyLatin(plan.people),
     hasTables: seats.length > 0 && tablePlanDocument(paper, meeting.id) !== null,
     ways: seats.length === 0 ? {} : waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]),
     rare: rareNames(paper, meeting.id, printFontCoverage()),

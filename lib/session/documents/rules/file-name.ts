@@ -1,3 +1,4 @@
+import { onPaper, paperSheet } from "@/lib/kernel/paper-size"
 import type { DocumentInput } from "../schema"
 import { type Paper, sourceWords } from "./paper"
 
@@ -7,7 +8,7 @@ import { type Paper, sourceWords } from "./paper"
  */
 export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, section = ""): string[] {
   const { kind, format, size, tiles, view, cards, ground, posts, part, only, reading, turn } = input
-  const paper = { a3: t("choice.size.a3"), a4: t("choice.size.a4") }[size]
+  const paper = paperSheet(size).name
   const [columns = 1, rows = 1] = tiles.split("x").map(Number)
   if (kind === "schedule-picture") return input.day ? [input.day] : []
   if (kind === "seat-chart")
@@ -23,17 +24,17 @@ export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, sect
       part === "all" ? "" : t(`choice.part.${part}`),
       posts === "none" ? "" : t(`choice.posts.${posts}`),
       ground === "white" ? "" : t(`choice.ground.${ground}`),
-      format === "pdf" ? t(`choice.cards.${cards}`) : "",
+      format === "pdf" ? t(`choice.cards.${cards}`, onPaper("a4")) : "",
     ].filter(Boolean)
   // Photos are A3, everything else A4; a spreadsheet has the paper of its printer.
   if (format === "xlsx") return []
   if (kind === "index") return [paper]
-  if (kind === "photo") return [t("choice.size.a3")]
+  if (kind === "photo") return [paperSheet("a3").name]
   return [
     kind === "slips" && only === "changed" ? t("choice.only.changed") : "",
     kind === "read-aloud" ? t(`choice.reading.${reading}`) : "",
     kind === "sign-in" && turn === "landscape" ? t("choice.turn.landscape") : "",
-    t("choice.size.a4"),
+    paperSheet("a4").name,
   ].filter(Boolean)
 }
 

@@ -1,3 +1,4 @@
+import { paperSheet } from "@/lib/kernel/paper-size"
 import type { ReportBlock, ReportPaper, ReportTable } from "../schema/report"
 import { ems, POINTS_PER_MM } from "./fit"
 
@@ -12,8 +13,8 @@ const PROSE_KEEPS = [0.85, 0.65]
 
 type Page = Pick<ReportPaper, "official" | "landscape" | "size">
 
-function typeArea({ official, landscape, size }: Page): number {
-  const sheet = size === "a5" ? (landscape ? 190 : 128) : landscape ? 261 : 174
+function typeArea({ official, landscape, size = "a4" }: Page): number {
+  const sheet = paperSheet(size)[landscape ? "long" : "short"] - (size === "a5" ? 20 : 36)
   return ((official ? 156 : sheet) * POINTS_PER_MM) / TYPE_SIZE
 }
 

@@ -1,3 +1,4 @@
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import data from "../data/widths.json"
 
 export const POINTS_PER_MM = 72 / 25.4
@@ -30,9 +31,13 @@ export type NameLines = { readonly lines: readonly string[]; readonly width: num
 const MOST_LINES = 3
 const LONG_WORD = 4
 
+/** Whether a name is wrapped at hyphens and never condensed. A congress's office sets its few such names like its Chinese ones. */
+export const isSetAsLatin = (name: string): boolean =>
+  !isCongressOffice() && /\p{Script=Latin}/u.test(name) && !/\p{Script=Han}/u.test(name)
+
 /** The parts between which a name may be broken: after a dot, at a space, in the middle of a long word without either. */
 function partsOf(name: string): string[] {
-  const parts = name.split(/(?<=·)| +/u).filter((part) => part !== "")
+  const parts = name.split(isSetAsLatin(name) ? /(?<=\S[·-])(?! )| +/u : /(?<=·)| +/u).filter((part) => part !== "")
   if (parts.length > 1 || !/^\p{Script=Han}+$/u.test(name)) return parts
   const characters = [...name]
   if (characters.length <= LONG_WORD) return parts
@@ -47,7 +52,7 @@ export function nameLines(name: string, face: Face = "sans"): NameLines[] {
     parts
       .slice(from, to)
       .reduce(
-        (line, part) => (line === "" || line.endsWith("·") || !name.includes(" ") ? line + part : `${line} ${part}`),
+        (line, part) => (line === "" || /·$|\S-$/u.test(line) || !name.includes(" ") ? line + part : `${line} ${part}`),
         "",
       )
   const best = (from: number, lines: number): NameLines => {
@@ -96,7 +101,7 @@ export function fitCard(name: string, box: { width: number; height: number } = A
   const full = Math.min(box.height, box.width / 3)
   const ways = nameLines(name, "serif").map(({ lines, width }) => {
     const high = Math.min(full, box.height / (lines.length + LINE_GAP * (lines.length - 1)))
-    return { lines, ...fitLine(Math.max(width, 1), box.width, high) }
+    return { lines, ...fitLine(Math.max(width, 1), box.width, high, isSetAsLatin(name) ? 1 : MIN_SCALE) }
   })
   const [oneLine] = ways
   const best =
@@ -108,7 +113,7 @@ export function fitCard(name: string, box: { width: number; height: number } = A
   }
 }
 
-function fitLine(wide: number, width: number, height: number): { size: number; scale: number } {
-  const scale = Math.min(1, Math.max(MIN_SCALE, width / (wide * height)))
+function fitLine(wide: number, width: number, height: number, narrowest: number): { size: number; scale: number } {
+  const scale = Math.min(1, Math.max(narrowest, width / (wide * height)))
   return { size: Math.min(height, width / (wide * scale)), scale }
 }

@@ -1,3 +1,4 @@
+import { paperSheet } from "@/lib/kernel/paper-size"
 import type { DocumentInput } from "../schema"
 import type { IndexColumn, IndexDocument, IndexEntry } from "../schema/lists"
 import { POINTS_PER_MM } from "./fit"
@@ -10,18 +11,21 @@ export type IndexLayout = IndexDocument["layout"] & { columns: number; slots: nu
 /** Height of the title, between the margins (templates/index.typ). */
 const TITLE = 19
 const PAPERS = {
-  a4: { width: 186, height: 297 - 29, gutter: 6, slot: 8.4, size: 11 },
-  a3: { width: 271, height: 420 - 31, gutter: 7, slot: 10.6, size: 14 },
+  a4: { margins: { x: 24, y: 29 }, gutter: 6, slot: 8.4, size: 11 },
+  a3: { margins: { x: 26, y: 31 }, gutter: 7, slot: 10.6, size: 14 },
 } as const
 
 const MOST_COLUMNS = 4
 /** A name of four characters stands beside every seat, in full size. */
 const NAME = 4.6
+const LATIN_NAME = 9
 
 /** As many columns as the text of the widest seat (in ems) allows. */
-export function indexLayout(size: DocumentInput["size"], widestSeat: number): IndexLayout {
-  const { width, height, gutter, slot, size: points } = PAPERS[size]
-  const least = ((widestSeat + NAME) * points) / POINTS_PER_MM
+export function indexLayout(size: DocumentInput["size"], widestSeat: number, hasLatinNames = false): IndexLayout {
+  const { margins, gutter, slot, size: points } = PAPERS[size]
+  const width = paperSheet(size).short - margins.x
+  const height = paperSheet(size).long - margins.y
+  const least = ((widestSeat + (hasLatinNames ? LATIN_NAME : NAME)) * points) / POINTS_PER_MM
   const columns = Math.max(1, Math.min(MOST_COLUMNS, Math.floor((width + gutter) / (least + gutter))))
   const slots = Math.floor((height - TITLE) / slot)
   const column = (width - (columns - 1) * gutter) / columns

@@ -7,8 +7,9 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
 import type { DocumentInput } from "../schema"
 import type { IndexDocument } from "../schema/lists"
-import { ems, nameLines, POINTS_PER_MM } from "./fit"
+import { ems, isSetAsLatin, nameLines, POINTS_PER_MM } from "./fit"
 import { type IndexLayout, indexLayout, indexPages } from "./index-pages"
+import { areMostlyLatin, indexLetter } from "./latin-names"
 import {
   groupWords,
   headOf,
@@ -39,9 +40,14 @@ export function indexDocument(
   if (!meeting || seats.size === 0) return null
   const people = peopleById(paper)
   const seated = [...seats.keys()].flatMap((id) => people.get(id) ?? [])
-  const { sorted, titleOf } = order === "pinyin" ? byPinyin(paper, seated) : byStrokes(paper, seated)
+  const isLatin = areMostlyLatin(paper.plan.people)
+  const { sorted, titleOf } = isLatin
+    ? bySurname(paper, seated)
+    : order === "pinyin"
+      ? byPinyin(paper, seated)
+      : byStrokes(paper, seated)
   const names = namesBeside(sorted, (person) => groupWords(paper, person))
-  const layout = indexLayout(size, Math.max(...[...seats.values()].map((seat) => ems(seatWords(paper, seat)))))
+  const layout = indexLayout(size, Math.max(...[...seats.values()].map((seat) => ems(seatWords(paper, seat)))), isLatin)
   const ways = waysOf(paper, meetingId)
   const groups: Group[] = []
   for (const person of sorted) {
@@ -62,7 +68,9 @@ export function indexDocument(
     })
   }
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId)].filter(Boolean).join(" · ")
-  const title = paper.t(order === "pinyin" ? "title.indexPinyin" : "title.index", { meeting: meeting.title })
+  const title = paper.t(isLatin ? "title.indexSurname" : order === "pinyin" ? "title.indexPinyin" : "title.index", {
+    meeting: meeting.title,
+  })
   return {
     head: headOf(paper, title, subtitle),
     groups,
@@ -97,6 +105,11 @@ function fitNote(note: string, width: number, usual: number): { note: string; no
 }
 
 type Ordered = { sorted: Participant[]; titleOf: (person: Participant) => string }
+
+function bySurname(paper: Paper, people: readonly Participant[]): Ordered {
+  const { sorted, titleOf } = byStrokes(paper, people)
+  return { sorted, titleOf: (person) => (isSetAsLatin(person.name) ? indexLetter(person.name) : titleOf(person)) }
+}
 
 function byStrokes({ plan, t }: Paper, people: readonly Participant[]): Ordered {
   const customs = plan.event.settings

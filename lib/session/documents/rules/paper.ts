@@ -174,7 +174,7 @@ export const shortAddition = ({ plan }: Paper, id: string): string => additions(
 /** `groupWords`, with an addition if the delegation has a namesake: 城关（农业局）. For papers that print it beside the name. */
 export function groupToldApart(paper: Paper, person: Participant): string {
   const addition = additionsInGroups(paper.plan.people).get(person.id)
-  return addition ? `${groupWords(paper, person)}（${addition}）` : groupWords(paper, person)
+  return addition ? paper.t("withAddition", { text: groupWords(paper, person), addition }) : groupWords(paper, person)
 }
 
 /** The short name of the delegation (城关), otherwise the category (列席, 特邀 …). */

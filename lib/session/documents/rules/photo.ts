@@ -2,6 +2,7 @@ import { spacedName } from "@/lib/core/names/rules/normalise"
 import { displayNames, shortAdditions } from "@/lib/core/people/rules/display-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import { photoOrder } from "@/lib/seating/rules/orders/rows"
 import type { PhotoDocument } from "../schema/lists"
 import { ems, nameLines, POINTS_PER_MM } from "./fit"
@@ -11,7 +12,10 @@ import { absencesOf, headOf, meetingOf, type Paper, peopleById, placeWords, time
 const ONE_ROW = 12
 const PER_ROW = 24
 /** Millimetres between the margins, and around each name. */
-const ROOM = { width: 390, height: 212 }
+const drawingArea = (): { width: number; height: number } => ({
+  width: paperSheet("a3").long - 30,
+  height: paperSheet("a3").short - 85,
+})
 const FRAME = 2.6
 /** Where the number of a row stands: the millimetres and the lines of text it adds to the row's height, and its width. */
 const LABELS = {
@@ -56,7 +60,7 @@ function largestSize(rows: readonly (readonly Broken[])[], height: number, label
   const own = LABELS[label]
   const wide = rows.map((row) => {
     const widths = row.reduce((sum, { width }) => sum + width, 0)
-    return (ROOM.width - own.width - row.length * FRAME) / widths
+    return (drawingArea().width - own.width - row.length * FRAME) / widths
   })
   const tall = rows.reduce((sum, row) => sum + Math.max(...row.map(({ lines }) => lines)) * 1.1 + own.lines, 0)
   const high = (height - rows.length * own.height) / tall
@@ -107,10 +111,10 @@ export function photoDocument(paper: Paper, meetingId: string, rows: number): Ph
     namesakes.length === 0
       ? ""
       : t("photo.same", { names: namesakes.map((person) => shown.get(person.id) ?? "").join(t("comma")) })
-  const leftLines = Math.ceil((ems(left) * LEFT.size) / (ROOM.width * POINTS_PER_MM))
+  const leftLines = Math.ceil((ems(left) * LEFT.size) / (drawingArea().width * POINTS_PER_MM))
   const leftApart = leftLines > LEFT.most
   const names = standing.map((line) => line.map(({ person }) => broken.get(person.id) ?? NOBODY))
-  const height = ROOM.height - (leftApart ? 0 : leftLines * LEFT.line)
+  const height = drawingArea().height - (leftApart ? 0 : leftLines * LEFT.line)
   const below = largestSize(names, height, "below")
   const beside = largestSize(names, height, "beside")
   const size = Math.max(below, beside)

@@ -2,8 +2,9 @@ import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
-import { columnSize } from "./fit"
+import { columnSize, isSetAsLatin } from "./fit"
 import {
   absencesOf,
   assemblyOn,
@@ -18,13 +19,15 @@ import {
   timeWords,
 } from "./paper"
 
-/** Millimetres of a sheet between its margins, and of the columns with a width of their own. */
+/** Millimetres of the columns with a width of their own. */
 const SHEETS = {
-  portrait: { width: 182, number: 9, name: 29, duty: 15, seat: 21, time: 13, remark: 15 },
-  landscape: { width: 269, number: 11, name: 42, duty: 20, seat: 27, time: 18, remark: 20 },
+  portrait: { number: 9, name: 29, duty: 15, seat: 21, time: 13, remark: 15 },
+  landscape: { number: 11, name: 42, duty: 20, seat: 27, time: 18, remark: 20 },
 } as const
 /** The signature gets more than half of what is left, the post the rest. */
 const SIGNATURE = 0.56
+const MARGINS = 28
+const LATIN_COLUMNS = { name: 40, seat: 27 }
 const INSET = 2.4
 const NAME_SIZE = 11.5
 const POST_SIZE = 8.5
@@ -50,6 +53,7 @@ export function signInDocument(
   const expected = [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])].flatMap(
     (id) => people.get(id) ?? [],
   )
+  const widths = { ...SHEETS[turn], ...(expected.some(({ name }) => isSetAsLatin(name)) ? LATIN_COLUMNS : {}) }
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
   const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
@@ -64,7 +68,7 @@ export function signInDocument(
         return {
           number: index + 1,
           name,
-          nameSize: columnSize(name, SHEETS[turn].name - INSET, NAME_SIZE),
+          nameSize: columnSize(name, widths.name - INSET, NAME_SIZE),
           duty: person.duty,
           post,
           postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,
@@ -104,7 +108,7 @@ export function signInDocument(
     flipped: turn === "landscape",
     lines: [timeWords(paper, meeting), placeWords(paper, meeting.roomId)].filter((line) => line !== ""),
     columns,
-    widths: widthsOf(columns, turn),
+    widths: widthsOf(columns, turn, widths),
     sheets,
   }
 }
@@ -124,9 +128,13 @@ function totalWords(
   return leave === 0 ? t("signIn.total", { count }) : t("signIn.totalWithLeave", { count, leave })
 }
 
-function widthsOf(columns: readonly SignInColumn[], turn: DocumentInput["turn"]): number[] {
-  const { width, ...own } = SHEETS[turn]
-  const fixed = columns.map(({ kind }) => (kind in own ? own[kind as keyof typeof own] : 0))
+function widthsOf(
+  columns: readonly SignInColumn[],
+  turn: DocumentInput["turn"],
+  own: Readonly<Record<string, number>>,
+): number[] {
+  const width = paperSheet("a4")[turn === "portrait" ? "short" : "long"] - MARGINS
+  const fixed = columns.map(({ kind }) => own[kind] ?? 0)
   const left = width - fixed.reduce<number>((sum, column) => sum + column, 0)
   const signature = columns.some(({ kind }) => kind === "post") ? left * SIGNATURE : left
   return columns.map(({ kind }, at) =>

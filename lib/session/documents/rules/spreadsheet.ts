@@ -1,7 +1,9 @@
 import type { MessageKey } from "next-intl"
 import { spacedName } from "@/lib/core/names/rules/normalise"
+import { usesChineseScript } from "@/lib/kernel/locale"
 import type { DocumentInput } from "../schema"
 import { cardFacts } from "./cards/facts"
+import { areMostlyLatin } from "./latin-names"
 import { indexDocument } from "./name-index"
 import { assemblyOn, headOf, meetingOf, type Paper } from "./paper"
 import { scheduleDocument } from "./schedule"
@@ -60,7 +62,7 @@ export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook 
       day.rows.map((row) => [
         day.title,
         row.time,
-        `${"　".repeat(row.depth)}${row.title}`,
+        `${(usesChineseScript(paper.locale) ? "　" : "  ").repeat(row.depth)}${row.title}`,
         row.place,
         row.people,
         row.chair,
@@ -73,7 +75,7 @@ export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook 
     const data = indexDocument(paper, meetingId, input.order)
     if (!data) return null
     const columns = [
-      column(input.order, 10),
+      column(areMostlyLatin(paper.plan.people) ? "initial" : input.order, 10),
       column("name", 16),
       column("group", 20),
       column("seat", 18),

@@ -2,12 +2,13 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, HallTable } from "@/lib/core/venues/schema"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import type { TablePlanDocument } from "../schema/lists"
 import { fitSize } from "./fit"
 import { assemblyOn, groupToldApart, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
 
 /** Millimetres. The plan grows from its `usual` height until a table is as wide as `table`. */
-const PLAN = { width: 178, usual: 92, tallest: 225, table: 18 }
+const PLAN = { width: 178, usual: 92, margins: 72, table: 18 }
 const CHAIRS = 1.2
 const round = (length: number): number => Math.round(length * 100) / 100
 
@@ -73,7 +74,7 @@ function drawnPlan(
   // The chairs are not drawn, so a table takes their space.
   const drawn = tables.map((table) => ({ ...table, width: table.width + CHAIRS, height: table.height + CHAIRS }))
   const wanted = Math.max(PLAN.usual / geometry.height, PLAN.table / Math.min(...drawn.map(({ width }) => width)))
-  const scale = Math.min(wanted, PLAN.width / geometry.width, PLAN.tallest / geometry.height)
+  const scale = Math.min(wanted, PLAN.width / geometry.width, (paperSheet("a4").long - PLAN.margins) / geometry.height)
   const boxed = ({ x, y, width, height }: { x: number; y: number; width: number; height: number }) => ({
     x: round((x - width / 2) * scale),
     y: round((y - height / 2) * scale),

@@ -40,6 +40,7 @@ export type PrintRefusal =
   | { readonly code: "too_large_to_read_back" }
   | { readonly code: "nothing_to_print" }
   | { readonly code: "nothing_changed" }
+  | { readonly code: "needs_hidden" }
   | { readonly code: "not_published" }
   | { readonly code: "nobody_left" }
   | { readonly code: "no_such_format" }

@@ -40,10 +40,14 @@
 
 #let draw(data) = {
   set document(title: data.head.title, author: data.head.author)
-  set page(width: data.abreast * 148.5mm, height: 210mm, margin: 0mm)
+  // Half Letter is narrower than A5, so the same pages are a little smaller on it.
+  let (width, height) = if on-letter { (139.7mm, 215.9mm) } else { (148.5mm, 210mm) }
+  let fitted(body) = if on-letter { move(dy: 9mm, scale(width / 148.5mm * 100%, origin: top + left, body)) } else { body }
+  set text(features: ("pwid",)) if data.head.lang != "zh"
+  set page(width: data.abreast * width, height: height, margin: 0mm)
   set text(cjk-latin-spacing: none, font: sans, fallback: false, fill: ink, lang: data.head.lang, overhang: false)
   set par(leading: 0pt, linebreaks: "simple")
   for side in data.sides {
-    page(for (at, one) in side.enumerate() { if one != none { place(dx: at * 148.5mm, leaf(one, data)) } })
+    page(for (at, one) in side.enumerate() { if one != none { place(dx: at * width, fitted(leaf(one, data))) } })
   }
 }

@@ -26,7 +26,7 @@
 #let ground = (fill: rgb(data.ground.fill), ink: rgb(data.ground.ink), soft: rgb(data.ground.soft))
 #let white-ground = data.ground.fill == "#ffffff"
 #set document(title: head.title, author: head.author)
-#set page(paper: "a4", margin: 0mm)
+#set page(paper: local-paper("a4"), margin: 0mm)
 #set text(cjk-latin-spacing: none, font: serif, fallback: false, weight: "bold", fill: ground.ink, lang: head.lang)
 #let (fw, fh) = (mm(sheet-of.width), mm(sheet-of.height))
 
@@ -66,7 +66,7 @@
     place(top + left, dx: x, dy: y + fh, face(card, none))
     if y > 0mm { strokes-at(y) }
     strokes-at(y + fh)
-    if y + 2 * fh < 297mm {
+    if y + 2 * fh < (if on-letter { 279mm } else { 297mm }) {
       strokes-at(y + 2 * fh)
       if x > 0mm {
         for at in (x, x + fw) {

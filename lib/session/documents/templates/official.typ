@@ -1,5 +1,5 @@
 #import "letter.typ": biaosong, blank, fangsong, gap, heiti, kaiti, page-number, size
-#import "page.typ": even-lines, sans
+#import "page.typ": colon, local-paper, even-lines, sans
 #import "report.typ": closing, draw-part, draw-parts, gap-list
 
 // A report that is `official`: the type and margins of GB/T 9704, without a red head.
@@ -12,7 +12,7 @@
     if line.trim() in subheadings { block(sticky: true, par(indent + text(font: kaiti, line))) } else { par(indent + line) }
   }
 } else if part.kind == "addressee" {
-  block(sticky: true, par(part.text + "："))
+  block(sticky: true, par(part.text + colon))
 } else if part.kind == "closing" {
   closing(part)
 } else {
@@ -27,7 +27,7 @@
   set text(font: fangsong, fallback: false, size: size, top-edge: 0.88em, bottom-edge: -0.12em, lang: head.lang, region: if head.lang == "zh" { "CN" }, cjk-latin-spacing: none, overhang: false)
   set par(leading: gap, spacing: gap, justify: true)
   set page(
-    paper: "a4", margin: (top: 37mm, bottom: 35mm, inside: 28mm, outside: 26mm), foreground: page-number((format: "full"), all: true),
+    paper: local-paper("a4"), margin: (top: 37mm, bottom: 35mm, inside: 28mm, outside: 26mm), foreground: page-number((format: "full"), all: true),
     background: if head.draft != "" { rotate(-35deg, text(font: sans, weight: "bold", size: 110pt, fill: rgb("#b3261e1c"), head.draft)) },
   )
   gap-list(data.gapLines)

@@ -2,8 +2,12 @@
 // sans, cards in serif. The others draw the scripts of minorities, and the office's own fonts the characters that ours lack.
 // No font of the machine ever steps in (fallback: false).
 #let scripts = ("Noto Naskh Arabic", "Noto Serif Tibetan", "Noto Sans Mongolian", ..json(bytes(sys.inputs.fonts)))
-#let sans = ("Noto Sans SC", ..scripts)
-#let serif = ("Noto Serif SC", ..scripts)
+// The Chinese fonts lack letters such as Ł, and compose ř with its accent in the wrong place. Two of the other fonts have them.
+// The first font sets the height of empty lines, so these come first only in documents that need them.
+#let extended-latin = regex("[\u{104}-\u{17f}\u{218}-\u{21b}]")
+#let for-extended-latin(name) = if sys.inputs.parts.contains(extended-latin) { ((name: name, covers: extended-latin),) } else { () }
+#let sans = (..for-extended-latin("Noto Sans Mongolian"), "Noto Sans SC", ..scripts)
+#let serif = (..for-extended-latin("Noto Serif Tibetan"), "Noto Serif SC", ..scripts)
 // Uyghur, Kazakh and Kyrgyz names in Arabic script: the words from the first such letter to the last.
 #let arabic-run = "\\p{Arabic}(?:[^（]*\\p{Arabic})?\\p{M}*"
 #let starts-arabic = regex("^\\p{Arabic}")
@@ -21,7 +25,7 @@
 // from left to right, so words in Arabic script share one.
 #let person(name) = {
   set text(bottom-edge: "descender") if is-deep(name)
-  name.matches(regex(arabic-run + "|\\s+|（[^）]*）|[^\\s·（]+·?|·")).map(part => if part.text.trim() == "" { [ ] } else if part.text.starts-with("（") { box(part.text) } else if is-right-to-left(part.text) { box(text(dir: rtl, part.text.replace("·", "·\u{200b}"))) } else { box(of-name(part.text)) }).join()
+  name.matches(regex(arabic-run + "|\\s+|（[^）]*）|[^\\s·（]+·?|·")).map(part => if part.text.trim() == "" { [ ] } else if part.text.starts-with("（") { box(part.text) } else if is-right-to-left(part.text) { box(text(dir: rtl, part.text.replace("·", "·\u{200b}"))) } else { part.text.replace("-", "-\n").split("\n").map(piece => box(of-name(piece))).join() }).join()
 }
 // Never broken inside. Without the joiners, which have no width, a box narrows the brackets and commas at its ends.
 #let whole(words) = box("\u{2060}" + words + "\u{2060}")
@@ -32,6 +36,12 @@
   show regex("（[^（）]{1,6}）|\\([^()]{1,12}\\)"): it => whole(it.text)
   body
 }
+// The office's paper for an ISO size, as in lib/kernel/paper-size.ts.
+#let on-letter = sys.inputs.series == "letter"
+#let local-paper(size) = if on-letter { (a3: "us-tabloid", a4: "us-letter", a5: "us-statement").at(size) } else { size }
+#let wide-space(head) = if head.lang == "zh" { "　" } else { " · " }
+#let colon = context if text.lang == "zh" { "：" } else { ":" }
+
 #let ink = rgb("#1c1b19")
 #let soft = rgb("#5b564d")
 #let hair = 0.4pt + rgb("#a8a193")
@@ -93,7 +103,7 @@
 #let sheet(head, paper: "a4", flipped: false, margin: (x: 18mm, top: 16mm, bottom: 18mm), body) = {
   set document(title: head.title, author: head.author)
   set page(
-    paper: paper,
+    paper: local-paper(paper),
     flipped: flipped,
     margin: margin,
     footer-descent: 5mm,
@@ -102,5 +112,6 @@
   )
   // Offices write 1月13日 and 5排29座 without gaps.
   set text(cjk-latin-spacing: none, font: sans, fallback: false, size: 10pt, fill: ink, lang: head.lang, region: if head.lang == "zh" { "CN" } else { none })
+  set text(features: ("pwid",)) if head.lang != "zh"
   body
 }

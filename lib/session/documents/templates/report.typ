@@ -67,6 +67,14 @@
   )
 })
 
+// As large as fits beside the code, wrapped at spaces and hyphens. Only the serif face has all accented letters in bold.
+#let latin-name(name) = layout(room => {
+  let styled(size, body) = text(font: serif, weight: "bold", size: size * 1pt, par(leading: 0.4em, body))
+  let parts = name.replace("-", "- ").split()
+  let fits(size) = parts.all(part => measure(styled(size, of-name(part))).width <= room.width) and measure(styled(size, person(name)), width: room.width).height <= 16mm
+  styled(range(20, 7, step: -1).find(size => size == 8 or fits(size)), person(name))
+})
+
 #let badge(event, card) = box(width: 86mm, height: 56mm, inset: 4mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: soft), {
   place(top + left, text(size: 8pt, fill: soft, event))
   align(horizon, grid(
@@ -75,7 +83,7 @@
     stack(
       spacing: 4mm,
       text(size: 12pt, weight: "bold", fill: seal, card.title),
-      text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)),
+      if card.name.contains(regex("^\\p{Latin}")) { latin-name(card.name) } else { text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)) },
       text(size: 9pt, card.line),
     ),
     align(center, stack(spacing: 2.5mm, ..if card.qr == "" { (text(size: 20pt, weight: "bold", card.code),) } else { (image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code)) })),
@@ -160,7 +168,7 @@
   if part.kind == "heading" { subhead(part.text) }
   if part.kind == "page" { pagebreak(weak: true) + subhead(part.text) }
   if part.kind == "text" { block(par(leading: 0.8em, text(size: 11pt, part.text))) }
-  if part.kind == "addressee" { block(sticky: true, text(size: 11pt, part.text + "：")) }
+  if part.kind == "addressee" { block(sticky: true, text(size: 11pt, part.text + colon)) }
   if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, weight: "bold", size: 18pt, par(leading: 0.9em, part.text))) }
   if part.kind == "facts" {
     show: if part.at("whole", default: false) { on-one-page } else { body => body }
@@ -202,7 +210,6 @@
 #let draw(data) = {
   let size = data.at("size", default: "a4")
   show: sheet.with(data.head, paper: size, flipped: data.at("landscape", default: false), margin: (x: if size == "a5" { 10mm } else { 18mm }, top: 16mm, bottom: 18mm))
-  set text(features: ("pwid",)) if data.head.lang != "zh"
   if data.blocks.len() == 0 or data.blocks.first().kind not in ("sign", "ballot") { title-block(data.head) + v(6pt) }
   gap-list(data.at("gapLines", default: ()))
   draw-parts(data.blocks, draw-part)

@@ -126,7 +126,7 @@
       weight: "bold",
       size: if big { 11pt } else { 8pt },
       fill: seal,
-      tracking: 0.4em,
+      tracking: if head.lang == "zh" { 0.4em } else { 0em },
       st.name,
     ))))
   }

@@ -32,7 +32,7 @@
       table.cell(colspan: count, align: left, inset: (x: 0pt, y: 4pt), grid(
         columns: (1fr, auto),
         text(weight: "bold", size: 13pt, part.title),
-        align(right + bottom, text(size: 9.5pt, data.lines.join("　"))),
+        align(right + bottom, text(size: 9.5pt, data.lines.join(wide-space(head)))),
       )),
       ..data.columns.map(column => box(height: 6mm, align(horizon, text(size: 9pt, weight: "bold", column.title)))),
     ),

@@ -2,7 +2,8 @@
 #let draw(data) = [
 #let head = data.head
 // Eight slips of 105 × 69 mm; the strip left over carries the foot. The heights are those of rules/slips.ts.
-#show: sheet.with(head, margin: (x: 0mm, top: 4mm, bottom: 17mm))
+// Letter is shorter and takes six.
+#show: sheet.with(head, margin: (x: if on-letter { 2.9mm } else { 0mm }, top: 4mm, bottom: 17mm))
 #set page(footer: pad(x: 12mm, foot(head)))
 #set par(leading: 0.42em)
 #let slip(s) = box(width: 105mm, height: 68.5mm, stroke: (dash: "dashed", thickness: 0.4pt, paint: rgb("#a8a193")), inset: 5mm, {
@@ -36,7 +37,7 @@
   if data.contact != "" { place(bottom + left, dy: -3.6mm, text(size: 8.5pt, weight: "bold", data.contact)) }
   place(bottom + left, text(size: 7pt, fill: soft, {
     if head.draft != "" { text(fill: seal, weight: "bold", head.draft) + [ ] }
-    head.stamp + if s.qr != "" { [　] + data.hint }
+    head.stamp + if s.qr != "" { wide-space(head) + data.hint }
   }))
 })
 #grid(columns: (105mm, 105mm), ..data.slips.map(slip))

@@ -24,7 +24,6 @@
 
 #let draw(data) = {
   show: sheet.with(data.head, paper: data.paper, flipped: true, margin: (x: 12mm, top: 12mm, bottom: 16mm))
-  set text(features: ("pwid",)) if data.head.lang != "zh"
   title-block(data.head)
   block(height: 1fr, width: 100%, layout(room => {
     let size = 11pt

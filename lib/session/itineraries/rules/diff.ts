@@ -4,8 +4,7 @@ import { itinerariesOf, touchedPeople } from "./itineraries"
 import { speechChanges } from "./speeches"
 
 /** The place as text: venue and room, without repeating the venue. */
-export const placeOf = (entry: Pick<ItineraryEntry, "venue" | "room">): string =>
-  roomInVenue(entry.venue, entry.room)
+export const placeOf = (entry: Pick<ItineraryEntry, "venue" | "room">): string => roomInVenue(entry.venue, entry.room)
 
 const live = (entries: readonly ItineraryEntry[]): ItineraryEntry[] => entries.filter((entry) => !entry.removed)
 

@@ -1,4 +1,3 @@
-import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import type { z } from "zod"
 import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
@@ -8,6 +7,7 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated, phrases } from "@/lib/kernel/listed"
@@ -27,9 +27,7 @@ export type LetterContext = PlanPart & EventPart
 
 export function placeOfMeeting({ plan }: PlanPart, { roomId }: MeetingPlan): string {
   const room = plan.rooms.find(({ id }) => id === roomId)
-  return room
-    ? roomInVenue(room.venueName, room.name)
-    : ""
+  return room ? roomInVenue(room.venueName, room.name) : ""
 }
 
 /** The meetings that a letter is about: its own, or all. */

@@ -2,6 +2,7 @@ import type { ChartRow } from "@/lib/core/contracts/handbook"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { looksFor } from "@/lib/session/documents/rules/chart/looks"
+import { isSetAsLatin } from "@/lib/session/documents/rules/fit"
 import { type Paper, peopleById } from "@/lib/session/documents/rules/paper"
 
 /** Seats that stand side by side on a page, so that a name has 7 points at least. A wider section is cut into parts. */
@@ -26,6 +27,8 @@ export function chartRows(
   if (seats.some(({ id, table }) => table !== undefined && taken.has(id))) return null
   const { looks, lookOf } = looksFor(paper, [...taken.values()])
   const people = peopleById(paper)
+  // Names run down their seats, which letters cannot.
+  if ([...taken.values()].some((id) => isSetAsLatin(people.get(id)?.name ?? ""))) return null
   const isTaken = ({ id }: { id: string }): boolean => taken.has(id)
   return [...groupedBy(seats, ({ area }) => area).values()].flatMap((section) => {
     const rows = [...groupedBy(section, ({ rowIndex }) => rowIndex).values()]

@@ -7,6 +7,7 @@ import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/s
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
 import { byRank } from "@/lib/seating/rules/stage-people"
+import { areMostlyLatin } from "@/lib/session/documents/rules/latin-names"
 import {
   assemblyOn,
   categoryWords,
@@ -124,7 +125,7 @@ const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTa
     ([title, own]) => ({
       title,
       columns: [
-        [paper.t("column.name"), 7],
+        [paper.t("column.name"), areMostlyLatin(own) ? 14 : 7],
         [own[0]?.category === "STAFF" ? t("teamDuty") : paper.t("column.duty", assemblyOn(paper)), 5],
         [paper.t("column.post"), 20],
       ],

@@ -3,6 +3,7 @@ import type { HandbookTable } from "@/lib/core/contracts/handbook"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
+import { areMostlyLatin } from "@/lib/session/documents/rules/latin-names"
 import { groupWords, type Paper, seatsOf, seatWords, toldApart } from "@/lib/session/documents/rules/paper"
 import type { SeatLabel, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { chartRows, NAME_ON_SEAT } from "./chart"
@@ -61,6 +62,7 @@ export function seatTables(
   people: readonly Participant[],
 ): HandbookTable[] {
   const lastFull = new Map<string, Shown>()
+  const abreast = areMostlyLatin(people) ? 1 : 2
   const shown: Shown[] = []
   const opening = plenaries.filter((meeting) => !isPreparatory(meeting)).slice(0, 1)
   return [...new Set([...opening, ...plenaries])].flatMap((meeting): HandbookTable[] => {
@@ -94,7 +96,7 @@ export function seatTables(
       const chart = chartRows(paper, meetingId, (section, part, parts) => t("chartPart", { section, part, parts }))
       return chart
         ? [{ title, columns, rows, rowsAre: "seat", chart }, ...chartKeys(paper, t, rows)]
-        : [{ title, columns, abreast: 2, rows, rowsAre: "seat" }]
+        : [{ title, columns, abreast, rows, rowsAre: "seat" }]
     }
     // The chart would leave them on a seat that another has.
     const taken = new Set(moved.map(({ seat }) => seat.seatId))
@@ -102,6 +104,6 @@ export function seatTables(
       .filter(({ id }) => !own.has(id) && taken.has(usual.seats.get(id)?.seatId ?? ""))
       .map(({ id }) => ({ key: `${meetingId} ${id}`, cells: [toldApart(paper, id), t("noSeat")] }))
     const heading = t("seatsBeside", { meeting: title, first: usual.title })
-    return [{ title: heading, columns, abreast: 2, rows: [...unseated, ...moved], standsFor }]
+    return [{ title: heading, columns, abreast, rows: [...unseated, ...moved], standsFor }]
   })
 }

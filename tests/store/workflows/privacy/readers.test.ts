@@ -95,6 +95,7 @@ function variantsOf(path: string): Asked[] {
       search: `meeting=${meetingId}&format=${SHEET_KINDS.includes(kind) ? "xlsx" : "pdf"}`,
     })),
     "/api/events/[eventId]/documents/agenda": [{ search: "version=draft" }],
+    "/api/events/[eventId]/documents/catering": [{ search: `meeting=${meetingId}&format=xlsx` }],
     "/api/events/[eventId]/documents/attendance": papers(
       attendancePaperInput.shape.paper.options,
       `meeting=${meetingId}&number=1`,

@@ -13,6 +13,7 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { gapsKey } from "@/lib/kernel/official/gaps"
+import { onPaper } from "@/lib/kernel/paper-size"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -66,11 +67,11 @@ export default async function HandbookPage({ params, searchParams }: Props) {
     <>
       <PageHead
         title={t("title")}
-        lead={t("lead", { pages: laidOut.pages.length + FIRST_PAGE - 1 })}
+        lead={t("lead", { ...onPaper("a5"), pages: laidOut.pages.length + FIRST_PAGE - 1 })}
         actions={
           <>
-            <FileLink href={address({ form: "pages" })}>{t("pages")}</FileLink>
-            <FileLink href={address({ form: "booklet" })}>{t("booklet")}</FileLink>
+            <FileLink href={address({ form: "pages" })}>{t("pages", onPaper("a5"))}</FileLink>
+            <FileLink href={address({ form: "booklet" })}>{t("booklet", onPaper("a4"))}</FileLink>
           </>
         }
       />
@@ -90,7 +91,7 @@ export default async function HandbookPage({ params, searchParams }: Props) {
             <div className="flex flex-wrap gap-2 py-1">
               {(["pages", "booklet"] as const).map((form) => (
                 <FileLink key={form} size="sm" href={address({ form, acceptedGaps })}>
-                  {t(`marked.${form}`)}
+                  {t(`marked.${form}`, onPaper(form === "pages" ? "a5" : "a4"))}
                 </FileLink>
               ))}
             </div>

@@ -16,6 +16,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { env } from "@/lib/platform/env"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
+import { CateringRow } from "./catering-row"
 import { SchedulePictures } from "./schedule-pictures"
 
 export async function generateMetadata() {
@@ -89,6 +90,9 @@ export default async function PrintPage({ params, searchParams }: Props) {
                     }}
                   />
                 ))}
+                {pageData.offersCateringList && sheet.meeting.expected > 0 ? (
+                  <CateringRow eventId={eventId} meeting={sheet.meeting.id} version={version} />
+                ) : null}
               </ul>
             </Panel>
           </>

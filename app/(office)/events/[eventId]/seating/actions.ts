@@ -11,6 +11,7 @@ import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
 import { moveToHall } from "@/lib/seating/store/rehall"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { setTables } from "@/lib/seating/store/tables"
 
 export const createPlanAction = formAction("seating.create", createPlanInput, createPlan, () => refresh())
@@ -23,3 +24,9 @@ export const copyAction = formAction("seating.copy", copyPlanInput, copyPlan, ()
 export const deletePlanAction = formAction("seating.delete", planInput, deletePlan, () => refresh())
 export const rehallAction = formAction("seating.rehall", planInput, moveToHall, () => refresh())
 export const saveTablesAction = formAction("seating.tables", tableSettingsInput, setTables, () => refresh())
+export const seatEverybodyAction = formAction(
+  "seating.everybody",
+  createPlanInput.pick({ eventId: true }),
+  seatEverybody,
+  () => refresh(),
+)

@@ -1,15 +1,18 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
+import { seatEverybodyAction } from "./actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("seating"))("title") }
@@ -30,17 +33,39 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
     const instant = fromMinutes(from)
     return `${dayLabel(instant, zone, locale)} ${timeOf(instant, zone)}`
   }
-  const states = [...found.states].sort((a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE))
+  const undrawn = found.unseated
+    .filter(({ meeting }) => !found.states.some(({ meetingId }) => meetingId === meeting.id))
+    .map(({ meeting: { id, title, from }, roomName, attending }) => ({
+      meetingId: id,
+      title,
+      from,
+      hallName: roomName,
+      attending,
+      plan: null,
+    }))
+  const count = found.unseated.filter(({ isForEverybody }) => isForEverybody).length
+  const states = [...found.states, ...undrawn].sort(
+    (a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE),
+  )
   return (
     <>
       <PageHead
         title={t("title")}
         lead={t("lead")}
         actions={
-          <>
-            <LinkButton href={`/events/${eventId}/seating/rotation`}>{t("tabs.rotation")}</LinkButton>
-            <LinkButton href={`/events/${eventId}/seating/orders`}>{orders("title")}</LinkButton>
-          </>
+          eventTraits(found.event).followsCongressRules ? (
+            <>
+              <LinkButton href={`/events/${eventId}/seating/rotation`}>{t("tabs.rotation")}</LinkButton>
+              <LinkButton href={`/events/${eventId}/seating/orders`}>{orders("title")}</LinkButton>
+            </>
+          ) : found.mayEdit && count > 0 ? (
+            <ActionButton
+              label={t("seatEverybody", { count })}
+              tone="primary"
+              action={seatEverybodyAction}
+              input={{ eventId }}
+            />
+          ) : undefined
         }
       />
       <Panel>

@@ -16,7 +16,13 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 
 type Print = (actor: UserActor, when: { now: Date; locale: Locale }) => Promise<Outcome<PrintedFile, PrintRefusal>>
 
-const STATUS: Partial<Record<string, number>> = { not_signed_in: 401, bad_ask: 400, not_allowed: 403, no_files: 403 }
+const STATUS: Partial<Record<string, number>> = {
+  not_signed_in: 401,
+  bad_ask: 400,
+  not_allowed: 403,
+  no_files: 403,
+  needs_hidden: 403,
+}
 
 /** Why there is no file, in one sentence. */
 export const refusalAnswer = (code: MessageKey<"documents.refusal">, locale: Locale, names = ""): Response =>

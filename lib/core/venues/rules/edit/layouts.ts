@@ -1,5 +1,6 @@
 import type { HallRow, HallSection } from "../../schema"
 import type { HallLayout } from "../../schema/hall-parts"
+import { defaultHallNames } from "../default-names"
 import type { MakeKey } from "./parts"
 import { keepRows } from "./rows"
 
@@ -9,12 +10,12 @@ export type LayoutKind = (typeof LAYOUT_KINDS)[number]
 export const layoutKind = (layout: HallLayout | undefined): LayoutKind => layout?.kind ?? "rows"
 
 /** Default rows and sides of a layout: labels and numbers of seats. */
-const USUAL: Partial<Record<LayoutKind, { labels: readonly string[]; seats: readonly number[] }>> = {
-  u: { labels: ["左", "中", "右"], seats: [8, 6, 8] },
-  square: { labels: ["上", "右", "下", "左"], seats: [10, 6, 10, 6] },
-  long: { labels: ["上", "下"], seats: [12, 12] },
+const usualRows = (): Partial<Record<LayoutKind, { labels: readonly string[]; seats: readonly number[] }>> => ({
+  u: { labels: defaultHallNames().sides.u, seats: [8, 6, 8] },
+  square: { labels: defaultHallNames().sides.square, seats: [10, 6, 10, 6] },
+  long: { labels: defaultHallNames().sides.long, seats: [12, 12] },
   round: { labels: Array.from({ length: 12 }, (_, index) => String(index + 1)), seats: Array(12).fill(10) },
-}
+})
 
 const usualLayout = (kind: LayoutKind): HallLayout | undefined => {
   switch (kind) {
@@ -37,8 +38,8 @@ const usualLayout = (kind: LayoutKind): HallLayout | undefined => {
  */
 export function withLayout(section: HallSection, kind: LayoutKind, makeKey: MakeKey): HallSection {
   if (layoutKind(section.layout) === kind) return section
-  const usual = USUAL[kind]
-  const wasTables = USUAL[layoutKind(section.layout)] !== undefined
+  const usual = usualRows()[kind]
+  const wasTables = usualRows()[layoutKind(section.layout)] !== undefined
   const { layout: _layout, rowNumbering, ...rest } = section
   const layout = usualLayout(kind)
   const furnished: HallSection = {

@@ -1,4 +1,5 @@
 import { spacedName } from "@/lib/core/names/rules/normalise"
+import { usesLetterPaper } from "@/lib/kernel/paper-size"
 import type { DocumentInput } from "../../schema"
 import type { CardFact, CardSheet, NameCard, NameCardsDocument } from "../../schema/cards"
 import { ems, fitCard, POINTS_PER_MM } from "../fit"
@@ -14,6 +15,14 @@ const SHEETS: Record<DocumentInput["cards"], CardSheet> = {
   "210x140": { width: 210, height: 140, left: 0, top: 0, fold: true, perPage: 1 },
   "200x100": { width: 200, height: 100, left: 5, top: 20, fold: true, perPage: 1 },
   "a4-thirds": { width: 210, height: 99, left: 0, top: 0, fold: false, perPage: 3 },
+}
+
+/** Two faces of 140 mm are 0.6 mm longer than Letter. */
+const LETTER_SHEETS: typeof SHEETS = {
+  "a4-fold": { ...SHEETS["a4-fold"], width: 215.9, height: 139.7 },
+  "210x140": { ...SHEETS["210x140"], height: 139.7 },
+  "200x100": { ...SHEETS["200x100"], left: 8 },
+  "a4-thirds": { ...SHEETS["a4-thirds"], width: 215.9, height: 93.1 },
 }
 
 /** 白底, 粉纸, 红底黑字. The text has a contrast above 4.5 to 1 on each. */
@@ -50,7 +59,13 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
   const breaks = characters.flatMap((_, at) => {
     const before = characters[at - 1] ?? ""
     const after = characters[at] ?? ""
-    if (at === 0 || /[、，。；）)·]/u.test(after) || /[（(]/u.test(before) || /[\w.]{2}/.test(before + after)) return []
+    if (
+      at === 0 ||
+      /[、，。；）)·]/u.test(after) ||
+      /[（(]/u.test(before) ||
+      /[\w.\p{Script=Latin}]{2}/u.test(before + after)
+    )
+      return []
     const uneven = Math.abs(at - characters.length / 2) / characters.length
     return [{ at, cost: uneven + (/[ 、，；）]/u.test(before) || after === " " ? 0 : 0.2) }]
   })
@@ -76,7 +91,7 @@ export function nameCardsDocument(
   const meeting = meetingOf(paper, meetingId)
   if (!meeting || !facts) return null
   const { t } = paper
-  const sheet = SHEETS[input.cards]
+  const sheet = (usesLetterPaper() ? LETTER_SHEETS : SHEETS)[input.cards]
   const blank = (_: unknown, index: number): NameCard => ({
     lines: [],
     size: 1,

@@ -1,4 +1,5 @@
-import { type NameLines, nameLines, POINTS_PER_MM } from "../fit"
+import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../fit"
+import { shorterForms } from "../latin-names"
 
 /** The space for a name in millimetres. */
 export type NameArea = { readonly width: number; readonly height: number }
@@ -12,8 +13,26 @@ const USUAL = 8
 const THREE = nameLines("三个字")
 const EIGHT = nameLines("四字一行·四字一行")
 
-const sizeOf = ({ lines, width }: NameLines, area: NameArea): number =>
-  Math.min(area.width / (width * NARROWEST), area.height / (lines.length * LINE)) * POINTS_PER_MM
+/** Names in Latin letters are at most as large as one of this common length, so that a chart looks even. */
+const COMMON_LATIN: NameLines = { lines: ["Margaret", "Thompson"], width: 5 }
+/** Points. Below this, a name in Latin letters is shortened. */
+const LEGIBLE = 7.5
+
+const isLatinWay = (way: NameLines | undefined): boolean => isSetAsLatin(way?.lines.join(" ") ?? "")
+
+/** The ways to set each form of a name, the fullest form first. */
+function waysByForm(name: string): NameLines[][] {
+  if (!isSetAsLatin(name)) return [nameLines(name)]
+  return shorterForms(name).map((form) => {
+    if (!form.includes("\n")) return nameLines(form)
+    const lines = form.split(/(?<=-)\n?(?!\n)/u)
+    return [{ lines, width: Math.max(...lines.map((line) => ems(line))) }]
+  })
+}
+
+const sizeOf = (way: NameLines, area: NameArea): number =>
+  Math.min(area.width / (way.width * (isLatinWay(way) ? 1 : NARROWEST)), area.height / (way.lines.length * LINE)) *
+  POINTS_PER_MM
 const largest = (ways: readonly NameLines[], area: NameArea): number =>
   ways.reduce((size, way) => Math.max(size, sizeOf(way, area)), 0)
 const isUsual = ([whole]: readonly NameLines[]): boolean =>
@@ -30,7 +49,7 @@ export type NameSizes = {
 export function nameSet(names: Iterable<string>): readonly (readonly NameLines[])[] {
   const shapes = new Map<string, NameLines[]>()
   for (const name of new Set(names)) {
-    const ways = nameLines(name)
+    const ways = waysByForm(name).flat()
     const key = ways.map(({ width }) => width.toFixed(2)).join(" ") + isUsual(ways)
     if (!shapes.has(key)) shapes.set(key, ways)
   }
@@ -44,7 +63,8 @@ export function nameSet(names: Iterable<string>): readonly (readonly NameLines[]
 export function nameSizes(set: readonly (readonly NameLines[])[], areas: readonly NameArea[]): NameSizes {
   const inAll = (ways: readonly NameLines[]): number => Math.min(...areas.map((area) => largest(ways, area)))
   const needed = set.filter(isUsual).reduce((size, ways) => Math.min(size, inAll(ways)), inAll(THREE))
-  const usual = Math.min(inAll(THREE), Math.max(needed, inAll(EIGHT)))
+  const isAllLatin = set.length > 0 && set.every(([whole]) => isLatinWay(whole))
+  const usual = isAllLatin ? inAll([COMMON_LATIN]) : Math.min(inAll(THREE), Math.max(needed, inAll(EIGHT)))
   return { usual, least: set.reduce((size, ways) => Math.min(size, inAll(ways)), usual) }
 }
 
@@ -57,7 +77,9 @@ export function setName(
   area: NameArea,
   usual: number,
 ): { name: string; plain: boolean; size: number; narrow: number } {
-  const ways = nameLines(name)
+  const forms = waysByForm(name)
+  const wanted = Math.min(usual, LEGIBLE, largest(forms.flat(), area))
+  const ways = forms.find((form) => largest(form, area) >= wanted) ?? []
   const size = Math.min(usual, largest(ways, area))
   const way = ways.find((candidate) => sizeOf(candidate, area) >= size - 0.001)
   const points = Math.floor(size * 10) / 10

@@ -1,12 +1,13 @@
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import type { DocumentInput, PaperSize } from "../../schema"
 import { ems, POINTS_PER_MM } from "../fit"
 import type { NameArea } from "./names"
 
 /** furniture: margins with the title. legend: text size in points and line height in millimetres. */
-const PAGES: Record<PaperSize, { long: number; short: number; furniture: number; legend: number; line: number }> = {
-  a3: { long: 420, short: 297, furniture: 44, legend: 9.5, line: 5.6 },
-  a4: { long: 297, short: 210, furniture: 36, legend: 7.5, line: 4.6 },
+const PAGES: Record<PaperSize, { furniture: number; legend: number; line: number }> = {
+  a3: { furniture: 44, legend: 9.5, line: 5.6 },
+  a4: { furniture: 36, legend: 7.5, line: 4.6 },
 }
 const SIDE_MARGINS = 24
 /** Margins of a sheet to be glued, including its title line. */
@@ -65,7 +66,8 @@ export function chartScale(
   tiling: DocumentInput["tiles"] = "1x1",
   legend: readonly string[] = [],
 ): ChartScale {
-  const { long, short, furniture } = PAGES[paper]
+  const { furniture } = PAGES[paper]
+  const { long, short } = paperSheet(paper)
   const [columns = 1, rows = 1] = tiling.split("x").map(Number)
   const glued = columns * rows > 1
   const laid = (flipped: boolean): ChartScale => {

@@ -1,4 +1,5 @@
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { usesChineseScript } from "@/lib/kernel/locale"
 import { headOf, type Paper, placeWords, timeWords, toldApart } from "../paper"
 import { type ChartChoice, type DrawnHall, drawnHall } from "./drawn"
 import { looksFor } from "./looks"
@@ -96,7 +97,12 @@ export function chartSheet(
       heights: [26, 16, ...Array.from({ length: grid.rows }, () => SEAT_HEIGHT)],
       cells: [
         { column: 1, row: 1, columns, text: head.title, bold: true, size: 16 },
-        { column: 1, row: 2, columns, text: [head.draft, head.subtitle].filter(Boolean).join("　") },
+        {
+          column: 1,
+          row: 2,
+          columns,
+          text: [head.draft, head.subtitle].filter(Boolean).join(usesChineseScript(head.lang) ? "　" : " · "),
+        },
         ...rowLabels(geometry, grid.places),
         ...seatCells(paper, drawn, grid.places),
         ...legend,

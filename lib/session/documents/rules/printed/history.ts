@@ -1,3 +1,4 @@
+import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { documentInput } from "../../schema"
 import type { PrintedRecord } from "../../schema/printed"
@@ -24,6 +25,6 @@ export function printHistory(records: readonly PrintedRecord[]): PrintHistory[] 
 export function printVariant(paper: Pick<Paper, "t">, print: PrintedRecord): string {
   const input = documentInput.safeParse({ kind: print.kind, ...choicesOf(print) })
   if (!input.success || !print.contents) return ""
-  const order = print.kind === "index" ? [paper.t(`choice.order.${input.data.order}`)] : []
+  const order = print.kind === "index" && sortsByStrokes() ? [paper.t(`choice.order.${input.data.order}`)] : []
   return [...order, ...variantWords(paper, input.data)].join(" ")
 }

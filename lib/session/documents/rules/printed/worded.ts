@@ -1,7 +1,7 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
-import type { StaleCards } from "../../schema/cards"
-import { type Paper, seatWords } from "../paper"
+import type { CardFact, StaleCards } from "../../schema/cards"
+import { groupToldApart, type Paper, peopleById, seatWords } from "../paper"
 
 /**
  * Translates seats from the office's language (`kept`), in which prints are stored, to the reader's (`shown`). A seat
@@ -20,8 +20,18 @@ export function translateCards(
     const name = seats.get(card.seatId)
     return name && seatWords(kept, name) === card.seat ? { ...card, seat: seatWords(shown, name) } : card
   }
+  const withGroup = (card: CardFact): CardFact => {
+    const person = peopleById(shown).get(card.id)
+    return person && groupToldApart(kept, person) === card.group
+      ? { ...card, group: groupToldApart(shown, person) }
+      : card
+  }
   return {
-    print: print.map((task) => ({ ...task, card: worded(task.card), before: task.before && worded(task.before) })),
+    print: print.map((task) => ({
+      ...task,
+      card: withGroup(worded(task.card)),
+      before: task.before && worded(task.before),
+    })),
     remove: remove.map(worded),
   }
 }

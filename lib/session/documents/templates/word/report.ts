@@ -1,6 +1,8 @@
 import type { Paragraph, Table } from "docx"
+import { usesChineseScript } from "@/lib/kernel/locale"
 import { paragraphsOf } from "@/lib/kernel/official/text"
 import { titleLines } from "@/lib/kernel/official/title"
+import { paperSheet } from "@/lib/kernel/paper-size"
 import { xmlText } from "@/lib/kernel/xml-text"
 import type { PrintedReport, ReportBlock, ReportPaper } from "../../schema/report"
 import {
@@ -17,6 +19,7 @@ import {
   type WordLook,
 } from "./styles"
 
+const TWIPS_PER_MM = 1440 / 25.4
 const DRAWN: readonly ReportBlock["kind"][] = ["map", "badges", "keys", "sign", "ballot", "certificate"]
 
 /** Drawings, cards and ballots exist only as PDF. */
@@ -29,7 +32,7 @@ function partsOf(
   docx: Docx,
   block: ReportBlock,
   isSigned: boolean,
-  page: { landscape?: boolean; look: WordLook },
+  page: { landscape?: boolean; look: WordLook; isChinese: boolean },
 ): (Paragraph | Table)[] {
   const line = lineOf(docx)
   const kept = isSigned ? { keepNext: true } : {}
@@ -57,7 +60,7 @@ function partsOf(
         line(levelStyle(level), text, at === all.length - 1 ? kept : {}),
       )
     case "addressee":
-      return [line("Salutation", `${block.text}：`)]
+      return [line("Salutation", block.text + (page.isChinese ? "：" : ":"))]
     case "closing":
       return [
         line("Signature", `${block.issuer}\n${block.date}`, { spacing: { before: (block.sealed ? 3 : 1) * LINE } }),
@@ -70,7 +73,7 @@ function partsOf(
       return table({ columns: unheaded(1, 3), rows: block.rows })
     case "signatures":
       return block.labels.map((label, at) =>
-        line("Normal", `${label}${"＿".repeat(10)}`, { keepNext: at < block.labels.length - 1 }),
+        line("Normal", label + (page.isChinese ? "＿" : "__").repeat(10), { keepNext: at < block.labels.length - 1 }),
       )
     case "table":
       return [...titled(block.title), ...table(block)]
@@ -95,9 +98,13 @@ export async function reportDocx({ head, blocks, gapLines, landscape, official }
     ...[head.draft, ...gapLines].filter(Boolean).map((text) => line("Gap", text)),
     line("Title", titleLines(head.title).join("\n")),
     ...(head.subtitle ? [line("Subtitle", head.subtitle)] : []),
-    ...blocks.flatMap((block, at) => partsOf(docx, block, isSigned(at), { landscape, look })),
+    ...blocks.flatMap((block, at) =>
+      partsOf(docx, block, isSigned(at), { landscape, look, isChinese: usesChineseScript(head.lang) }),
+    ),
   ]
-  const page = { margin: look.margin, size: { orientation: landscape ? "landscape" : "portrait" } } as const
+  const { short, long } = paperSheet("a4")
+  const sides = { width: Math.round(short * TWIPS_PER_MM), height: Math.round(long * TWIPS_PER_MM) }
+  const page = { margin: look.margin, size: { ...sides, orientation: landscape ? "landscape" : "portrait" } } as const
   return docx.Packer.toBuffer(
     new docx.Document({
       styles: stylesOf(look),

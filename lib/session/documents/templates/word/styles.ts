@@ -1,4 +1,6 @@
 import type { Footer, IParagraphOptions, IStylesOptions, Paragraph, Table } from "docx"
+import { usesChineseScript } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { xmlText } from "@/lib/kernel/xml-text"
 import type { ReportTable } from "../../schema/report"
 
@@ -36,12 +38,20 @@ export const SHEET: WordLook = {
 
 /** Figures and Latin letters are set in a font that every word processor has, or has a stand-in for. */
 const fontOf = (eastAsia: string) => ({
-  eastAsia,
   ascii: "Times New Roman",
   hAnsi: "Times New Roman",
-  hint: "eastAsia",
+  ...(writesChinese() ? { eastAsia, hint: "eastAsia" } : {}),
 })
-const style = (id: string, name: string, look: object) => ({ id, name, basedOn: "Normal", quickFormat: true, ...look })
+const writesChinese = (): boolean => usesChineseScript(officeLocale())
+/** An English office sees a style's id in place of its Chinese name. */
+const styleName = (id: string, name: string): string => (writesChinese() || /^[a-z ]+$/i.test(name) ? name : id)
+const style = (id: string, name: string, look: object) => ({
+  id,
+  name: styleName(id, name),
+  basedOn: "Normal",
+  quickFormat: true,
+  ...look,
+})
 
 /** The styles in which all our Word files are written. Changing one in Word changes all its paragraphs. */
 export function stylesOf({ sizes, line }: WordLook): IStylesOptions {
@@ -69,7 +79,11 @@ export function stylesOf({ sizes, line }: WordLook): IStylesOptions {
       },
     },
     characterStyles: [
-      { id: "Direction", name: "提示语", run: { font: fontOf("楷体_GB2312"), size: 28, color: "5B564D" } },
+      {
+        id: "Direction",
+        name: styleName("Direction", "提示语"),
+        run: { font: fontOf("楷体_GB2312"), size: 28, color: "5B564D" },
+      },
     ],
     paragraphStyles: [
       { id: "Normal", name: "Normal", quickFormat: true, run: { characterSpacing: -5 }, paragraph: { spacing: exact } },
@@ -180,7 +194,13 @@ export function footersOf({ Footer, PageNumber, Paragraph, TextRun }: Docx): Rec
         new Paragraph({
           alignment,
           indent: { [alignment]: 280 },
-          children: [new TextRun({ font: "宋体", size: 28, children: ["— ", PageNumber.CURRENT, " —"] })],
+          children: [
+            new TextRun({
+              font: writesChinese() ? "宋体" : undefined,
+              size: 28,
+              children: ["— ", PageNumber.CURRENT, " —"],
+            }),
+          ],
         }),
       ],
     })

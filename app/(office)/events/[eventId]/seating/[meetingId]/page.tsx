@@ -19,6 +19,7 @@ import { lateChangeFor } from "@/lib/seating/queries/change"
 import { arrangePreview, type SeatingPage, seatingPlanFor } from "@/lib/seating/queries/plan"
 import { releaseNumbers, seatsOfPlan, seatsOfRelease } from "@/lib/seating/queries/versions"
 import { sentPlan } from "@/lib/seating/rules/sent-plan"
+import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { seatingSettings } from "@/lib/seating/schema"
 import { lateChange } from "@/lib/seating/schema/change"
 import { publishedNumbers, publishedSeats } from "@/lib/session/itineraries/queries/published-seats"
@@ -135,7 +136,7 @@ export default async function MeetingSeatingPage({ params, searchParams }: Props
         />
       ) : (
         <Panel>
-          {page.hallName === null ? (
+          {page.hallName === null && !seatsByGivenRank(event.settings) ? (
             <EmptyState title={t("noHall.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>
               {t("noHall.text")}
             </EmptyState>

@@ -1,0 +1,30 @@
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
+import { isStandingLayout } from "@/lib/core/venues/rules/usual-hall"
+import { db } from "@/lib/platform/db"
+
+export type UnseatedMeeting = { meeting: MeetingPlan; roomName: string; attending: number; isForEverybody: boolean }
+
+/** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
+export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
+  const participants = await participantsOf(eventId)
+  const rooms = await plainRooms()
+  const plans = await db().seatingPlan.findMany({ where: { eventId }, select: { meetingId: true } })
+  const planned = new Set(plans.map(({ meetingId }) => meetingId))
+  // Guests, staff and the press need not be at a meeting for it to be everybody's.
+  const attendees = participants.filter(({ category }) => category === "DEPUTY")
+  return (await meetingPlansOf(eventId)).flatMap((meeting) => {
+    const room = rooms.find(({ id }) => id === meeting.roomId)
+    if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
+      return []
+    const invited = new Set(resolveScope(meeting.scopes, participants, SEATED_ROLES))
+    if (invited.size === 0 || (room.hallId === null && room.layouts.every(isStandingLayout))) return []
+    const isForEverybody = (attendees.length > 0 ? attendees : participants).every(({ id }) => invited.has(id))
+    return { meeting, roomName: room.name, attending: invited.size, isForEverybody }
+  })
+}

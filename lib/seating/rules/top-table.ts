@@ -1,0 +1,28 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import type { Participant } from "@/lib/core/people/schema"
+import type { SeatingCustoms } from "../schema"
+
+/** The most seats of a generated top table. */
+export const LONGEST_TOP_TABLE = 15
+
+/** Whether the organiser's ranks decide who sits at the top table. In a congress's office, duties and titles do. */
+export const seatsByGivenRank = ({ eventType = "congress" }: Pick<SeatingCustoms, "eventType"> = {}): boolean =>
+  !ASSEMBLIES[eventType].followsCongressRules
+
+/**
+ * Who of the attendees, given in order of rank, belongs at a top table of `seats`: the chairs and everybody with a rank, even if they
+ * do not fit. Ranks for everybody, or for most of a large audience,
+ * order the whole room instead, so then only the first belong there.
+ */
+export function topTablePeople(
+  attendees: readonly Participant[],
+  chairs: ReadonlySet<string>,
+  seats: number,
+): Participant[] {
+  const ranked = attendees.filter(({ id, rank }) => rank !== null && !chairs.has(id))
+  const ordersWholeRoom =
+    attendees.every(({ rank, category }) => rank !== null || category === "STAFF") ||
+    ranked.length > Math.max(LONGEST_TOP_TABLE, attendees.length / 2)
+  const chosen = new Set(ordersWholeRoom ? ranked.slice(0, Math.max(0, seats - chairs.size)) : ranked)
+  return attendees.filter((person) => chairs.has(person.id) || chosen.has(person))
+}

@@ -1,0 +1,80 @@
+import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { ReportPaper, ReportTable } from "../schema/report"
+import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } from "./paper"
+
+type Needs = { readonly diet: string; readonly access: string }
+type Place = { readonly id: string; readonly place: string; readonly seat: string }
+
+/** Where these people sit, in the order of the hall. Those without a seat come last. */
+function findPlaces({ plan, t }: Paper, meetingId: string, ids: ReadonlySet<string>): Place[] {
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
+  const hall = plan.halls.find(({ id }) => id === seating?.hallId)
+  const occupants = new Map(seating?.seats.map(({ seatId, participationId }) => [seatId, participationId]))
+  const seated = (hall ? hallGeometry(hall.description).seats : []).flatMap((seat) => {
+    const id = occupants.get(seat.id)
+    if (id === undefined || !ids.has(id)) return []
+    const { section, row, at } = seatValues(seatName(seat))
+    return { id, place: [section, t("catering.place", { row, at })].filter(Boolean).join(" · "), seat: seat.label }
+  })
+  const seatedIds = new Set(seated.map(({ id }) => id))
+  const others = [...ids].filter((id) => !seatedIds.has(id))
+  return [...seated, ...others.map((id) => ({ id, place: t("catering.noSeat"), seat: "" }))]
+}
+
+/** The caterer's list of one meeting, and whom it names: only people with a need. `needs` is by participation id. */
+export function cateringList(
+  paper: Paper,
+  meetingId: string,
+  needs: ReadonlyMap<string, Needs>,
+): { report: ReportPaper; people: string[] } | null {
+  const meeting = meetingOf(paper, meetingId)
+  if (!meeting) return null
+  const { t } = paper
+  const { away, substitutes } = absencesOf(paper, meeting)
+  const coming = new Set([...seatedPeople(meeting), ...substitutes].filter((id) => !away.has(id)))
+  const guests = findPlaces(paper, meetingId, coming).map((place) => ({
+    ...place,
+    ...(needs.get(place.id) ?? { diet: "", access: "" }),
+  }))
+  const named = guests.filter(({ diet, access }) => diet !== "" || access !== "")
+  const column = (key: "where" | "seat" | "name" | "diet" | "access" | "people", width: number) => ({
+    header: t(`catering.columns.${key}`),
+    width,
+  })
+  const countRow = (label: string, group: readonly Needs[]): (string | number)[] => [
+    label,
+    group.length,
+    group.filter(({ diet }) => diet !== "").length,
+    group.filter(({ access }) => access !== "").length,
+  ]
+  const blocks: ReportTable[] = [
+    {
+      kind: "table",
+      title: t("catering.needs"),
+      columns: [column("where", 12), column("seat", 6), column("name", 22), column("diet", 30), column("access", 24)],
+      rows: named.map(({ id, place, seat, diet, access }) => [place, seat, toldApart(paper, id), diet, access]),
+    },
+    {
+      kind: "table",
+      title: t("catering.counts"),
+      columns: [column("where", 20), column("people", 14), column("diet", 14), column("access", 14)],
+      rows: [
+        ...Array.from(
+          groupedBy(guests, ({ place }) => place),
+          ([place, group]) => countRow(place, group),
+        ),
+        countRow(t("catering.total"), guests),
+      ],
+    },
+  ]
+  const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("catering.confidential")]
+    .filter(Boolean)
+    .join(" · ")
+  return {
+    report: { title: t("catering.title", { meeting: meeting.title }), subtitle, blocks },
+    people: named.map(({ id }) => id),
+  }
+}

@@ -1,0 +1,28 @@
+import { filingName, splitName } from "@/lib/core/names/rules/latin-names"
+import { ems, isSetAsLatin } from "./fit"
+
+/** Whether a list of these people goes by the alphabet and not by strokes. */
+export const areMostlyLatin = (people: readonly { name: string }[]): boolean =>
+  people.filter(({ name }) => isSetAsLatin(name)).length > people.length / 2
+
+/** The letter under which a name stands in an index: L for Łuczak. */
+export const indexLetter = (name: string): string => filingName(name).charAt(0)
+
+/** In ems. A wider word may be hyphenated. */
+const WIDEST_WORD = 6.5
+
+/** Hyphenates after the vowel nearest to the middle that a consonant follows. */
+function hyphenate(word: string): string {
+  if (ems(word) <= WIDEST_WORD) return word
+  const middle = Math.floor(word.length / 2)
+  const breaks = [...word.matchAll(/[aeiouy][lmnr]?(?=[^aeiouy].{2})/giu)].map((match) => match.index + match[0].length)
+  const [at = middle] = breaks.sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle))
+  return `${word.slice(0, at)}-\n${word.slice(at)}`
+}
+
+/** Ever narrower forms of a name: whole, as initial and surname, and with its long words broken into lines. */
+export function shorterForms(name: string): string[] {
+  const { surname, given } = splitName(name)
+  const short = given[0] ? `${given[0].charAt(0)}. ${surname.join(" ")}` : name
+  return [...new Set([name, short, short.replace(/\p{L}+/gu, hyphenate)])]
+}

@@ -1,0 +1,43 @@
+import type { z } from "zod"
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { listedPeople } from "@/lib/core/people/queries/participants"
+import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
+import type { Actor } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { wordsFor } from "@/lib/platform/messages"
+import { planToPrint } from "../queries/plan"
+import { cateringList } from "../rules/catering"
+import { isFinal } from "../rules/paper"
+import type { cateringInput } from "../schema/catering"
+import type { PrintedFile, PrintRefusal } from "./print"
+import { handOutReport, type PrintMoment } from "./report"
+
+/**
+ * The caterer's list. Seats are those of the chosen version, and needs are today's, because no version stores them. Refusals:
+ * needs_hidden, nothing_to_print, and those of `planToPrint` and `handOutReport`.
+ */
+export async function printCateringList(
+  actor: Actor,
+  { eventId, meeting, version: wanted, format }: z.output<typeof cateringInput>,
+  when: PrintMoment,
+): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  const found = await planToPrint(actor, eventId, wanted, meeting)
+  if (!found.ok) return found
+  const { access, plan, version, release } = found.value
+  if (!maySeePersonalData(actor, access.membership)) return refuse({ code: "needs_hidden" })
+  const { now, locale } = when
+  const t = wordsFor(locale, "documents")
+  const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }
+  const peopleWords = wordsFor(locale, "people")
+  const needs = new Map((await listedPeople(eventId)).map((person) => [person.id, describeNeeds(person, peopleWords)]))
+  const list = cateringList(paper, meeting, needs)
+  if (!list) return refuse({ code: "nothing_to_print" })
+  const report = { ...list.report, mark: isFinal(paper) ? "" : t("draft") }
+  return handOutReport(
+    actor,
+    access.event,
+    { report, format, people: list.people, version: version ?? undefined },
+    when,
+  )
+}

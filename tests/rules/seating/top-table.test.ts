@@ -1,0 +1,93 @@
+import { expect, test } from "vitest"
+import { initialSettings } from "@/lib/core/events/rules/assembly"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { wayTo } from "@/lib/core/venues/rules/seat-name"
+import { usualHall } from "@/lib/core/venues/rules/usual-hall"
+import { checkSeating } from "@/lib/seating/rules/check"
+import { seatHall } from "@/lib/seating/rules/seat-hall"
+import { seatingSettings } from "@/lib/seating/schema"
+import { CHINESE_COMPANY, LONDON, pretendProfile } from "@/tests/support/office-profile"
+import { person } from "@/tests/support/paper-plan"
+
+/** The ids are "1", "2" …, and equal the ranks. */
+function arrange(layout: string, count: number, ranked: number, chairIds: string[] = []) {
+  const geometry = hallGeometry(usualHall("Room", "Floor", { layout, capacity: 40 }))
+  const participants = Array.from({ length: count }, (_, at) =>
+    person(String(at + 1), `Guest ${at}`, { rank: at < ranked ? at + 1 : null }),
+  )
+  const input = {
+    geometry,
+    participants,
+    attendIds: participants.map(({ id }) => id),
+    chairGroup: null,
+    chairIds,
+    kind: "PLENARY",
+    settings: seatingSettings.parse({}),
+    customs: initialSettings("ordinary"),
+    locked: [],
+  }
+  const { assignments } = seatHall(input)
+  const taken = geometry.seats
+    .flatMap((seat) =>
+      assignments
+        .filter(({ seatId }) => seatId === seat.id)
+        .map(({ participationId }) => ({ ...seat, who: participationId })),
+    )
+    .sort((a, b) => a.x - b.x)
+  return { geometry, taken, findings: checkSeating({ ...input, seats: assignments, holds: [] }) }
+}
+
+test.each([
+  [LONDON, 5, "42135"],
+  [LONDON, 2, "21"],
+  [CHINESE_COMPANY, 5, "53124"],
+])("the top table follows the given ranks (%#)", (profile, ranked, seenFromHall) => {
+  pretendProfile(profile)
+  const { taken, findings } = arrange("Theatre", 30, ranked)
+  expect(
+    taken
+      .filter(({ area }) => area === "stage")
+      .map(({ who }) => who)
+      .join(""),
+  ).toBe(seenFromHall)
+  expect(findings).toEqual([])
+})
+
+test.each([
+  ["Theatre", 7, ["6", "7"]],
+  ["Banquet", 11, ["11"]],
+  ["Theatre", 30, []],
+])("%s with %i of 30 ranked reports %j as missing from the top table", (layout, ranked, missing) => {
+  pretendProfile(LONDON)
+  const findings = arrange(layout, 30, ranked).findings.filter(({ code }) => code === "leaders_in_audience")
+  expect(findings.flatMap(({ participationIds }) => participationIds)).toEqual(missing)
+})
+
+test.each([[[]], [["1"]], [["1", "2"]]])(
+  "eight at a table of forty face each other, with the chairs %j",
+  (chairIds) => {
+    pretendProfile(LONDON)
+    const { taken, geometry, findings } = arrange("Boardroom", 8, 8, chairIds)
+    const side = (label: string) => taken.filter(({ rowLabel }) => rowLabel === label)
+    expect(side("A").map(({ who }) => who)).toEqual(["4", "2", "1", "3"])
+    expect(side("B").map(({ x }) => x)).toEqual(side("A").map(({ x }) => x))
+    expect(taken.filter(({ x }) => Math.abs(x - geometry.axis) > 3)).toEqual([])
+    expect(findings).toEqual([])
+  },
+)
+
+test("all guests of a round table are sent to the same side", () => {
+  const { geometry } = arrange("Banquet", 4, 0)
+  expect(new Set(geometry.seats.map((seat) => `${seat.table} ${wayTo(seat, geometry).side}`)).size).toBe(4)
+})
+
+test.each(["Theatre", "Classroom", "Boardroom", "Banquet", "U-shape", "Hollow square"])(
+  "a full %s seats everybody",
+  (layout) => {
+    pretendProfile(LONDON)
+    const { taken, findings } = arrange(layout, 40, 5)
+    expect(taken).toHaveLength(40)
+    expect(findings).toEqual([])
+    expect(JSON.stringify(taken)).not.toMatch(/\p{Script=Han}/u)
+  },
+)
