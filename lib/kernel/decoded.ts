@@ -27,7 +27,8 @@ function mostlyWhole(text: string): boolean {
 function westernText(bytes: Uint8Array): string | null {
   // Without `stream`, some versions of Node.js decode Latin-1, which lacks curly quotes and dashes.
   const text = new TextDecoder("windows-1252").decode(bytes, { stream: true })
-  if (text.includes("\0") || /\P{ASCII}{4}/u.test(text)) return null
+  // The bytes 00 and FF (ÿ) mean binary data or damage.
+  if (text.includes("\0") || /ÿ|\P{ASCII}{4}/u.test(text)) return null
   const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0
   return !isInChina() || count(/[A-Za-z]\P{ASCII}(?!\P{ASCII})/gu) * 2 > count(/\P{ASCII}/gu) ? text : null
 }

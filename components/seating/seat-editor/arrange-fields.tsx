@@ -5,6 +5,7 @@ import { RotationFields } from "@/components/seating/rotation/rotation-fields"
 import { FillingFields } from "@/components/seating/seat-orders/filling-fields"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { DELEGATION_ORDERS, ROSTRUM_MODES, type SeatingSettings } from "@/lib/seating/schema"
 import { useSeatingWords } from "./use-words"
@@ -101,7 +102,7 @@ export function ArrangeFields({
         <fieldset className="m-0 border-0 p-0 sm:col-span-2">
           <legend className="mb-1 text-[14px] text-ink-2">{t("fields.upstairs")}</legend>
           <div className="flex flex-wrap gap-x-4">
-            {CATEGORIES.map((category) => (
+            {possibleCategories().map((category) => (
               <CheckField
                 key={category}
                 label={categoryWord(category)}

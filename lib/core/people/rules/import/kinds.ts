@@ -117,7 +117,7 @@ const SPEAKERS =
 function categoryMeant(text: string, assembly?: Assembly): Category | undefined {
   if (possibleCategories(assembly).includes("SPEAKER")) {
     if (SPEAKERS.test(text)) return "SPEAKER"
-    if (text === "参会人员") return "DEPUTY"
+    if (/^参[加会]人员$/u.test(text)) return "DEPUTY"
   }
   return (Object.hasOwn(EXPORTED_IN_ENGLISH, text) ? EXPORTED_IN_ENGLISH[text] : categoryIn(text)) ?? undefined
 }
