@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { LanguageLinks } from "@/components/session/itinerary/language-links"
 import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
 import { UnreadableRecord } from "@/lib/kernel/frozen"
 import { awayPage } from "@/lib/platform/away-page"
@@ -24,8 +25,9 @@ export const pageHeaders = () => ({
 export async function htmlPage({ title, home, status = 200, wide }: Head, content: ReactNode): Promise<Response> {
   // The framework refuses a static import of it, for fear that it reaches a browser.
   const { renderToStaticMarkup } = await import("react-dom/server")
+  const locale = await currentLocale()
   const html = renderToStaticMarkup(
-    <html lang={await currentLocale()}>
+    <html lang={locale}>
       <head>
         <meta charSet="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
@@ -44,6 +46,11 @@ export async function htmlPage({ title, home, status = 200, wide }: Head, conten
           size={await currentTextSize()}
           wide={wide}
         >
+          {home ? null : (
+            <div className="flex px-4 pt-3">
+              <LanguageLinks locale={locale} />
+            </div>
+          )}
           {content}
         </Column>
       </body>

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { LanguageLinks } from "@/components/session/itinerary/language-links"
 import { LongText } from "@/components/ui/link-fields"
 import { htmlPage } from "./document"
 import { type FormResult, LINK, ResultNote } from "./parts"
@@ -25,15 +26,18 @@ type Frame = FormResult & {
 /** Every page below a link: the way back, the result of the last form, the title, the tabs of the home, and the page's script. */
 export async function linkPage(frame: Frame, content: ReactNode): Promise<Response> {
   const { home, title, heading = title, back, done, refused, sentBack, unsent, status, wide } = frame
-  const [{ t }, tabs] = await Promise.all([ownWords(), tabsBelow(home)])
+  const [{ t, locale }, tabs] = await Promise.all([ownWords(), tabsBelow(home)])
   return htmlPage(
     { title, home, status, wide },
     <div className="flex flex-col gap-3 px-4 pt-3">
-      {back === null ? null : (
-        <a href={back?.href ?? tabs?.home ?? home} className={`${LINK} self-start`}>
-          ← {back?.label ?? t("back")}
-        </a>
-      )}
+      <div className="flex items-start">
+        {back === null ? null : (
+          <a href={back?.href ?? tabs?.home ?? home} className={`${LINK} self-start`}>
+            ← {back?.label ?? t("back")}
+          </a>
+        )}
+        <LanguageLinks locale={locale} home={home} />
+      </div>
       <ResultNote done={done} refused={refused} />
       {sentBack ? (
         <p className="m-0 whitespace-pre-line break-words rounded-lg border border-seal bg-seal-soft px-4 py-[0.6em]">

@@ -63,6 +63,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/meetings`]: "meeting-page",
   [`${EVENT}/run-sheets/**`]: "meeting-page",
   [`${EVENT}/seating/**`]: "seats",
+  [`${EVENT}/preview`]: "notices",
   [`${EVENT}/publish`]: "notices",
   [`${EVENT}/notices/**`]: "notices",
   [`${EVENT}/change/**`]: "late-change",

@@ -36,6 +36,10 @@ export const phrases = (parts: Parts, locale: Locale): string => written(parts).
 export const withRemark = (text: string, remark: string, locale: Locale): string =>
   remark === "" ? text : text + markOf(locale, `（${remark}）`, ` (${remark})`)
 
+/** A message behind the name of its sender: "【甲】乙" / "[A] B". */
+export const withSender = (sender: string, text: string, locale: Locale): string =>
+  markOf(locale, `【${sender}】`, `[${sender}] `) + text
+
 /** What stands between a label and its value: "：" / ": ". */
 export const colonOf = (locale: Locale): string => markOf(locale, "：", ": ")
 

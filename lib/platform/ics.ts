@@ -1,4 +1,4 @@
-import { ICalAlarmType, ICalCalendar, ICalCalendarMethod, ICalEventStatus } from "ical-generator"
+import { ICalAlarmType, ICalCalendar, ICalCalendarMethod, ICalEventStatus, ICalEventTransparency } from "ical-generator"
 import type { MailedInvitation } from "@/lib/kernel/invitation"
 import { offsetOf } from "@/lib/kernel/zone-offset"
 import type { Zone } from "@/lib/kernel/zoned"
@@ -18,6 +18,8 @@ export type IcsEntry = {
   cancelled: boolean
   /** A requested room that has not been approved yet. */
   tentative?: boolean
+  /** It does not block the time, and has no alarm (TRANSP, RFC 5545 §3.8.2.7). */
+  free?: boolean
   /** The page that says more. */
   url?: string
   /** Reminds this many minutes before the start. */
@@ -66,7 +68,8 @@ function addEntry(calendar: ICalCalendar, entry: IcsEntry) {
         : ICalEventStatus.CONFIRMED,
   })
   if (entry.url) made.url(entry.url)
-  if (entry.alarmMinutes && !entry.cancelled)
+  if (entry.free) made.transparency(ICalEventTransparency.TRANSPARENT)
+  if (entry.alarmMinutes && !entry.cancelled && !entry.free)
     made.createAlarm({
       type: ICalAlarmType.display,
       trigger: entry.alarmMinutes * 60,

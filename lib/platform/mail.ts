@@ -3,17 +3,20 @@ import { createTransport } from "nodemailer"
 import parseAddresses from "nodemailer/lib/addressparser"
 import { limitsOf } from "@/lib/kernel/channel-limits"
 import { channelSettings } from "@/lib/kernel/channels"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { smtpVerdict } from "./channels/answers/smtp"
 import { ADDRESS, channelWaits, UNSURE } from "./channels/answers/verdict"
 import { CERTIFICATE_REFUSED, trustOf } from "./channels/network"
 import type { Mail, MailTransport, SendFailure } from "./channels/sender"
 import { failureOf } from "./channels/sender"
 import { writeInvitation } from "./ics"
+import { wordsFor } from "./messages"
 
 /** True when the environment names a mail server (SMTP_URL). */
 export const mailIsSetUp = (): boolean => Boolean(process.env.SMTP_URL)
 
-const sender = (): string => process.env.MAIL_FROM || "会务 <huiwu@localhost>"
+const sender = (): string =>
+  process.env.MAIL_FROM || `${wordsFor(officeLocale(), "shell")("product")} <huiwu@localhost>`
 
 /** The Message-ID of an outbox row. It is always the same, so that receivers recognise a repeated delivery. */
 export const messageIdFor = (rowId: string, from = ""): string =>

@@ -66,7 +66,14 @@ export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: 
   if (!part) return null
   const { zone } = part.event
   const own = ownDays(part.entries, zone, now, stateOf)
-  const person = { eventId, participationId, now: toMinutes(now), meetings: own.ahead, stateOf }
+  const person = {
+    eventId,
+    participationId,
+    now: toMinutes(now),
+    meetings: own.ahead,
+    hasChoices: own.choices.some(({ away }) => !away),
+    stateOf,
+  }
   const reader = { address: `/p/${link}`, locale, zone, now }
   const lines = nouns?.length === 0 ? [] : (await linesOfPerson(person, nouns)).map((line) => worded(line, reader))
   return { ...own, link, delegate, part, stateOf, cameTo, leave, lines }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { seatViews } from "@/app/p/[link]/seat-view"
 import { ChangeNotice } from "@/components/session/itinerary/change-notice"
-import { MeetingRow } from "@/components/session/itinerary/day-list"
+import { SlotRow } from "@/components/session/itinerary/day-list"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { leaveAt } from "@/components/session/itinerary/meeting-standing"
 import { LineCard, NowCard } from "@/components/session/itinerary/now-card"
@@ -18,6 +18,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { changesSince } from "@/lib/session/itineraries/queries/own"
 import { publishedKinds } from "@/lib/session/itineraries/queries/published-hall"
 import { startsOf } from "@/lib/session/itineraries/rules/change-words"
+import { groupChoices } from "@/lib/session/itineraries/rules/choices"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { cardsOfLink, currentCardsOf } from "@/lib/workflows/personal-page/queries"
@@ -27,7 +28,7 @@ import type { Home, OwnEvent } from "./data"
 import { CardList, pagesOfEvent } from "./own-tab"
 import { unitMeetings } from "./unit-lines"
 
-type Meeting = { readonly event: OwnEvent; readonly entry: ItineraryEntry }
+type Meeting = { readonly event: OwnEvent; readonly entry: ItineraryEntry; readonly group: readonly ItineraryEntry[] }
 type Item = Timed & (Meeting | { readonly line: HomeLine })
 
 /** So many things to do leave the seat on the first screen of a phone. */
@@ -35,13 +36,14 @@ const MOST_TO_DO: Record<TextSize, number> = { standard: 3, large: 2, huge: 1 }
 
 function itemsOf({ events, now }: Home, lines: readonly HomeLine[]): Item[] {
   const meetings = events.flatMap((event) =>
-    event.ahead.map((entry): Item => {
+    groupChoices([...event.ahead, ...event.choices.filter(({ away }) => !away)]).map((group): Item => {
+      const [entry] = group
       const { zone } = event.part.event
       const from = new Date(entry.startsAt)
       // It goes on around the meeting that began last.
       const isAround = event.current !== null && entry.startsAt < event.current.entry.startsAt
-      const claim = entry.away ? "excused" : isAround && !event.current?.entry.away ? "none" : "usual"
-      return { event, entry, claim, at: toMinutes(from), isToday: dayOf(from, zone) <= dayOf(now, zone) }
+      const claim = entry.away ? "excused" : entry.open || (isAround && !event.current?.entry.away) ? "none" : "usual"
+      return { event, entry, group, claim, at: toMinutes(from), isToday: dayOf(from, zone) <= dayOf(now, zone) }
     }),
   )
   const meetingIds = new Set(events.flatMap(({ ahead }) => ahead.map(({ meetingId }) => meetingId)))
@@ -150,6 +152,7 @@ function leaveRows(
 /** Says why nothing comes next. */
 function NothingNext({ home: { standing, events }, words: { t } }: { home: Home; words: OwnWords }) {
   const [own] = events
+  if (events.some(({ choices }) => choices.length > 0)) return <p className="m-0 text-ink-2">{t("onlyChoices")}</p>
   if (standing || !own || own.part.event.kind === "office" || isVisit(own.part.event))
     return <p className="m-0 text-ink-2">{t("nothingNext")}</p>
   if (own.days.length > 0) return <EmptyState title={t("over")} />
@@ -200,10 +203,10 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
             "line" in item ? (
               <LineRow key={`${item.at} ${item.line.text}`} words={words} line={item.line} />
             ) : (
-              <MeetingRow
+              <SlotRow
                 key={item.entry.meetingId}
                 {...item.event}
-                {...{ words, now, entry: item.entry, zone: item.event.part.event.zone }}
+                {...{ words, now, group: item.group, zone: item.event.part.event.zone }}
               />
             ),
           )}

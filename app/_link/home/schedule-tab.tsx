@@ -11,23 +11,23 @@ import { isCalledOff } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { inboxOf, planReceipt } from "@/lib/core/notices/queries/inbox"
 import { dayOf } from "@/lib/kernel/zoned"
-import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { membersOfLink } from "@/lib/session/unit-receipts/queries/units"
-import { LINK, Section } from "../parts"
+import { CalendarLinks } from "../calendar-links"
+import { Section } from "../parts"
 import type { Home, OwnEvent } from "./data"
 import { CardList, pagesOfEvent, papersOf } from "./own-tab"
 import { unitMeetings } from "./unit-lines"
 
 async function eventPart(event: OwnEvent, words: OwnWords, now: Date): Promise<ReactNode> {
-  const { link, delegate, part, days, ahead, lines } = event
+  const { link, delegate, part, days, ahead, choices, lines } = event
   const { t, locale } = words
   const [inbox, views] = await Promise.all([inboxOf(delegate, locale), seatViews(delegate, link, part)])
   const hasLines = lines.some(({ section }) => ["next", "day", "stay"].includes(section))
   if (days.length + inbox.length === 0 && !hasLines) return null
   const { zone, title } = part.event
   const version = part.version?.number ?? 0
-  const mayAnswer = ahead.some(({ bar }) => !bar)
+  const mayAnswer = [...ahead, ...choices].some(({ bar }) => !bar)
   const item = mayAnswer ? planReceipt(inbox) : null
   const stays = lines.filter(({ section }) => section === "stay")
   return (
@@ -110,20 +110,12 @@ export async function scheduleTab(home: Home, words: OwnWords, isOfOneEvent: boo
     return [...parts, <CardList key="pages" address="" cards={[...papersOf(home), ...pages.flat()]} />]
   }
   const lines = [...home.lines, ...(await unitMeetings(standing, zone, now))]
-  const calendar = `${home.home}/calendar.ics`
   return (
     <>
       {parts.length === 0 && !lines.some(({ day }) => day) ? <p className="m-0">{t("nothingNext")}</p> : null}
       <DayList {...{ words, zone, now, lines }} />
       {parts}
-      <p className="no-print m-0 flex flex-wrap">
-        <a href={baseUrl().replace(/^https?/, "webcal") + calendar} className={LINK}>
-          {t("subscribe")}
-        </a>
-        <a href={calendar} className={LINK}>
-          {t("calendar")}
-        </a>
-      </p>
+      <CalendarLinks home={home.home} words={words} />
       {standing ? await otherEvents(standing, home, words) : null}
     </>
   )

@@ -4,6 +4,7 @@ import { Column } from "@/app/_link/column"
 import { TabBar, tabsBelow } from "@/app/_link/tabs"
 import { currentTextSize } from "@/app/_link/text-size"
 import { ownWords } from "@/app/_link/words"
+import { LanguageLinks } from "@/components/session/itinerary/language-links"
 
 type Props = { children: ReactNode; params: Promise<{ link: string }> }
 
@@ -24,6 +25,9 @@ export default async function OwnLayout({ children, params }: Props) {
   const script = { home, failed: words.t("postFailed") }
   return (
     <Column script={script} size={await currentTextSize()}>
+      <div className="flex px-4">
+        <LanguageLinks locale={words.locale} home={home} />
+      </div>
       {children}
       {tabs ? <TabBar tabs={tabs} words={words} /> : null}
     </Column>

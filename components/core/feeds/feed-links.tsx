@@ -17,6 +17,7 @@ export function FeedLinks({ subject, links, origin, actions }: FeedProps) {
   const making = useAction(actions.create, { quiet: true })
   const revoking = useAction(actions.revoke, { quiet: true })
   const refusal = making.refusal ?? revoking.refusal
+  const isProgramme = subject.kind === "PROGRAMME"
   return (
     <div>
       <p className="m-0 px-4 py-2.5 text-[14px] text-ink-2">{t(`leads.${subject.kind}`)}</p>
@@ -37,9 +38,9 @@ export function FeedLinks({ subject, links, origin, actions }: FeedProps) {
           />
         ))}
       </ul>
-      <div className="border-line border-t px-4 py-2.5">
+      <div className="border-line border-t px-4 py-2.5" hidden={isProgramme && links.length > 0}>
         <Button busy={making.busy} onClick={() => void making.run(subject)}>
-          {t("create")}
+          {t(isProgramme ? "turnOn" : "create")}
         </Button>
       </div>
     </div>

@@ -6,6 +6,7 @@ import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -60,7 +61,12 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],
     [t("room"), scene.roomName(meeting.roomId)],
-    [t("scope"), [meeting.scopeText, people > 0 ? t("people", { count: people }) : ""].filter(Boolean).join(" · ")],
+    [
+      t("scope"),
+      isOpenSession(meeting, scene)
+        ? t("openToAll")
+        : [meeting.scopeText, people > 0 ? t("people", { count: people }) : ""].filter(Boolean).join(" · "),
+    ],
     [t("chair"), meeting.chairText],
     [t("dress"), meeting.dress],
     [t("note"), meeting.note],

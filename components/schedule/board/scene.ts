@@ -46,6 +46,7 @@ export type Scene = {
   /** Day and time of a meeting; "" when it has none. */
   stampOf: (meeting: MeetingPlan) => string
   kindLabels: KindLabels
+  hasOpenSessions: boolean
   /** The number of the latest published version. */
   publishedVersion: number | null
   /** Meetings that somebody else has just changed. */

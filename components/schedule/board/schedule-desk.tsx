@@ -38,6 +38,7 @@ type BoardState = {
   revision: number
   cursor: string
   kindLabels: KindLabels
+  hasOpenSessions: boolean
   /** Null when the user may not edit. */
   undoable: Undoable | null
 }
@@ -145,6 +146,7 @@ export function ScheduleDesk({
     ...planWords,
     publishedVersion: state.publishedVersion,
     kindLabels: state.kindLabels,
+    hasOpenSessions: state.hasOpenSessions,
     fresh: live.fresh,
   }
   const { root, putDown, save } = useDeskActs(shown, steps, say)

@@ -3,6 +3,7 @@ import { isFloorNumber } from "@/lib/core/venues/rules/floor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayLabel, dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
+import { groupChoices } from "@/lib/session/itineraries/rules/choices"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { type OwnDay, phaseOfEntry } from "@/lib/session/itineraries/rules/own-days"
 import { LeaveLine } from "./leave-line"
@@ -19,10 +20,10 @@ export function DayList(props: Lines | Meetings) {
   const { words, zone, lines } = props
   const event = "days" in props ? props : undefined
   const entries = event?.days.flatMap((day) => day.entries) ?? []
-  const meetings = entries.map((entry) => ({
-    at: toMinutes(new Date(entry.startsAt)),
-    day: dayOf(new Date(entry.startsAt), zone),
-    row: event && <MeetingRow key={entry.meetingId} {...event} entry={entry} view={event.views.get(entry.meetingId)} />,
+  const meetings = groupChoices(entries).map((group) => ({
+    at: toMinutes(new Date(group[0].startsAt)),
+    day: dayOf(new Date(group[0].startsAt), zone),
+    row: event && <SlotRow key={group[0].meetingId} {...event} group={group} />,
   }))
   const others = lines
     .filter(({ section }) => section === "next" || section === "day")
@@ -45,8 +46,26 @@ export function DayList(props: Lines | Meetings) {
   ))
 }
 
+type Slot = Omit<OwnMeeting, "entry"> & { group: readonly OwnMeeting["entry"][]; views?: Meetings["views"] }
+
+/** One meeting, or parallel open sessions to choose from. */
+export function SlotRow({ group, views, ...event }: Slot) {
+  const rows = group.map((entry) => (
+    <MeetingRow key={entry.meetingId} {...event} entry={entry} view={views?.get(entry.meetingId)} />
+  ))
+  if (rows.length === 1) return rows
+  return (
+    <li>
+      <div>
+        <strong className="mb-1 block">{event.words.t("chooseOne")}</strong>
+        <ul className="link-rows">{rows}</ul>
+      </div>
+    </li>
+  )
+}
+
 /** A meeting among the rows of a day: time, place, seat, what to wear or bring, and the bus to it. With `view`, the way to the seat. */
-export function MeetingRow({ view, ...meeting }: OwnMeeting & { view?: SeatView }) {
+function MeetingRow({ view, ...meeting }: OwnMeeting & { view?: SeatView }) {
   const { words, entry, zone, now, stateOf, lines } = meeting
   const { t, changes } = words
   const { seat } = entry
@@ -82,6 +101,7 @@ export function MeetingRow({ view, ...meeting }: OwnMeeting & { view?: SeatView 
         {entry.role === "ATTEND" || entry.away ? null : (
           <span className="text-blue"> · {t(`roles.${entry.role}`)}</span>
         )}
+        {entry.open ? <span className="text-blue"> · {t("openToAll")}</span> : null}
         <small>{details.filter(Boolean).join(" · ")}</small>
         {seat ? <strong className="block text-seal">{seatWords(seat, changes)}</strong> : null}
         {lines

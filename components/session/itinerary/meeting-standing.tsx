@@ -16,6 +16,7 @@ export function leaveAt(leave: readonly Asked[], { meetingId, startsAt, away }: 
 /** One meeting of a person, with what their page knows of its event. */
 export type OwnMeeting = {
   readonly words: OwnWords
+  /** The token of the personal link; "" in a read-only view. */
   readonly link: string
   readonly entry: ItineraryEntry
   readonly zone: string

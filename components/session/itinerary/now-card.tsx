@@ -54,7 +54,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
         <small>
           {t(entry.away ? "needNotCome" : stage)} · {whenWords(words, from, now, zone)}
         </small>
-        {entry.away || cameTo.has(meetingId) || leaveAt(leave, entry) ? null : (
+        {!link || entry.away || cameTo.has(meetingId) || leaveAt(leave, entry) ? null : (
           <a
             href={`/p/${link}?leave=${encodeURIComponent(`meeting:${meetingId}`)}`}
             aria-label={t("leave.askOf", { title: entry.title })}
@@ -75,7 +75,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
           <small key={text}>{text}</small>
         ))}
       <MeetingStanding {...meeting} />
-      {entry.bar || entry.away ? null : (
+      {!link || entry.bar || entry.away ? null : (
         <div className="no-print mt-2 flex gap-2">
           <a href={`/p/${link}/check-in`} className={MAIN_BUTTON}>
             {t("checkIn.open")}

@@ -1,5 +1,5 @@
-import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel } from "@/lib/kernel/zoned"
+import { LanguageLinks } from "./language-links"
 import type { OwnWords } from "./own-words"
 
 type SizeName = "standard" | "large" | "huge"
@@ -16,7 +16,7 @@ type Props = {
   zone: string
 }
 
-/** The head of a home: name, date, and behind 字号 the text sizes and languages. Plain links that work without scripts. */
+/** The head of a home: name, date, the language switch and a menu of text sizes. Plain links that work without scripts. */
 export function OwnHead({ words: { t, locale }, address, name, size, now, zone }: Props) {
   return (
     <>
@@ -29,6 +29,7 @@ export function OwnHead({ words: { t, locale }, address, name, size, now, zone }
           <h1 className="m-0 break-words font-bold font-serif text-[1.3em]">{name}</h1>
           <p className="m-0 text-[0.9em] text-ink-2">{dayLabel(now, zone, locale)}</p>
         </div>
+        <LanguageLinks locale={locale} home={address} />
         <details className="no-print shrink-0">
           <summary className="link-button">{t("size.label")}</summary>
           <ul className="link-rows absolute right-0 z-10">
@@ -36,13 +37,6 @@ export function OwnHead({ words: { t, locale }, address, name, size, now, zone }
               <li key={option}>
                 <a href={`${address}/look?size=${option}`} aria-current={option === size ? "true" : undefined}>
                   {t(`size.${option}`)}
-                </a>
-              </li>
-            ))}
-            {LOCALES.filter((other) => other !== locale).map((other) => (
-              <li key={other}>
-                <a href={`${address}/look?language=${other}`} lang={other}>
-                  {LANGUAGES[other].name}
                 </a>
               </li>
             ))}

@@ -41,6 +41,8 @@ type OwnMeeting = {
 
 /** What the page has read already. All of it is part of the state by which the page is kept. */
 export type PersonNow = {
+  /** Open sessions are still to come. They are not among `meetings`. */
+  readonly hasChoices?: boolean
   readonly eventId: string
   readonly participationId: string
   /** Minutes since the epoch. */

@@ -1,3 +1,4 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import {
   type DetailChecks,
   type DetailHit,
@@ -12,6 +13,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { itemsOf } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { isOpenSession } from "./rules/open-session"
 import { numberedMeetings } from "./rules/ordinal"
 import { peopleOfItem, resolveNumbers } from "./rules/resolve"
 import { indexRoster } from "./rules/roster-index"
@@ -217,6 +219,7 @@ const ofEvent: DetailChecks<PlanPart & EventPart> = {
     mendedAt: "meetings",
     find(part) {
       const { participants, meetings } = part.plan
+      if (meetings.some((meeting) => !meeting.cancelled && isOpenSession(meeting, eventTraits(part.event)))) return []
       const somewhere = new Uint8Array(participants.length)
       for (const meeting of meetings)
         if (!meeting.cancelled) for (const number of peopleAt(meeting, part)) somewhere[number] = 1

@@ -1,5 +1,7 @@
 import { createHmac } from "node:crypto"
 import { type ChannelSettings, USUAL_KEYWORD } from "@/lib/kernel/channels"
+import { withSender } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { DINGTALK_ROBOT } from "./answers/dingtalk"
 import { FEISHU_ROBOT } from "./answers/feishu"
 import { verdictIn } from "./answers/verdict"
@@ -17,7 +19,7 @@ export function robotTransport(settings: ChannelSettings): MailTransport {
   return transportOf(async (mail) => {
     const [address = "", key] = secret.split(/\s+/)
     const url = new URL(address)
-    const text = `【${keyword || USUAL_KEYWORD}】${mail.text}`
+    const text = withSender(keyword || USUAL_KEYWORD, mail.text, officeLocale())
     const timestamp = String(provider === "feishu" ? Math.floor(Date.now() / 1000) : Date.now())
     const signed = `${timestamp}\n${key}`
     if (key && provider === "dingtalk")

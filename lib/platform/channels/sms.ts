@@ -1,6 +1,8 @@
 import { createHash, createHmac, randomUUID } from "node:crypto"
 import { z } from "zod"
 import type { ChannelSettings, DeliveryReport } from "@/lib/kernel/channels"
+import { withSender } from "@/lib/kernel/listed"
+import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import { ALIYUN } from "./answers/aliyun"
 import { TENCENT } from "./answers/tencent"
 import { verdictIn } from "./answers/verdict"
@@ -28,7 +30,8 @@ const gateway: Send = async (client, { url, secret, sign, template }, mail) => {
   const body = JSON.stringify({
     id: messageMark(mail),
     phone: mail.to,
-    text: `【${sign}】${mail.text}`,
+    // Chinese carriers require the signature in full-width brackets.
+    text: withSender(sign, mail.text, isInChina() ? "zh-CN" : officeLocale()),
     template,
     values: mail.values,
   })

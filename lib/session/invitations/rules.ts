@@ -9,7 +9,8 @@ export type InvitationState = {
   readonly wording: string
 }
 
-const isOff = (entry: ItineraryEntry): boolean => entry.cancelled || entry.away !== undefined
+/** Nobody is invited to an open session, because an invitation would block the time. */
+const isOff = (entry: ItineraryEntry): boolean => entry.cancelled || entry.open === true || entry.away !== undefined
 
 /**
  * What to send now; null for nothing. The sequence rises only with time, place, or being called off and on again, because

@@ -7,6 +7,7 @@ import { answersInUse, areasOff } from "@/lib/core/office/queries/areas"
 import { isNounOff } from "@/lib/core/office/schema/areas"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { LOCALES, type Locale } from "@/lib/kernel/locale"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED } from "@/lib/platform/db"
@@ -61,7 +62,7 @@ export async function currentEventIds(personId: string, now: Date): Promise<stri
 const stateOfLink = readTogether<string, { state: string }>(
   async (tx, hashes) => tx.$queryRaw`
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
-    SELECT md5(${OWN_STATE} || ${rowsOf(clock.now())}::text || ARRAY(SELECT xmin FROM "OfficeSettings")::text) AS state
+    SELECT md5(coalesce(link.language, '') || ${OWN_STATE} || ${rowsOf(clock.now())}::text || ARRAY(SELECT xmin FROM "OfficeSettings")::text) AS state
     FROM "PersonalLink" link JOIN "Participation" place ON place.id = link."participationId" JOIN "Event" e ON e.id = place."eventId"
     WHERE link."tokenHash" = ask.hash AND link."revokedAt" IS NULL AND e."archivedAt" IS NULL LIMIT 1) one`,
 )
@@ -76,7 +77,7 @@ const stateOfStandingLink = readTogether<string, { state: string }>(async (tx, h
   ${PREPARED} SELECT ask.nth::int, one.state FROM unnest((SELECT ${hashes}::text[])) WITH ORDINALITY AS ask(hash, nth), LATERAL (
     SELECT md5(concat_ws('|', ARRAY(SELECT xmin FROM "OfficeSettings"), (SELECT xmin FROM "Person" WHERE id = standing."personId"),
       (SELECT ${rowsOf(now, OF_PERSON)} FROM ${outsideEvents(Prisma.sql`standing."personId"`, "UTC")}),
-      ARRAY(SELECT concat_ws('|', link.id, ${OWN_STATE}, ${rowsOf(now, OF_EVENT)},
+      ARRAY(SELECT concat_ws('|', link.id, link.language, ${OWN_STATE}, ${rowsOf(now, OF_EVENT)},
           (SELECT count(*) + count("revokedAt") FROM "PersonalLink" WHERE "participationId" = place.id))
         FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
         LEFT JOIN "PersonalLink" link ON link."participationId" = place.id AND link."standingLinkId" = standing.id AND link."revokedAt" IS NULL
@@ -88,6 +89,18 @@ const stateOfStandingLink = readTogether<string, { state: string }>(async (tx, h
 /** The same for a person's standing link, over all events of their home. Undefined also for the link of a unit. */
 export const standingPageState = async (token: string): Promise<string | undefined> =>
   (await stateOfStandingLink(db(), linkTokenHash(token)))?.state
+
+/** The language that the holder of a personal or standing link has chosen; undefined if they have not. */
+export async function loadLinkLocale(token: string): Promise<Locale | undefined> {
+  const hash = linkTokenHash(token)
+  const [link] = await db().$queryRaw<{ language: string | null }[]>`
+    ${PREPARED} SELECT language FROM "PersonalLink" WHERE "tokenHash" = ${hash} AND "revokedAt" IS NULL
+    UNION ALL (SELECT link.language FROM "StandingLink" standing JOIN "Participation" place ON place."personId" = standing."personId"
+      JOIN "PersonalLink" link ON link."participationId" = place.id
+      WHERE standing."tokenHash" = ${hash} AND standing."revokedAt" IS NULL AND link.language IS NOT NULL
+      ORDER BY link."createdAt" DESC LIMIT 1)`
+  return LOCALES.find((locale) => locale === link?.language)
+}
 
 async function linesFrom(source: Prisma.Sql, nouns: readonly string[], person: PublishedNow): Promise<NounLine[]> {
   const [found] = await db().$queryRaw<{ rows: unknown[] }[]>`

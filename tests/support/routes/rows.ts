@@ -29,6 +29,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /p/[link]/bulletins": { stranger: 404, params: { link } },
   "GET /help/[page]/picture": { stranger: 401, params: { page: "today" }, unrecorded: "a picture of the sample" },
   "GET /neighbours/settings/file": { stranger: 401 },
+  "GET /feeds/[token]": { stranger: 404, params: { token: link } },
   "GET /feeds/[token]/busy.ics": { stranger: 404, params: { token: link } },
   "GET /n/[token]": { stranger: 404, params: { token: link } },
   "POST /n/[token]": { stranger: 404, params: { token: link } },

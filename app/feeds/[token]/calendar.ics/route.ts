@@ -4,6 +4,7 @@ import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
 import { eventFeed } from "@/lib/session/itineraries/queries/feeds/event"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
+import { programmeFeed } from "@/lib/session/itineraries/queries/feeds/programme"
 import { roomFeed } from "@/lib/session/itineraries/queries/feeds/room"
 import type { Feed } from "@/lib/session/itineraries/templates/feeds"
 import { feedAnswer } from "../../feed-answer"
@@ -11,6 +12,7 @@ import { feedAnswer } from "../../feed-answer"
 /** The link of a door opens its page, not a calendar. */
 function read({ kind, subjectId }: FeedSubject): Promise<Feed | null> {
   if (kind === "EVENT") return eventFeed(subjectId)
+  if (kind === "PROGRAMME") return programmeFeed(subjectId)
   if (kind === "PERSON") return personFeed(subjectId)
   return kind === "ROOM" ? roomFeed(subjectId, clock.now()) : Promise.resolve(null)
 }

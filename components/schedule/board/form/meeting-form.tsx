@@ -68,7 +68,7 @@ export function MeetingForm({
         <TextField
           className="sm:col-span-4"
           label={t("form.scope")}
-          hint={t("form.scopeHint")}
+          hint={t(scene.hasOpenSessions ? "form.openHint" : "form.scopeHint")}
           value={fields.scopeText}
           maxLength={500}
           onChange={put("scopeText")}

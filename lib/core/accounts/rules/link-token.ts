@@ -19,6 +19,8 @@ export const looksLikeLinkToken = (text: string): boolean => TOKEN_TEXT.test(tex
 /** The path of a delegate's page. */
 export const linkPath = (token: string): string => `/p/${token}`
 
-/** The path of a feed link: a calendar, or the page at a door. */
-export const feedPath = (kind: FeedKind, token: string): string =>
-  kind === "DOOR" ? `/door/${token}` : `/feeds/${token}/calendar.ics`
+/** The path of a feed link: the page at a door, a public programme, or a calendar. */
+export function feedPath(kind: FeedKind, token: string): string {
+  if (kind === "DOOR") return `/door/${token}`
+  return kind === "PROGRAMME" ? `/feeds/${token}` : `/feeds/${token}/calendar.ics`
+}

@@ -1,8 +1,8 @@
 import { z } from "zod"
 import { MAX_ID_LENGTH } from "@/lib/kernel/ids"
 
-/** ROOM, PERSON, EVENT: a calendar to subscribe to. DOOR: the page at a room's door. */
-export const FEED_KINDS = ["ROOM", "PERSON", "EVENT", "DOOR"] as const
+/** ROOM, PERSON, EVENT: a calendar to subscribe to. DOOR: the page at a room's door. PROGRAMME: an event's public page and calendar. */
+export const FEED_KINDS = ["ROOM", "PERSON", "EVENT", "DOOR", "PROGRAMME"] as const
 export type FeedKind = (typeof FEED_KINDS)[number]
 
 const id = z.string().min(1).max(MAX_ID_LENGTH)

@@ -3,6 +3,7 @@ export const LINK_KINDS = [
   "standing",
   "personal",
   "calendar",
+  "programme",
   "door",
   "device",
   "screen",

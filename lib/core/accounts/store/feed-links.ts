@@ -44,7 +44,7 @@ const record = (tx: Tx, actor: Actor, action: string, { kind, subjectId }: FeedS
   })
 
 /**
- * Creates a link to a calendar or door page that works without an account. Allowed for EVENT: those who edit the
+ * Creates a link to a calendar or door page that works without an account. Allowed for EVENT and PROGRAMME: those who edit the
  * event's meetings; ROOM and DOOR: those who edit venues, and the room's keeper; PERSON: those who may issue personal
  * links in every event of the person. The token is derived from the row's id and stored as a hash (docs/design/personal-pages.md);
  * it never appears in the audit log.
@@ -56,7 +56,9 @@ export function createFeedLink(actor: Actor, subject: FeedSubject): Promise<Outc
     const { kind, subjectId } = subject
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`feeds:${kind}:${subjectId}`}))`
     const standing = await tx.feedLink.count({ where: { kind, subjectId, revokedAt: null } })
-    if (standing >= MOST_FEED_LINKS) return refuse({ code: "too_many_feed_links", most: MOST_FEED_LINKS })
+    // A programme has one link, so ending it takes the programme offline.
+    const most = kind === "PROGRAMME" ? 1 : MOST_FEED_LINKS
+    if (standing >= most) return refuse({ code: "too_many_feed_links", most })
     const row = await tx.feedLink.create({ data: newFeedLink(actor, subject, clock.now()) })
     await noteKnownLinks(tx, actor, [row.id])
     await record(tx, actor, "feed.create", subject, open.value)

@@ -57,6 +57,6 @@ async function openPerson(tx: Tx, actor: Actor, personId: string): Promise<Opene
 
 /** The subject of a feed link, if the actor may create such links. Refusals: no_such_feed_subject, not_allowed. */
 export function openSubject(tx: Tx, actor: Actor, { kind, subjectId }: FeedSubject): Promise<Opened> {
-  if (kind === "EVENT") return openEvent(tx, actor, subjectId)
+  if (kind === "EVENT" || kind === "PROGRAMME") return openEvent(tx, actor, subjectId)
   return kind === "PERSON" ? openPerson(tx, actor, subjectId) : openRoom(tx, actor, subjectId)
 }

@@ -1,16 +1,24 @@
 import type { Locale } from "@/lib/kernel/locale"
 import { readerLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
-import type { LinkedDelegate } from "./delegates"
 
 /** Keeps the language a user works in: mails to them are written in it. */
 export async function chooseUserLanguage(userId: string, language: Locale): Promise<void> {
   await db().user.updateMany({ where: { id: userId }, data: { language } })
 }
 
-/** Keeps the language a delegate reads their page in: mails and calendars follow it. */
-export async function chooseDelegateLanguage({ participationId }: LinkedDelegate, language: Locale): Promise<void> {
-  await db().personalLink.updateMany({ where: { participationId, revokedAt: null }, data: { language } })
+/** Stores a person's language with their links of all events. Pages, mails and calendars follow it, and new links inherit it. */
+export async function choosePersonLanguage(personId: string, language: Locale): Promise<void> {
+  await db().personalLink.updateMany({ where: { participation: { personId } }, data: { language } })
+}
+
+/** The same for the holder of a personal link. */
+export async function chooseDelegateLanguage(
+  { participationId }: { participationId: string },
+  language: Locale,
+): Promise<void> {
+  const place = await db().participation.findUnique({ where: { id: participationId }, select: { personId: true } })
+  if (place) await choosePersonLanguage(place.personId, language)
 }
 
 /**

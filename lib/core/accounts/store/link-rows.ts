@@ -63,7 +63,7 @@ export function printableLink(holder: LinkHolder, standingLinkId: string | null 
   return row ? { participationId: holder.id, path: linkPath(linkToken(row.id, secret)) } : null
 }
 
-/** Creates a link for each of these people. Acknowledged changes and the chosen language stay. */
+/** Creates a link for each of these people. Acknowledged changes stay, and so does the language chosen at any event. */
 export async function makeLinks(
   tx: Tx,
   holders: readonly { id: string }[],
@@ -73,14 +73,20 @@ export async function makeLinks(
   const earlier = await tx.personalLink.findMany({
     where: { participationId: { in: holders.map(({ id }) => id) } },
     orderBy: { createdAt: "asc" },
-    select: { participationId: true, seenVersion: true, language: true },
+    select: { participationId: true, seenVersion: true },
   })
+  const chosen = await tx.$queryRaw<{ id: string; language: string }[]>`
+    SELECT place.id, link.language FROM "Participation" place JOIN "Participation" other ON other."personId" = place."personId"
+    JOIN "PersonalLink" link ON link."participationId" = other.id
+    WHERE place.id = ANY(${holders.map(({ id }) => id)}::text[]) AND link.language IS NOT NULL
+    ORDER BY other.id = place.id, link."createdAt"`
+  const languages = new Map(chosen.map(({ id, language }) => [id, language]))
   const linksOf = groupedBy(earlier, ({ participationId }) => participationId)
   const made = holders.map((holder) => {
     const id = randomUUID()
     const links = linksOf.get(holder.id) ?? []
     const seenVersion = Math.max(0, ...links.map((link) => link.seenVersion))
-    const language = links.findLast((link) => link.language !== null)?.language ?? null
+    const language = languages.get(holder.id) ?? null
     return { id, participationId: holder.id, seenVersion, language, standingLinkId, token: linkToken(id, secret) }
   })
   await tx.personalLink.createMany({

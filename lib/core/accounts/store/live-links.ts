@@ -53,6 +53,7 @@ async function personalLinks(tx: Tx, { actor, ids, now }: LinksInput): Promise<L
 
 async function feedHolder(tx: Tx, { kind, subjectId: id }: FeedSubject, title: string) {
   if (kind === "EVENT") return { holder: "", event: { id, title }, href: `/events/${id}/schedule/export` }
+  if (kind === "PROGRAMME") return { holder: "", event: { id, title }, href: `/events/${id}/publish` }
   if (kind !== "PERSON") return { holder: title, href: `/venues/rooms/${id}` }
   const place = await tx.participation.findFirst({
     where: { personId: id, eventId: { not: OFFICE_ID } },
@@ -62,6 +63,14 @@ async function feedHolder(tx: Tx, { kind, subjectId: id }: FeedSubject, title: s
   return { holder: title, personId: id, href }
 }
 
+const LISTED_AS = {
+  ROOM: "calendar",
+  PERSON: "calendar",
+  EVENT: "calendar",
+  DOOR: "door",
+  PROGRAMME: "programme",
+} as const
+
 async function feedLinks(tx: Tx, { actor, ids }: LinksInput): Promise<LiveLink[]> {
   const links: LiveLink[] = []
   const rows = await tx.feedLink.findMany({ where: { id: ids && { in: ids }, revokedAt: null } })
@@ -70,7 +79,7 @@ async function feedLinks(tx: Tx, { actor, ids }: LinksInput): Promise<LiveLink[]
     const open = kind && (await openSubject(tx, actor, { kind, subjectId }))
     if (!kind || !open?.ok) continue
     const holder = await feedHolder(tx, { kind, subjectId }, open.value.title)
-    links.push({ ...holder, id, kind: kind === "DOOR" ? "door" : "calendar", handOver: "byHand" })
+    links.push({ ...holder, id, kind: LISTED_AS[kind], handOver: "byHand" })
   }
   return links
 }

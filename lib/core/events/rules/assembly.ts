@@ -21,6 +21,8 @@ type AssemblyTraits = {
   readonly keepsOfficeHours: boolean
   /** A secretariat prepares it: only staff own tasks, and every plenary needs the key tasks. */
   readonly hasSecretariat: boolean
+  /** A session without assigned attendees is open to all. */
+  readonly hasOpenSessions: boolean
 }
 
 const OF_CONGRESS_OFFICE: AssemblyTraits = {
@@ -30,6 +32,7 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   hasShortMenu: false,
   keepsOfficeHours: true,
   hasSecretariat: true,
+  hasOpenSessions: false,
 }
 
 export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
@@ -43,6 +46,7 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
     hasShortMenu: true,
     keepsOfficeHours: false,
     hasSecretariat: false,
+    hasOpenSessions: true,
   },
 }
 

@@ -81,7 +81,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
     depth,
     title: meeting.cancelled ? t("cancelled", { title: meeting.title }) : meeting.title,
     place: lines.has(meeting.id) ? t("roomsBelow") : placeWords(paper, meeting.roomId),
-    people: meeting.scopeText,
+    people: meeting.open ? t("openToAll") : meeting.scopeText,
     chair:
       meeting.chairText ||
       meeting.chair

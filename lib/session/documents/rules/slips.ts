@@ -61,7 +61,7 @@ export function changedSlips(before: PlanSnapshot, after: PlanSnapshot): Set<str
           JSON.stringify([
             name,
             groupName,
-            entries.map((entry) => [entry.startsAt, entry.title, entry.room, entry.seat]),
+            entries.map((entry) => [entry.startsAt, entry.title, entry.room, entry.seat, entry.open]),
           ]),
         ]
       }),
@@ -102,7 +102,7 @@ export function slipsDocument(
         time: `${shortDay(from, zone, locale)} ${timeOf(from, zone)}`,
         title: entry.title,
         place: entry.room,
-        seat: entry.seat ? seatWords(paper, entry.seat) : "",
+        seat: entry.seat ? seatWords(paper, entry.seat) : entry.open ? t("openToAll") : "",
       }
     })
     const { size, parts } = onSlips(rows, contact === "" ? 0 : CONTACT)

@@ -87,7 +87,8 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
         to: email,
         pageOf: participationId,
         calendar: {
-          ...pick(line, ["place", "text", "cancelled"]),
+          ...pick(line, ["place", "text"]),
+          cancelled: state.cancelled,
           uid: feedUid(id),
           sequence: state.sequence,
           title: entry.title,

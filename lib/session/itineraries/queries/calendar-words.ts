@@ -8,6 +8,7 @@ export function entryWords(locale: Locale): EntryWords {
   const t = wordsFor(locale, "delegate")
   const seats = wordsFor(locale, "changes")
   return {
+    openToAll: t("openToAll"),
     seat: (seat) => t("seatLine", { seat: seatWords(seat, seats) }),
     chair: (chair) => t("chair", { chair }),
     away: (title, standing) => t(`away.title.${standing}`, { title }),

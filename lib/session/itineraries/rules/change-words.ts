@@ -75,7 +75,7 @@ function plainParts(change: Change, t: Translator<"changes">, zone: string, loca
     case "meeting_added":
       return {
         title: change.title,
-        label: t(change.code),
+        label: t(change.open ? "openToAll" : change.code),
         before: null,
         after: `${when(change.startsAt)} ${change.room}`.trim(),
       }

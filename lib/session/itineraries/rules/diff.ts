@@ -39,7 +39,11 @@ function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Cha
   const { meetingId, title, startsAt, endsAt } = after
   const about = { meetingId, title }
   if (after.cancelled) return before && !before.cancelled ? [{ code: "meeting_cancelled", ...about, startsAt }] : []
-  if (!before || before.cancelled) return [{ code: "meeting_added", ...about, startsAt, endsAt, room: placeOf(after) }]
+  // A session that turns from a choice into an appointment, or back, is announced anew.
+  if (!before || before.cancelled || (before.role === after.role && before.open !== after.open))
+    return [
+      { code: "meeting_added", ...about, startsAt, endsAt, room: placeOf(after), ...(after.open && { open: true }) },
+    ]
   const changes: Change[] = []
   if (before.title !== title) changes.push({ code: "meeting_renamed", ...about, before: before.title })
   if (before.startsAt !== startsAt || before.endsAt !== endsAt) {

@@ -1,7 +1,10 @@
+import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { ItineraryEntry, PlanSnapshot, SeatLabel, SnapshotMeeting } from "../schema"
 
 type Seat = SeatLabel & { hallId: string }
+/** OPEN: the person may choose to come. */
+type Role = ItineraryEntry["role"] | "OPEN"
 type Room = PlanSnapshot["rooms"][number]
 
 /** Weakest role first. Somebody who chairs and attends is listed once, as the chair. */
@@ -26,8 +29,9 @@ export function itinerariesOf(plan: PlanSnapshot, only?: ReadonlySet<string>): M
       if (!entries) continue
       const standing = away.get(personId)
       const seat = seats.get(personId)
-      if (standing) entries.push({ ...line, role, seat: null, away: standing })
-      else entries.push({ ...line, role, seat: seat ? seatIn(hallId, seat) : null })
+      const part = role === "OPEN" ? { role: "ATTEND" as const, open: true } : { role }
+      if (standing) entries.push({ ...line, ...part, seat: null, away: standing })
+      else entries.push({ ...line, ...part, seat: seat ? seatIn(hallId, seat) : null })
     }
   return found
 }
@@ -55,17 +59,39 @@ export function touchedPeople(before: PlanSnapshot, after: PlanSnapshot): Set<st
   return touched
 }
 
+/** Every scheduled session, for readers outside the event. Only titles, times and places pass: other texts may name people. */
+export const publicEntries = (plan: PlanSnapshot): ItineraryEntry[] =>
+  plan.meetings
+    .filter(isScheduled)
+    .sort(byTime)
+    .map((meeting) => {
+      const room = plan.rooms.find(({ id }) => id === meeting.roomId)
+      const line = lineOf(meeting, room)
+      return {
+        ...pick(line, ["meetingId", "title", "startsAt", "endsAt", "cancelled", "removed", "sequence"]),
+        ...pick(line, ["room", "floor", "venue", "address"]),
+        open: meeting.open,
+        role: "ATTEND",
+        seat: null,
+        chairText: "",
+        note: "",
+        dress: "",
+      }
+    })
+
+const isScheduled = ({ startsAt, endsAt }: SnapshotMeeting): boolean => startsAt !== null && endsAt !== null
+
 /** All that schedules say of each scheduled meeting, by time: the line that everybody shares, and the rest by person. */
 function meetingLines(plan: PlanSnapshot) {
   const rooms = new Map(plan.rooms.map((room) => [room.id, room]))
   const seatings = new Map(plan.seating.map((seating) => [seating.meetingId, seating]))
-  const scheduled = plan.meetings.filter((meeting) => meeting.startsAt !== null && meeting.endsAt !== null)
+  const scheduled = plan.meetings.filter(isScheduled)
   return new Map(
     scheduled.sort(byTime).map((meeting) => {
       const seating = seatings.get(meeting.id)
       const lines = {
         line: lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId)),
-        roles: rolesIn(meeting),
+        roles: rolesIn(meeting, plan),
         away: new Map(meeting.away?.map((absence) => [absence.participationId, absence.standing])),
         hallId: seating?.hallId ?? "",
         seats: new Map(seating?.seats.map((seat) => [seat.participationId, seat])),
@@ -75,8 +101,9 @@ function meetingLines(plan: PlanSnapshot) {
   )
 }
 
-function rolesIn(meeting: SnapshotMeeting): Map<string, ItineraryEntry["role"]> {
-  const roles = new Map<string, ItineraryEntry["role"]>()
+function rolesIn(meeting: SnapshotMeeting, { people }: PlanSnapshot): Map<string, Role> {
+  const roles = new Map<string, Role>()
+  if (meeting.open) for (const { id } of people) roles.set(id, "OPEN")
   for (const [role, list] of ROLES) for (const id of meeting[list]) roles.set(id, role)
   return roles
 }

@@ -11,8 +11,10 @@ export type OwnDays = {
    * over.
    */
   current: { entry: ItineraryEntry; on: boolean } | null
-  /** The meetings that are neither cancelled nor over, earliest first. */
+  /** The assigned meetings that are neither cancelled nor over, earliest first. */
   ahead: ItineraryEntry[]
+  /** The same for sessions that are open to all. */
+  choices: ItineraryEntry[]
   days: OwnDay[]
 }
 
@@ -34,12 +36,14 @@ export function ownDays(
     if (last?.day === day) last.entries.push(entry)
     else days.push({ day, entries: [entry] })
   }
-  const ahead = days
+  const remaining = days
     .flatMap((day) => day.entries)
     .filter((entry) => !entry.cancelled && phaseOf(entry).phase !== "closed")
+  const ahead = remaining.filter(({ open }) => !open)
+  const choices = remaining.filter(({ open }) => open)
   const on = ahead.filter((entry) => isSitting(phaseOf(entry).phase))
   const entry = on.find(({ startsAt }) => startsAt === on.at(-1)?.startsAt) ?? ahead[0]
-  return { current: entry ? { entry, on: on.length > 0 } : null, ahead, days }
+  return { current: entry ? { entry, on: on.length > 0 } : null, ahead, choices, days }
 }
 
 /** The phase of the meeting of a line, as every screen shows it. */

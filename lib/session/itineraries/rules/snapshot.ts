@@ -1,4 +1,6 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openPart } from "@/lib/core/people/rules/open-part"
@@ -46,7 +48,10 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     people: rows.people.map(openPart),
     rooms: rows.rooms.filter((room) => usedRooms.has(room.id)),
     halls,
-    meetings: rows.meetings.map((meeting) => frozen(meeting, roster, rows.presence)),
+    meetings: rows.meetings.map((meeting) => ({
+      ...frozen(meeting, roster, rows.presence),
+      ...(isOpenSession(meeting, eventTraits(rows.event)) && { open: true }),
+    })),
     seating: seatingOf(rows.plans, halls, listed),
   }
 }

@@ -20,6 +20,8 @@ const entryV1 = z.object({
   dress: z.string(),
   /** The meeting is cancelled, or no longer concerns this person (`removed`). */
   cancelled: z.boolean(),
+  /** The session is open to all, and this person has no role in it. */
+  open: z.boolean().optional(),
   /** The person does not come; undefined when they do. */
   away: z.enum(["onLeave", "substituted"]).optional(),
   /**
@@ -44,6 +46,7 @@ const changeV1 = z.discriminatedUnion("code", [
     startsAt: z.string(),
     endsAt: z.string(),
     room: z.string(),
+    open: z.boolean().optional(),
   }),
   z.object({ code: z.literal("meeting_removed"), ...about, startsAt: z.string() }),
   z.object({ code: z.literal("meeting_cancelled"), ...about, startsAt: z.string() }),

@@ -54,10 +54,13 @@ const planV1 = z.object({
 /**
  * Since version 2 the kind of a meeting is an identifier or free text: lib/core/meetings/schema/kinds.ts. `away`: who of its
  * people does not come; undefined when all do. `companions`: seats kept for companions; undefined for none.
+ * `open`: everybody may come, and nobody is assigned to attend.
  */
 const planV2 = planV1.extend({
   format: z.literal(2),
-  meetings: z.array(meetingV1.extend({ away: z.array(frozenAwayV1).readonly().optional() })).readonly(),
+  meetings: z
+    .array(meetingV1.extend({ away: z.array(frozenAwayV1).readonly().optional(), open: z.boolean().optional() }))
+    .readonly(),
   seating: z
     .array(planV1.shape.seating.unwrap().element.extend({ companions: z.array(z.string()).readonly().optional() }))
     .readonly(),

@@ -5,6 +5,7 @@ import type { ItineraryEntry } from "../schema"
 
 type CalendarWords = {
   calendarName: string
+  openToAll: string
   seat: (seat: NonNullable<ItineraryEntry["seat"]>) => string
   chair: (chair: string) => string
   /** The title of a cancelled meeting. Many calendar programs do not show its state. */
@@ -48,6 +49,7 @@ export const personalEntry = (
   place: [placeOf(entry), entry.floor, entry.address].filter((part) => part !== "").join(" "),
   text: describe(entry, words),
   kind: "",
+  free: entry.open,
   cancelled: entry.cancelled || entry.away !== undefined,
 })
 
@@ -75,6 +77,7 @@ export const calendarOf = ({
 
 const describe = (entry: ItineraryEntry, words: EntryWords): string =>
   [
+    entry.open ? words.openToAll : "",
     entry.seat ? words.seat(entry.seat) : "",
     entry.chairText ? words.chair(entry.chairText) : "",
     entry.dress,

@@ -3,10 +3,11 @@ import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import type { EventFeed } from "../queries/feeds/event"
 import type { PersonFeed } from "../queries/feeds/person"
+import type { ProgrammeFeed } from "../queries/feeds/programme"
 import type { RoomFeed } from "../queries/feeds/room"
 import { type EntryWords, personalEntry } from "./calendar"
 
-export type Feed = EventFeed | RoomFeed | PersonFeed
+export type Feed = EventFeed | RoomFeed | PersonFeed | ProgrammeFeed
 export type FeedWords = EntryWords & {
   /** Shown instead of a withheld title. */
   taken: string
@@ -36,6 +37,9 @@ function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): 
     text: lines(meeting.chairText === "" ? "" : words.chair(meeting.chairText), meeting.dress, meeting.note),
   }))
 }
+
+const programmeEntries = ({ entries, stamp }: ProgrammeFeed, words: FeedWords): IcsEntry[] =>
+  entries.map((entry) => ({ ...personalEntry("programme", entry, stamp, words), free: true }))
 
 const roomEntries = (feed: RoomFeed, words: FeedWords): IcsEntry[] =>
   feed.lines.map((line) => ({
@@ -77,6 +81,7 @@ function personEntries({ parts, bookings }: PersonFeed, words: FeedWords): IcsEn
  */
 export function feedText(feed: Feed, words: FeedWords): string {
   const name = words.calendarName(feed.title)
+  if (feed.kind === "PROGRAMME") return writeIcs(name, programmeEntries(feed, words))
   if (feed.kind === "EVENT") return writeIcs(name, eventEntries(feed, words))
   return writeIcs(name, feed.kind === "ROOM" ? roomEntries(feed, words) : personEntries(feed, words))
 }

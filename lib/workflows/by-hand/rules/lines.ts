@@ -3,6 +3,8 @@ import { recipientNames } from "@/lib/core/notices/rules/names"
 import type { HandCall, HandMessage, HandWords } from "@/lib/core/notices/schema/by-hand"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { withRemark } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { HandLine, Matter } from "../schema"
 
 /** Minutes for which colleagues see that somebody is being called. */
@@ -127,6 +129,6 @@ export function namerOf({ open, rest }: Matter): (message: HandMessage) => strin
   return (message) => {
     const where = message.groupName || message.unit
     const name = nameOf(message)
-    return message.hasNamesake && where && name === message.name ? `${name}（${where}）` : name
+    return message.hasNamesake && where && name === message.name ? withRemark(name, where, officeLocale()) : name
   }
 }

@@ -1,4 +1,5 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Tx } from "@/lib/platform/db"
 import { usualLetterhead } from "@/lib/session/letters/queries"
 import type { NoticeSender } from "../rules/meeting-notice"
@@ -6,5 +7,8 @@ import type { NoticeSender } from "../rules/meeting-notice"
 /** Who signs the notice of a small meeting, and whom to ask. Callers check permissions. */
 export async function noticeSenderOf(tx: Tx, { id, settings }: EventHead): Promise<NoticeSender> {
   const { contactName, contactPhone, arriveEarlyMinutes } = settings
-  return { issuer: (await usualLetterhead(tx, id)).issuer, contactName, contactPhone, arriveEarlyMinutes }
+  const { issuer } = await usualLetterhead(tx, id)
+  const { name } = await officeSettingsOf(tx)
+  // A letterhead has room for 40 characters. A notice is signed with the whole name.
+  return { issuer: issuer === name.slice(0, 40) ? name : issuer, contactName, contactPhone, arriveEarlyMinutes }
 }

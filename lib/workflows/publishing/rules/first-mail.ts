@@ -37,7 +37,7 @@ export function firstBody(
 
 /** The next meeting that somebody has to come to. */
 export const nextEntry = (entries: readonly ItineraryEntry[], now: Date): ItineraryEntry | undefined =>
-  entries.find(({ cancelled, away, startsAt }) => !cancelled && !away && new Date(startsAt) > now)
+  entries.find(({ cancelled, away, open, startsAt }) => !cancelled && !away && !open && new Date(startsAt) > now)
 
 /** The days of an event, as the first mail names them. */
 export function datesLine({ startsOn, endsOn, zone }: EventHead, locale: Locale, t: Translator<"notices">): string {

@@ -63,7 +63,7 @@ export type Touched = {
  */
 export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
   const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
-  const meetings = published.meetings.flatMap(({ away: _, ...old }) => {
+  const meetings = published.meetings.flatMap(({ away: _, open: _open, ...old }) => {
     const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
     if (!fresh) return []
     const isRecast =
@@ -71,6 +71,7 @@ export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, to
     return {
       ...old,
       ...pick(fresh, ["attend", "chair", "speak", "serve"]),
+      ...(fresh.open ? { open: true } : {}),
       ...(fresh.away ? { away: fresh.away } : {}),
       ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
       ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),

@@ -42,7 +42,6 @@ test("the page says what comes next and where, and the seat in each meeting; lar
   await fitsWidth(page)
   await axe(page)
 
-  await page.getByText("字号").click()
   await page.getByRole("link", { name: "English" }).click()
   await page.getByText(/^(Now|Next) · /).waitFor()
   expect(await page.locator("html").getAttribute("lang")).toBe("en")

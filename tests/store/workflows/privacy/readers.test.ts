@@ -45,6 +45,7 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "app/(office)/visits/[eventId]/page.tsx": "only of a visit; its readers are tried in tests/store/logistics/visits",
   "GET /api/events/[eventId]/documents/visit": "only of a visit; its readers are tried in tests/store/logistics/visits",
   "GET /neighbours/settings/file": "names and times alone; tried in tests/store/integration/neighbours",
+  "GET /feeds/[token]": "published titles, times and places alone; tried in tests/store/workflows/personal-page",
   "GET /feeds/[token]/busy.ics": "names and times alone; tried in tests/store/integration/neighbours",
   "GET /n/[token]": "only what was typed for the neighbour; tried in tests/journeys/integration/neighbours",
   "GET /screen/[token]": "published titles and seats alone; tried in tests/store/integration/screens",

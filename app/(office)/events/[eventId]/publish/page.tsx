@@ -26,6 +26,7 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { tryPublishingAction } from "../notices/actions"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
+import { ProgrammePanel } from "./programme-panel"
 import { PublishDraftPanel } from "./publish-draft-panel"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ from?: string; to?: string }> }
@@ -150,6 +151,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
         ) : (
           <ComparisonPanel comparison={next} zone={zone} />
         )}
+        {published ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
         <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />
         <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
       </div>

@@ -5,6 +5,7 @@ import type { BoardDay, Placement } from "@/components/schedule/board/board-geom
 import { ScheduleDesk } from "@/components/schedule/board/schedule-desk"
 import { Provisional } from "@/components/ui/provisional"
 import { mayReadFindings, mayTakeFiles } from "@/lib/core/events/policy"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
@@ -110,6 +111,7 @@ export default async function SchedulePage({
           revision: found.event.draftRevision,
           cursor,
           kindLabels: labels,
+          hasOpenSessions: eventTraits(found.event).hasOpenSessions,
           undoable,
         }}
         initialDay={initialDay}
