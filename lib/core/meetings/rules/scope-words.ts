@@ -1,5 +1,4 @@
 import { withOneDot, withoutInvisible, withoutSelectors } from "@/lib/core/names/rules/characters"
-import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { CATEGORIES, type Category } from "@/lib/core/people/schema"
 import type { ScopeItem, ScopeKind } from "../schema"
 
@@ -73,8 +72,7 @@ export function wordMeanings(word: string): Meant[] {
   const executive = EXECUTIVE.exec(word)
   if (executive) return [{ kind: "EXECUTIVE_GROUP", ref: numeral(executive[1] ?? executive[2] ?? "") }]
   const several = EVERYBODY.find(([pattern]) => pattern.test(word))
-  if (several)
-    return several[1].filter((ref) => possibleCategories().includes(ref)).map((ref) => ({ kind: "CATEGORY", ref }))
+  if (several) return several[1].map((ref) => ({ kind: "CATEGORY", ref }))
   const category = CATEGORY_WORDS.find(([pattern]) => pattern.test(word))
   if (category) return [{ kind: "CATEGORY", ref: category[1] }]
   const plain = PLAIN_WORDS.find(([pattern]) => pattern.test(word))
