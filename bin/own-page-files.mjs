@@ -18,6 +18,7 @@ const SOURCES = [
   "./screen",
   "../components/session/itinerary",
   "../components/follow-up",
+  "../components/shell/language-switch.tsx",
   "../components/ui/badge.tsx",
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",

@@ -4,6 +4,11 @@ import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
 /** Links to the other languages. A plain form that works without scripts and returns to the same page. */
 export async function LanguageSwitch() {
   const [locale, t] = await Promise.all([getLocale(), getTranslations("shell")])
+  return <LanguageForm locale={locale} label={t("language")} />
+}
+
+/** The same for pages that are written as plain HTML. */
+export function LanguageForm({ locale, label }: { locale: string; label?: string }) {
   return (
     <form action="/api/language" method="post" className="flex gap-1">
       {LOCALES.filter((other) => other !== locale).map((other) => (
@@ -13,7 +18,7 @@ export async function LanguageSwitch() {
           name="locale"
           value={other}
           lang={other}
-          aria-label={`${t("language")}: ${LANGUAGES[other].name}`}
+          aria-label={label && `${label}: ${LANGUAGES[other].name}`}
           className="min-h-7 border-0 bg-transparent whitespace-nowrap px-1 text-[14px] text-ink-2 underline"
         >
           {LANGUAGES[other].name}

@@ -4,6 +4,7 @@ import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -69,8 +70,10 @@ export async function remindRows(
   const rows = new Map(open.map((row) => [row.participationId, row]))
   const words = (locale: Locale, id: string): ToldWords => {
     const { noticeVersion, noticeTitle = "", answerBy } = rows.get(id) ?? {}
+    // The title of a published notice is stored in the organisation's language.
+    const title = noticeVersion && locale !== officeLocale() ? event.title : noticeTitle
     return {
-      ...reminderWords(noticeVersion && !isSmallMeeting(event) ? null : noticeTitle, wordsFor(locale, "notices")),
+      ...reminderWords(noticeVersion && !isSmallMeeting(event) ? null : title, wordsFor(locale, "notices")),
       lines: [],
       wantsAnswer: true,
       answerBy: answerBy ? dayAndTime(answerBy, event.zone, locale) : null,

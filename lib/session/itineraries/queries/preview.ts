@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -12,6 +13,7 @@ import { latestPublished } from "./versions"
 
 /** `number`: the published version, or null for the draft. `person` is undefined while the plan has nobody. */
 type ParticipantPreview = {
+  event: EventHead
   plan: PlanSnapshot
   number: number | null
   person: PlanSnapshot["people"][number] | undefined
@@ -30,8 +32,8 @@ export async function loadParticipantPreview(
   const plan = version?.snapshot ?? (await draftPlan(db(), access.event))
   const number = version?.number ?? null
   const person = plan.people.find(({ id }) => id === participationId) ?? typicalAttendee(plan)
-  if (!person) return { plan, number, person, entries: [] }
+  if (!person) return { event: access.event, plan, number, person, entries: [] }
   const entries = itinerariesOf(plan, new Set([person.id])).get(person.id) ?? []
   const presence = (await presenceOfPeople([person.id]))(person.id)
-  return { plan, number, person, entries: withPresence(entries, person.id, presence) }
+  return { event: access.event, plan, number, person, entries: withPresence(entries, person.id, presence) }
 }

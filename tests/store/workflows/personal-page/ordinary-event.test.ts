@@ -173,6 +173,17 @@ test("the preview shows the draft and then the published version, and opens no l
   expect(await loadParticipantPreview(await makeUser("door", "DOOR", { eventId }), eventId)).toBeNull()
 })
 
+test("the reminder of a small meeting follows a receiver who has switched since its notice", async () => {
+  const { eventId, organiser, ada, publish, linkOf, mailsTo } = await conference("Board")
+  await db().meeting.deleteMany({ where: { eventId, title: { not: "Lunch" } } })
+  await publish()
+  await db().event.update({ where: { id: eventId }, data: { kind: "meeting" } })
+  await get(look, `${await linkOf(ada)}/look?language=zh-CN`)
+  accepted(await remindOpen(organiser, eventId, null, clock.now()))
+  const [subject] = (await mailsTo(ada))[1].split("\n")
+  expect(subject.replaceAll("Board", "")).not.toMatch(/[a-z]/i)
+})
+
 test("a chosen language holds on another phone and at a later event, without a congress's words", async () => {
   const first = await conference("Spring")
   await first.publish()

@@ -25,10 +25,10 @@ export default async function PreviewPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const preview = await loadParticipantPreview(actor, (await params).eventId, (await searchParams).person)
   if (!preview) notFound()
-  const { plan, number, person, entries } = preview
+  const { event, plan, number, person, entries } = preview
   const words = await ownWords()
   const { t } = words
-  const { zone, shortTitle, settings } = plan.event
+  const { zone, shortTitle, settings } = event
   const now = clock.now()
   const shared = { ...READ_ONLY, words, zone, now }
   const { days } = ownDays(entries, zone, now)
