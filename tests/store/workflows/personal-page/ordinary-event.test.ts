@@ -1,4 +1,8 @@
+import { NextIntlClientProvider } from "next-intl"
+import { createElement } from "react"
+import { renderToStaticMarkup } from "react-dom/server"
 import { beforeEach, expect, test } from "vitest"
+import PreviewPage from "@/app/(office)/events/[eventId]/preview/page"
 import { GET as feedCalendar } from "@/app/feeds/[token]/calendar.ics/route"
 import { GET as programme } from "@/app/feeds/[token]/route"
 import { GET as calendar } from "@/app/p/[link]/calendar.ics/route"
@@ -12,6 +16,8 @@ import { remindOpen } from "@/lib/core/notices/store/remind"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { mailOfEnvironment } from "@/lib/platform/mail"
+import { messagesOf } from "@/lib/platform/messages"
+import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { loadParticipantPreview } from "@/lib/session/itineraries/queries/preview"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
@@ -165,8 +171,17 @@ test("the preview shows the draft and then the published version, and opens no l
   })
   await publish()
   await db().meeting.update({ where: { id: coins.id }, data: { title: "Unpublished" } })
-  const { entries } = await loadParticipantPreview(organiser, eventId, alan.id)
-  expect(entries).toMatchObject([{ role: "CHAIR" }, { title: "Coins", open: true }, { title: "Lunch" }])
+  const { id: sessionId } = await db().session.create({ data: { userId: organiser.id } })
+  jar.set(SESSION_COOKIE, await makeSessionToken({ userId: organiser.id, sessionId, since: nowSeconds() }))
+  const page = renderToStaticMarkup(
+    createElement(
+      NextIntlClientProvider,
+      { locale: "en", timeZone: LONDON.zone, messages: messagesOf("en") },
+      await PreviewPage({ params: { eventId }, searchParams: { person: alan.id } }),
+    ),
+  )
+  expect(page).toMatch(/<h2>10:00 Maps.*Coins.*Open to all.*Lunch/s)
+  expect(page).not.toContain('"/p/')
   expect(await db().personalLink.findMany({ where: { participationId: alan.id } })).toMatchObject([
     { lastOpenedAt: null },
   ])
