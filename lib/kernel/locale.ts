@@ -3,9 +3,12 @@
  * line here and a folder in messages/. The first one is the default.
  */
 export const LANGUAGES = {
-  "zh-CN": { name: "中文", dates: "zh-CN", until: "至", allDay: "全天" },
-  en: { name: "English", dates: "en-GB", until: " to ", allDay: ", all day" },
-} as const satisfies Record<string, { name: string; dates: string; until: string; allDay: string }>
+  "zh-CN": { name: "中文", dates: "zh-CN", monthFirstDates: "zh-CN", until: "至", allDay: "全天" },
+  en: { name: "English", dates: "en-GB", monthFirstDates: "en-US", until: " to ", allDay: ", all day" },
+} as const satisfies Record<
+  string,
+  { name: string; dates: string; monthFirstDates: string; until: string; allDay: string }
+>
 
 export type Locale = keyof typeof LANGUAGES
 export const LOCALES = Object.keys(LANGUAGES) as readonly Locale[]

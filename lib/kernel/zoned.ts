@@ -61,7 +61,7 @@ const known = new Map<string, DayWords>()
 
 /** English has two patterns, "12 Jan" and "Jan 12". Other regional data differ between servers and browsers, which breaks hydration. */
 export const datePattern = (locale: Locale): string =>
-  locale === "en" && leadingDatePart() === "month" ? "en-US" : LANGUAGES[locale].dates
+  LANGUAGES[locale][leadingDatePart() === "month" ? "monthFirstDates" : "dates"]
 
 function dayWords(locale: Locale): DayWords {
   const pattern = datePattern(locale)

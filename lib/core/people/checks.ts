@@ -1,4 +1,3 @@
-import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { isTownshipCongress } from "@/lib/core/events/rules/township"
 import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/lib/core/findings/rules/details"
 import { lookAlikeNames } from "@/lib/core/names/rules/look-alike"
@@ -110,14 +109,12 @@ const ofGroups: DetailChecks<Part> = {
   group_without_head: {
     ...ofList,
     severity: "warning",
-    find: ({ plan, event }) =>
-      !ASSEMBLIES[event.settings.eventType].followsCongressRules
-        ? []
-        : hitForAll(
-            [...groupedBy(plan.participants, ({ groupName }) => groupName)].flatMap(([name, own]) =>
-              name !== "" && headsAmong(own).length === 0 ? name : [],
-            ),
-          ),
+    find: ({ plan }) =>
+      hitForAll(
+        [...groupedBy(plan.participants, ({ groupName }) => groupName)].flatMap(([name, own]) =>
+          name !== "" && headsAmong(own).length === 0 ? name : [],
+        ),
+      ),
   },
   group_with_two_heads: {
     ...ofList,
@@ -133,7 +130,7 @@ const ofGroups: DetailChecks<Part> = {
     severity: "warning",
     source: "《代表法》第十四条",
     find({ plan, event }) {
-      if (isTownshipCongress(event.title) || !ASSEMBLIES[event.settings.eventType].followsCongressRules) return []
+      if (isTownshipCongress(event.title)) return []
       const deputies = plan.participants.filter(({ category }) => category === "DEPUTY")
       return deputies.some(({ groupId }) => groupId !== null)
         ? hitForAll(namesOf(deputies.filter(({ groupId }) => groupId === null)))

@@ -10,6 +10,10 @@ import { db } from "@/lib/platform/db"
 
 export type UnseatedMeeting = { meeting: MeetingPlan; roomName: string; attending: number; isForEverybody: boolean }
 
+/** Nobody needs a seat for a meal this short, such as a coffee break. */
+const isBreak = ({ kind, from, to }: MeetingPlan): boolean =>
+  kindRules(kind).meal === "isMeal" && from !== null && to !== null && to - from < 45
+
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
   const participants = await participantsOf(eventId)
@@ -23,7 +27,8 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
       return []
     const invited = new Set(resolveScope(meeting.scopes, participants, SEATED_ROLES))
-    if (invited.size === 0 || (room.hallId === null && room.layouts.every(isStandingLayout))) return []
+    if (invited.size === 0 || isBreak(meeting) || (room.hallId === null && room.layouts.every(isStandingLayout)))
+      return []
     const isForEverybody = (attendees.length > 0 ? attendees : participants).every(({ id }) => invited.has(id))
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody }
   })

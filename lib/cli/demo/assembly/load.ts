@@ -13,6 +13,7 @@ import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { db, transaction } from "@/lib/platform/db"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
@@ -20,7 +21,6 @@ import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { publishDraft } from "@/lib/workflows/publishing/store/publish"
 import { setUpOffice } from "@/lib/workflows/start/store/office"
-import { seatMeetings } from "@/lib/workflows/start/store/seats"
 import { type DemoAccess, demoPassword, demoUser } from "../../demo-data"
 import { LONE_ORGANISER } from "../accounts"
 import { must } from "../must"
@@ -91,7 +91,7 @@ async function planAssembly(organiser: UserActor): Promise<void> {
   must("rooms", await importRoomsFile(organiser, sample("rooms.csv", "assembly"), "rooms.csv"))
   must("people", await importRosterFile(organiser, eventId, sample("people.csv", "assembly"), "people.csv"))
   await importProgramme(false)
-  must("seats", await seatMeetings(organiser, { eventId }))
+  must("seats", await seatEverybody(organiser, { eventId }))
   await assignTasks(organiser, await readEvent(organiser, eventId))
   const { draftRevision } = await readEvent(organiser, eventId)
   must("publishing", await publishDraft(organiser, { eventId, draftRevision, number: 1, answerBy: null }, clock.now()))

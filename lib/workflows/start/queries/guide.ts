@@ -15,6 +15,8 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { db } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
+import { unseatedMeetings } from "@/lib/seating/queries/unseated"
+import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
 import { KEY_TASK_AREAS } from "@/lib/session/tasks/rules/task"
@@ -41,6 +43,8 @@ export type Guide = {
   blockers: JudgedFinding[]
   /** `faulty`: its seats block publishing. `below`: how many belong on its rostrum and sit in the audience. */
   seats: { meetingId: string; title: string; seated: number; expected: number; faulty: boolean; below: number }[]
+  /** In an ordinary event, how many meetings `seatEverybody` would seat. */
+  unseated: number
   checkers: { choices: CheckerChoice[]; mayCreate: boolean }
 }
 
@@ -66,6 +70,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   ])
   const findings = all.filter(({ waived }) => waived === null)
   const blockers = findings.filter((finding) => blocksPublishing(finding) && !isUnowned(finding))
+  const unseated = seatsByGivenRank(event.settings) ? await unseatedMeetings(eventId) : []
   const byCategory = groupedBy(participants, ({ category }) => category)
   const unranked = findings.filter(({ code }) => code === "rostrum_unranked")
   return {
@@ -103,6 +108,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
         ({ mendedAt, meetingIds }) => mendedAt === "seating" && meetingIds[0] === situation.meeting.id,
       ),
     })),
+    unseated: unseated.filter(({ isForEverybody }) => isForEverybody).length,
     checkers: { choices: await checkerChoices(actor, eventId), mayCreate: mayManageAccounts(actor) },
   }
 }

@@ -8,7 +8,7 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { moveIn } from "@/lib/workflows/start/rules/gaps"
 import { moveMeetingsAction } from "../schedule/actions"
-import { seatMeetingsAction } from "../start/actions"
+import { seatEverybodyAction } from "../seating/actions"
 import { JobLink, JobRow } from "./job-row"
 
 type Props = { guide: Guide; overview: Overview }
@@ -69,17 +69,16 @@ function ScheduleRow({ guide: { event, meetings, blockers }, base }: RowProps): 
   )
 }
 
-function SeatingRow({ guide: { event, seats, blockers }, overview, base }: RowProps): ReactElement {
+function SeatingRow({ guide: { event, unseated, blockers }, overview, base }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.seating")
   const words = findingWords(useLocale(), event.zone)
   const blocker = blockers.find(({ mendedAt }) => mendedAt === "seating")
   const problem =
     blocker ?? overview.findings.find(({ code }) => code === "without_seat" || code === "leaders_in_audience")
-  const unseated = seats.filter(({ seated }) => seated === 0).length
   if (unseated > 0 && !blocker)
     return (
       <JobRow job="seating" state="notStarted" summary={t("unseated", { count: unseated })}>
-        <ActionButton label={t("seatAll")} action={seatMeetingsAction} input={{ eventId: event.id }} />
+        <ActionButton label={t("seatAll")} action={seatEverybodyAction} input={{ eventId: event.id }} />
       </JobRow>
     )
   if (problem)

@@ -1,7 +1,7 @@
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
@@ -227,7 +227,7 @@ export function readScheduleRow(
       const name = context.rooms?.find((room) => room.id === roomId)?.name ?? ""
       return {
         ...timed,
-        title: officeLocale() === DEFAULT_LOCALE ? `${title}（${name}）` : `${title} (${name})`,
+        title: withRemark(title, name, officeLocale()),
         roomId,
         scopeText: "",
         chairText: "",

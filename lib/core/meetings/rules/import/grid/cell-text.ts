@@ -1,4 +1,4 @@
-import { clauses, listed, phrases } from "@/lib/kernel/listed"
+import { clauses, listed, phrases, withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
@@ -111,7 +111,7 @@ class CellReader {
     }
     if (inside === "" || rest.length === inside.split(/[,，;；]/).length) return title
     const bare = this.fromBrackets(before, into)
-    return rest.length === 0 ? bare : `${bare}（${phrases(rest, officeLocale())}）`
+    return withRemark(bare, phrases(rest, officeLocale()), officeLocale())
   }
 
   titled(text: string, into: CellMeeting): void {

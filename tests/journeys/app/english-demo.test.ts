@@ -1,0 +1,104 @@
+import { expect, inject, test } from "vitest"
+import { messagesOf } from "@/lib/platform/messages"
+import { grantToProgram } from "@/lib/platform/postgres/grants"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { chineseIn } from "@/tests/support/chinese-text"
+import { makeDatabase } from "@/tests/support/clone"
+import { runScript, said } from "@/tests/support/crash"
+import { lookAt, pressButton, seeText } from "../steps/look"
+import { signedIn } from "../steps/sign-in"
+
+const IN_LONDON = { locale: "en-GB", timezoneId: "Europe/London" }
+let link = ""
+
+useBrowser({
+  settings: () => ({ HUIWU_DEMO: "1" }),
+  database: async () => {
+    const demo = await makeDatabase(null)
+    const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
+    const run = runScript("tests/support/scripts/load-english-demo.ts", [], settings)
+    ;[, link = ""] = await said(run, /"delegateLink":"([^"]+)"/)
+    await run.ended
+    await grantToProgram(demo.url, demo.programUrl)
+    return demo
+  },
+})
+
+/** What next-intl shows for a message that lacks an argument: "people.import.title". */
+const MESSAGE_KEY = new RegExp(
+  `\\b(?:${Object.keys(messagesOf("en")).join("|")})\\.(?!(?:xlsx|csv|json|ics)\\b)[a-z][A-Za-z_.]+`,
+  "g",
+)
+const OF_CONGRESS = /.{0,25}\b(?:deputies|presidium|ethnicity|rostrum|secretariat|strokes|pinyin)\b.{0,25}/gi
+const NO_PAGE = /^\/api\/|\.ics|\/(?:export|file|template|copy|look|picture|phone-list)\b/
+
+/** A page's texts, also folded ones and those of attributes, without the logo and the names of languages. */
+function readPage() {
+  const body = document.body.cloneNode(true)
+  for (const element of body.querySelectorAll("script, style")) element.remove()
+  const texts = [document.title]
+  for (const element of body.querySelectorAll("*")) {
+    texts.push(
+      ...["title", "placeholder", "aria-label", "alt", "value"].map((name) => element.getAttribute(name) ?? ""),
+    )
+    for (const node of element.childNodes) if (node.nodeType === Node.TEXT_NODE) texts.push(node.textContent)
+  }
+  const links = [...body.querySelectorAll("a[href^='/']:not([download])")].map((anchor) => anchor.getAttribute("href"))
+  return { text: texts.filter((text) => !/^会$|^(?:Language: )?中文$/.test(text.trim())).join("\n"), links }
+}
+
+/** Follows the links from these pages, and opens one page of each kind. Returns how many it saw, and their faults. */
+async function crawl(page, first) {
+  const kindOf = (address) => address.replace(/[\da-f-]{36}/g, "*").replace(/#.*|\?(?!topic=|tab=).*/, "")
+  const queue = new Map(first.map((address) => [kindOf(address), address]))
+  const faults = []
+  for (const [kind, address] of queue) {
+    await page.goto(address)
+    await page.locator("h1").first().waitFor({ state: "attached" })
+    const { text, links } = await page.evaluate(readPage)
+    const found = [...chineseIn(text), ...(text.match(MESSAGE_KEY) ?? []), ...(text.match(OF_CONGRESS) ?? [])]
+    faults.push(...[...new Set(found)].map((words) => `${kind}: ${words}`))
+    for (const next of links) if (!NO_PAGE.test(next) && !queue.has(kindOf(next))) queue.set(kindOf(next), next)
+  }
+  return { count: queue.size, faults }
+}
+
+test("no page that the organiser can reach has Chinese or a congress on it", async () => {
+  const page = await signedIn("organiser", "/today", IN_LONDON)
+  await lookAt(page, "en-today")
+  const event = await page.getByRole("link", { name: "Resolve a room conflict" }).getAttribute("href")
+  const underMore = ["start", "meetings", "materials", "readiness", "history"].map((path) => `${event}/${path}`)
+  const { count, faults } = await crawl(page, ["/today", ...underMore])
+  expect(faults).toEqual([])
+  expect(count).toBeGreaterThan(50)
+})
+
+test("an attendee whose browser speaks French gets the organisation's English", async () => {
+  const page = await openPage({ locale: "fr-FR", viewport: PHONE })
+  expect((await crawl(page, [link])).faults).toEqual([])
+  await page.goto(link)
+  await page.getByRole("link", { name: "中文" }).waitFor()
+  await lookAt(page, "en-phone")
+})
+
+test("the organiser resolves the conflict, assigns a task and publishes alone", async () => {
+  const page = await signedIn("organiser", "/today", IN_LONDON)
+  await page.getByRole("link", { name: "Resolve a room conflict" }).click()
+  await seeText(page, "One problem must be resolved")
+  await lookAt(page, "en-overview")
+  await pressButton(page, /^Move it to that/)
+  await seeText(page, "Some changes are not published")
+
+  await page.getByRole("textbox").fill("Tom order the flowers by Friday 5 pm")
+  await page.getByRole("textbox").press("Enter")
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: /Order the flowers.*Tom Reyes.*17:00/ })
+    .waitFor()
+
+  await page.getByRole("link", { name: "Preview and publish" }).click()
+  await page.getByRole("button", { name: "Publish and notify" }).waitFor()
+  await lookAt(page, "en-publish")
+  await page.getByRole("button", { name: "Publish and notify" }).press("Enter")
+  await seeText(page, "Everything is published.")
+})

@@ -1,0 +1,111 @@
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest"
+import { loadAssembly } from "@/lib/cli/demo/assembly/load"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { blocksPublishing } from "@/lib/kernel/severity"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { findCheckTurnedOff } from "@/lib/workflows/publishing/queries/check-turned-off"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { chineseIn } from "@/tests/support/chinese-text"
+import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { act, actAs, get } from "@/tests/support/releases/visitor"
+
+freshDatabase()
+
+let eventId = ""
+let link = ""
+const readEvent = async () => (await eventFor(THE_PROGRAM, eventId)).event
+const meeting = (title) => db().meeting.findFirstOrThrow({ where: { title } })
+
+beforeAll(async () => {
+  // Mails are queued, and nothing here sends them.
+  vi.stubEnv("SMTP_URL", "smtp://localhost:1")
+  link = (await loadAssembly()).delegateLink
+  eventId = (await db().event.findFirstOrThrow({ where: { kind: "event" } })).id
+  await actAs("organiser")
+})
+afterAll(() => vi.unstubAllEnvs())
+
+test("it has delegations, nested meetings, owned tasks, a late change and one conflict, and is loaded once", async () => {
+  expect((await loadAssembly()).delegateLink).toBe(link)
+  expect(await db().group.count()).toBe(4)
+  expect(await db().meeting.count({ where: { parentId: { not: null } } })).toBe(4)
+  expect(await db().seatingPlan.count()).toBe(3)
+  expect(await db().task.count({ where: { ownerId: { not: null } } })).toBe(4)
+  expect(await db().task.count({ where: { ownerId: null } })).toBe(0)
+  expect(await db().lateChange.count()).toBe(1)
+  const { findings } = await findingStream(await readEvent())
+  expect(findings.filter(blocksPublishing).map(({ code }) => code)).toEqual(["room_taken"])
+  expect(findings.map(({ code }) => code)).not.toContain("leaders_in_audience")
+})
+
+test("its mails and calendars have no Chinese", async () => {
+  const mails = await db().outboxMessage.findMany()
+  expect(mails.length).toBeGreaterThan(76)
+  expect(chineseIn(JSON.stringify(mails.map(({ payload }) => payload)))).toEqual([])
+  const calendar = await (await get(`${link}/calendar.ics`)).text()
+  expect(calendar).toContain("Opening plenary")
+  expect(chineseIn(calendar)).toEqual([])
+})
+
+test.each([
+  ...DOCUMENT_KINDS.filter((kind) => !["card-changes", "schedule-picture"].includes(kind)).map(
+    (kind) => `${kind}?format=pdf`,
+  ),
+  ...SHEET_KINDS.map((kind) => `${kind}?format=xlsx`),
+  ...["pdf", "xlsx", "docx"].map((format) => `catering?format=${format}`),
+  ...["breakdown", "assignment", "notebook"].map((paper) => `tasks?paper=${paper}`),
+  "badges?",
+  "handbook?form=pages",
+])("the paper %s has no Chinese, nor has its file's name", async (paper) => {
+  const { id } = await meeting(/table-plan|catering/.test(paper) ? "Annual dinner" : "Opening plenary")
+  const answer = await get(`/api/events/${eventId}/documents/${paper}&meeting=${id}`)
+  const text = await textInFile(Buffer.from(await answer.arrayBuffer()))
+  expect(answer.status, text.slice(0, 200)).toBe(200)
+  // The themes of Office files list fonts for every script.
+  expect(
+    chineseIn(text.replace(/<a:font [^>]*>/g, "") + decodeURIComponent(answer.headers.get("content-disposition"))),
+  ).toEqual([])
+})
+
+describe("its lone organiser", () => {
+  const publish = async (change = {}) =>
+    act("publishDraft", { eventId, draftRevision: (await readEvent()).draftRevision, number: 3, ...change })
+  const setCheck = async (secondCheck) =>
+    act("updateSettings", { eventId, settings: { ...(await readEvent()).settings, secondCheck } })
+
+  test("has published the plan and the late change unchecked, and a colleague is asked to check neither", async () => {
+    expect(await db().planVersion.findMany({ select: { status: true, checkerName: true } })).toEqual(
+      Array(2).fill({ status: "PUBLISHED", checkerName: null }),
+    )
+    const records = await db().auditEntry.findMany({ where: { action: "version.publish" } })
+    expect(records.map(({ after }) => after.unchecked)).toEqual([true, true])
+    const colleague = { kind: "user", id: "colleague", name: "Sam", role: "ADMINISTRATOR" }
+    expect((await waitingFor(colleague, clock.now())).filter(({ code }) => code.endsWith("_to_check"))).toEqual([])
+  })
+
+  test("publishes once, only what was previewed, without a conflict, and while the check is off", async () => {
+    await expect(publish()).rejects.toThrow("not_ready")
+    const { draftRevision } = await readEvent()
+    const { id: meetingId, revision, startsAt, endsAt } = await meeting("Finance committee")
+    const { id: roomId } = await db().room.findFirstOrThrow({ where: { name: "Library" } })
+    await act("moveMeetings", {
+      eventId,
+      moves: [{ meetingId, revision, from: startsAt / 60_000, to: endsAt / 60_000, roomId }],
+    })
+    await expect(publish({ draftRevision })).rejects.toThrow("draft_changed")
+
+    await setCheck(true)
+    await expect(publish()).rejects.toThrow("check_comes_first")
+    expect(await findCheckTurnedOff(eventId)).toBeNull()
+    await setCheck(false)
+    expect(await findCheckTurnedOff(eventId)).toMatchObject({ actorName: "Helen Carter" })
+
+    expect(await publish()).toMatchObject({ number: 3, affected: 3 })
+    await expect(publish()).rejects.toThrow("already_published")
+  })
+})
