@@ -171,6 +171,7 @@ test("the preview shows the draft and then the published version, and opens no l
   })
   await publish()
   await db().meeting.update({ where: { id: coins.id }, data: { title: "Unpublished" } })
+  await db().user.update({ where: { id: organiser.id }, data: { mustChangePassword: false } })
   const { id: sessionId } = await db().session.create({ data: { userId: organiser.id } })
   jar.set(SESSION_COOKIE, await makeSessionToken({ userId: organiser.id, sessionId, since: nowSeconds() }))
   const page = renderToStaticMarkup(
