@@ -7,7 +7,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { officialClock, officialDay } from "@/lib/kernel/official/dates"
 import type { PaperGap } from "@/lib/kernel/official/gaps"
 import { dayAfter, daysBetween, isWeekend } from "@/lib/kernel/when/days"
-import { dayLabel, dayOf, shortDay } from "@/lib/kernel/zoned"
+import { dayLabel, dayOf, shortDay, type Zone } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { DUTY_ROLES } from "../schema"
@@ -41,10 +41,10 @@ type Lines = readonly RosterLine[]
 type Turn = Interval & { readonly holderId?: string | null }
 
 /** The turns of one role, each from the first of its lines. A shift that lasts through several lines is one turn a day. */
-function turnsOf(lines: Lines, role: number): Turn[] {
+function turnsOf(lines: Lines, role: number, zone: Zone): Turn[] {
   const turns = lines.flatMap(({ from, to, shifts, vacant }): Turn[] => {
     const shift = shifts[role]
-    const turn = shift && dailyTurns(shift).find((daily) => daily.to > from)
+    const turn = shift && dailyTurns(shift, zone).find((daily) => daily.to > from)
     return turn ? [{ from, to: turn.to, holderId: shift.holderId }] : vacant[role] ? [{ from, to }] : []
   })
   return turns.filter(({ to }, at) => to !== turns[at - 1]?.to)
@@ -56,7 +56,7 @@ export function dayTable(lines: Lines, holder: (id?: string | null) => string, w
   const dayAt = ({ from }: Interval): string => dayOf(fromMinutes(from), wording.zone)
   const days = groupedBy(lines, dayAt)
   const roles = DUTY_ROLES.map((role, at) => {
-    const byDay = groupedBy(turnsOf(lines, at), dayAt)
+    const byDay = groupedBy(turnsOf(lines, at, wording.zone), dayAt)
     const turns = [...days.keys()].map((day) => byDay.get(day) ?? [])
     const [hours = "", ...others] = new Set(turns.flat().map((turn) => hoursWords(turn, wording)))
     const name = t(`roles.${role}`)

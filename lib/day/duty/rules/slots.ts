@@ -8,8 +8,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
-import type { Zone } from "@/lib/kernel/zoned"
-import { dayLabel, dayOf, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
+import { dayLabel, dayOf, daysLater, instantOf, minuteOfDay, spanLabel, type Zone } from "@/lib/kernel/zoned"
 import type { DutyRole, DutySlot, RosterWish, Shift } from "../schema"
 import { DUTY_ROLES } from "../schema"
 import { dutyGaps } from "./gaps"
@@ -83,11 +82,12 @@ export const monthOfShift = ({ from }: Pick<Interval, "from">, zone: Zone): stri
   dayOf(fromMinutes(from), zone).slice(0, 7)
 
 /** A shift in turns of about a day. */
-export function dailyTurns({ from, to }: Interval): Interval[] {
+export function dailyTurns({ from, to }: Interval, zone: Zone): Interval[] {
+  const startOf = (day: number): number => toMinutes(daysLater(fromMinutes(from), day, zone))
   const length = Math.min(MOST_DAYS, Math.max(1, Math.round((to - from) / DAY)))
   return Array.from({ length }, (_, day) => ({
-    from: from + day * DAY,
-    to: day === length - 1 ? to : from + (day + 1) * DAY,
+    from: startOf(day),
+    to: day === length - 1 ? to : startOf(day + 1),
   }))
 }
 
@@ -95,9 +95,9 @@ export function dailyTurns({ from, to }: Interval): Interval[] {
 export type RosterLine = Interval & { shifts: (Shift | undefined)[]; vacant: boolean[] }
 
 /** The roster as a table: a line from each change of hands to the next. Gaps have lines too, and the time between two rosters has none. */
-export function rosterLines(shifts: readonly Shift[], meetings: readonly Interval[]): RosterLine[] {
+export function rosterLines(shifts: readonly Shift[], meetings: readonly Interval[], zone: Zone): RosterLine[] {
   const gaps = dutyGaps(shifts, meetings)
-  const turns = shifts.flatMap(dailyTurns)
+  const turns = shifts.flatMap((shift) => dailyTurns(shift, zone))
   const starts = new Set(turns.map(({ from }) => from))
   const changes = [...new Set([...turns, ...gaps].flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
   const beginning = groupedBy(shifts, ({ from }) => from)

@@ -53,7 +53,7 @@ export async function printDuty(
   const wording = { ...(await dutyCalendar(event)), t, locale }
   const holiday = dayOff ? holidayAround(dayOff, wording.ownDays) : null
   const dayAt = (minute: number): string => dayOf(fromMinutes(minute), event.zone)
-  const all = rosterLines(facts.shifts, pageData.meetings)
+  const all = rosterLines(facts.shifts, pageData.meetings, event.zone)
   const lines = all.filter((line) =>
     holiday
       ? dayAt(line.to - 1) >= holiday.first && dayAt(line.from) <= holiday.last

@@ -33,7 +33,7 @@ export async function RosterView({ eventId, asked }: Props) {
   const pageData = (await dutyFor(actor, eventId, clock.now())) ?? notFound()
   const t = await getTranslations("duty")
   const { event, facts, now, mayPlan } = pageData
-  const all = rosterLines(facts.shifts, pageData.meetings)
+  const all = rosterLines(facts.shifts, pageData.meetings, event.zone)
   const byMonth = groupedBy(all, (line) => monthOfShift(line, event.zone))
   const months = [...byMonth.keys()]
   const ofOffice = event.kind === "office"

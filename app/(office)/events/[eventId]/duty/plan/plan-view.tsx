@@ -49,7 +49,7 @@ async function Proposal({ pageData, wish }: { pageData: DutyPageData; wish: Rost
   const { put, drop, after, agreed, seen } = proposal.value
   const open = put.filter(({ holderId }) => !holderId).length
   const proposed = new Set(put.map(({ id }) => id))
-  const lines = rosterLines(after.shifts, pageData.meetings)
+  const lines = rosterLines(after.shifts, pageData.meetings, pageData.event.zone)
   const isProposed = (line?: RosterLine): boolean =>
     line?.shifts.some((shift) => proposed.has(shift?.id ?? "")) ?? false
   // A gap that borders on the proposal is shown with it.
