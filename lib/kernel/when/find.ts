@@ -26,14 +26,14 @@ const ENDS_IN_LIMIT = /[前内后]$/
 const ENDS = sticky(WORD_END)
 const LEAD_IN =
   /(?:请|务必|必须|须|需要?|应当?|要|争取|力争|确保)?(?:赶?在|于|(最[迟晚]在?|不[晚迟]于|(?:截[止至](?:时间|日期|到)?|期限|时限|完成时[间限]):? ?))?$/
-const ENGLISH_LEAD_IN = /\b(?:due(?: by| on|:)?|by|before) $/i
+const ENGLISH_LEAD_IN = /\b(?:due(?: by| on|:)?|by|before|(on|at)) $/i
 const PREPOSITION = /(?<![关对由定现放存正属至])[于在]$/
 
 /** The words that lead up to a time (请于, 最迟), from their first place. */
 function leadIn(text: string, at: number, marked: boolean): { at: number; marked: boolean } {
   const before = text.slice(Math.max(0, at - 10), at)
-  const [english] = ENGLISH_LEAD_IN.exec(before) ?? []
-  if (english) return { at: at - english.length, marked: true }
+  const [english, plain] = ENGLISH_LEAD_IN.exec(before) ?? []
+  if (english) return { at: at - english.length, marked: marked || !plain }
   const [words = "", limit] = LEAD_IN.exec(before) ?? []
   if (limit || beginsClause(text, at - words.length)) return { at: at - words.length, marked: marked || Boolean(limit) }
   return { at: marked && PREPOSITION.test(before) ? at - 1 : at, marked }
@@ -91,7 +91,8 @@ export function timesIn(written: string, { anchors = [], people = [], listed = f
     .reduce((rest, name) => rest.replaceAll(name, NAME_MARK.repeat(name.length)), written)
   const { text, places } = plainWithPlaces(masked)
   const given = new Map(anchors.map((anchor) => [{ ...anchor, name: plainWithPlaces(anchor.name).text }, anchor]))
-  const named = [...given.keys()].filter(({ name }) => name !== "" && text.includes(name))
+  const lowerCase = text.toLowerCase()
+  const named = [...given.keys()].filter(({ name }) => name !== "" && lowerCase.includes(name.toLowerCase()))
   named.sort((a, b) => b.name.length - a.name.length)
   const placeOf = ({ at, end }: Place): Place => ({ at: places[at] ?? 0, end: places[end] ?? written.length })
   const asWritten = ({ origin, places: { origin: day, again, time }, ...point }: Point): Point => ({

@@ -1,5 +1,7 @@
 // What keeps a time from being read in part: the words before and behind a phrase that change it, and those that only look like one.
+
 import { type Cursor, matchAt, sticky } from "./cursor"
+import { ENGLISH_PERIOD } from "./english-period"
 import { AFTER, type Anchor, BEFORE, type Place, type Point, phraseAt, WITHIN } from "./phrase"
 import { beginsClause } from "./standing"
 import { NAME_MARK, WORD_END } from "./time-words"
@@ -14,6 +16,8 @@ const VAGUE = sticky(
   [
     "大大+[前后]天|明后[两2]?天|今明[两2]?天|[过这][几两些]天",
     `(?:十?几十?|数)${UNIT}(?=${LIMIT})`,
+    `${ENGLISH_PERIOD} (?:before|after)\\b`,
+    "(?:next|end of(?: the)?) (?:week|month)\\b",
     "[月年]初|[月年]中(?!旬)|[上中下]旬",
     `(?:周|星期|礼拜)[八九]|小年|腊八|冬至|立[春夏秋冬]|初${NUMERAL}{1,2}`,
     `\\d{1,2}(?::\\d\\d(?!\\d)|点\\d*(?=${BEFORE}|${WORD_END}))`,

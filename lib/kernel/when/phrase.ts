@@ -1,5 +1,6 @@
 import { type Cursor, sticky } from "./cursor"
 import { type DayWords, dayWordsAt } from "./day-words"
+import { englishPeriodAt } from "./english-period"
 import type { Period } from "./period"
 import { type TimeWords, timeWordsAt, WORD_END } from "./time-words"
 
@@ -120,7 +121,36 @@ function fromAnchor(cursor: Cursor, anchor: Anchor): Start | null {
   }
 }
 
+const ENGLISH_IN = sticky("(?:with)?in ")
+const ENGLISH_SIDE = sticky(" (?:(before)|after)\\b")
+const ARTICLE = sticky(" (?:the )?")
+const ANY_EVENT = sticky(" (?:the )?(?:event|meeting|conference|session)\\b|(?= ?(?:$|[,;.]))")
+const ENGLISH_EDGE = sticky(" (?:(starts|begins|opens)|ends|closes)\\b")
+
+/** "In 3 days", "2 days before the event", "an hour after the Keynote starts". */
+function englishCountedAt(cursor: Cursor, anchors: readonly Anchor[]): Start | null {
+  const isFromNow = cursor.take(ENGLISH_IN) !== null
+  const period = englishPeriodAt(cursor)
+  if (!period) return null
+  const side = cursor.take(ENGLISH_SIDE)
+  if (!side) return isFromNow ? { origin: null, shift: { sign: 1, period, wholeDay: false } } : null
+  const anchor = cursor.attempt(() => {
+    cursor.take(ARTICLE)
+    const rest = cursor.text.slice(cursor.at).toLowerCase()
+    const found = anchors.find(
+      ({ name }) => rest.startsWith(name.toLowerCase()) && !/\w/.test(rest.charAt(name.length)),
+    )
+    cursor.at += found?.name.length ?? 0
+    return found ?? null
+  })
+  if (!anchor && !cursor.take(ANY_EVENT)) return null
+  const edge = (cursor.take(ENGLISH_EDGE) ?? side)[1] ? "start" : "end"
+  return { origin: { kind: "anchor", anchor, edge }, shift: { sign: side[1] ? -1 : 1, period, wholeDay: false } }
+}
+
 function countedAt(cursor: Cursor, anchors: readonly Anchor[]): Start | null {
+  const english = cursor.attempt(() => englishCountedAt(cursor, anchors))
+  if (english) return english
   for (const anchor of anchors) {
     const found = cursor.text.startsWith(anchor.name, cursor.at) && cursor.attempt(() => fromAnchor(cursor, anchor))
     if (found) return found

@@ -18,7 +18,7 @@ import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { ownTasks, provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText } from "@/lib/session/tasks/rules/task"
+import { dueText, usualProof } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { takeForm } from "../forms/take-form"
@@ -28,6 +28,12 @@ function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDt
   const { limitMb } = TASK_FILE_LIMITS
   const photo = proof === "photo"
   const withFile = proof !== "tick"
+  if (!withFile && usualProof() === "tick")
+    return (
+      <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
+        <Send>{t("tick")}</Send>
+      </PostForm>
+    )
   return (
     <Fold title={t("finish")}>
       <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo={withFile ? "/tasks" : undefined}>

@@ -49,7 +49,10 @@ export async function staffChoices(eventId: string, named: readonly (string | nu
   })
   return {
     nameOf,
-    staff: people.filter(({ category }) => !staffOnly || category === "STAFF").map(choice),
+    staff: [
+      ...people.filter(({ category }) => category === "STAFF"),
+      ...people.filter(({ category }) => !staffOnly && category !== "STAFF"),
+    ].map(choice),
     leaders: people.map(choice),
   }
 }

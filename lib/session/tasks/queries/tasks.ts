@@ -120,6 +120,9 @@ export async function placesWithTasks(actor: UserActor) {
   })
 }
 
+export const hasTasks = async (participationId: string): Promise<boolean> =>
+  (await db().participation.count({ where: { id: participationId, OR: WITH_TASKS } })) > 0
+
 /** The tasks that somebody owns, helps with or stands by for. Callers check permissions. */
 export const ownTasks = async (eventId: string, participationId: string): Promise<TaskDto[]> =>
   (await taskPageData(eventId)).tasks.filter((task) => worksOn(task, participationId))

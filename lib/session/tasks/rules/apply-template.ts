@@ -3,7 +3,8 @@ import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/ti
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { beginsTogether, isMeetingKind, isPlenary, usualWord } from "@/lib/core/meetings/schema/kinds"
 import type { OfficeSettings } from "@/lib/core/office/schema"
-import { enumerated } from "@/lib/kernel/listed"
+import { listed, withRemark } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { phraseOf } from "@/lib/kernel/when/find"
@@ -11,7 +12,7 @@ import type { TaskRecord } from "../schema"
 import { isOverdue } from "./key-tasks"
 import { meetingsNamedBy } from "./line-deadline"
 import { blankTask } from "./task"
-import type { TemplateItem } from "./template-table"
+import { type TemplateItem, templateWords } from "./template-table"
 import { type Deadline, deadlinesOf } from "./written-deadline"
 
 type Ground = {
@@ -24,6 +25,11 @@ type Ground = {
   readonly existing: readonly TaskRecord[]
   readonly now: Date
   readonly makeId: () => string
+}
+
+function scopeName(scope: string): string {
+  if (scope === "meeting") return templateWords().meeting
+  return officeLocale() === "en" && isMeetingKind(scope) ? scope.toLowerCase().replaceAll("_", " ") : usualWord(scope)
 }
 
 function meetingsOfScope(scope: string, { meetings, only, kindNames = {} }: Ground): (MeetingPlan | null)[] {
@@ -75,9 +81,7 @@ export function tasksOfTemplate(
       (scope, at) => found[at]?.length === 0 && !(isMeetingKind(scope) && found.flat().length > 0),
     )
     if (lacking.length > 0 && !context.only)
-      unused.add(
-        `${item.title}（${enumerated(lacking.map((scope) => (scope === "meeting" ? "会议" : usualWord(scope))))}）`,
-      )
+      unused.add(withRemark(item.title, listed(lacking.map(scopeName), officeLocale()), officeLocale()))
     const deadlineFor = deadlineOf(item, anchors, context)
     for (const meeting of found.flat()) {
       const meetingId = meeting?.id ?? null

@@ -1,10 +1,12 @@
 import type { LeadContext, LeadTime } from "@/lib/core/events/rules/lead-time"
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CountStep } from "@/lib/core/office/schema/period"
 import { pick } from "@/lib/kernel/pick"
 import type { TaskRecord } from "../schema"
-import { AREA_WORDS, areaOfTitle } from "./area-words"
+import { areaOfTitle, areasCalled } from "./area-words"
 import { deadlinesOfTime, timesOfLine } from "./line-deadline"
+import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
 
 type Ground = {
   readonly now: Date
@@ -47,7 +49,9 @@ const plainSigns = (line: string): string =>
 function meetingsCalled(words: string, context: Ground): string[] {
   const meetings = context.meetings.filter(({ cancelled }) => !cancelled)
   const exact = meetings.filter(({ title }) => title === words)
-  return (exact.length > 0 ? exact : meetings.filter(({ title }) => title.includes(words))).map(({ id }) => id)
+  return (
+    exact.length > 0 ? exact : meetings.filter(({ title }) => title.toLowerCase().includes(words.toLowerCase()))
+  ).map(({ id }) => id)
 }
 
 /** The staff whose names stand in a line, each as it is written there. */
@@ -94,6 +98,27 @@ function takeHelpers(line: string, context: Ground): { line: string; ids: string
 /** Stands where a time was taken out: it parts names from other words, and leaves no gap in the title. */
 const CUT = "\n"
 
+function readChinesePeople(text: string, context: Ground, choose: ChooseOwner): LinePeople {
+  const joined = takeHelpers(text, context)
+  let { line } = joined
+  const named = staffIn(line, context)
+  const doers = named.filter(({ alone }) => alone)
+  const ownerId = choose(doers.length > 0 ? doers.map(({ id }) => id) : [...named.map(({ id }) => id), ""])
+  const once = doers.filter(({ name }) => doers.filter((other) => other.name === name).length === 1)
+  for (const { name } of doers.filter((doer) => once.includes(doer) || !ownerId || doer.id === ownerId))
+    line = line.replace(name, " ")
+  const title = line
+    .replace(/^\s*[请由让]\s/, "")
+    .replace(/^[\s、,，]*(?:负责(?!人))?|(?<![\s、,，])[\s、,，]+$/g, "")
+    .replaceAll(CUT, "")
+    .replace(/\s+/g, " ")
+    .trim()
+  const helperIds = ownerId
+    ? [...new Set([...joined.ids, ...once.map(({ id }) => id)])].filter((id) => id !== ownerId)
+    : []
+  return { title, ownerId, helperIds }
+}
+
 /**
  * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
  * takes the answers in `chosen`.
@@ -122,14 +147,10 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
     "meeting",
     take(/(?<![\w.])@([^\s@#!]+)/g).flatMap((words) => known(words, meetingsCalled(words, context))),
   )
-  const [area] = take(/(?<!\d)#([^\s@#!]+)/g).flatMap((words) =>
-    known(
-      words,
-      Object.entries(AREA_WORDS).filter(([name]) => name.includes(words)),
-    ),
-  )
+  const [area] = take(/(?<!\d)#([^\s@#!]+)/g).flatMap((words) => known(words, areasCalled(words)))
   const urgent = take(/(!+|(?<!\S)紧急(?!\S))/g).length > 0
-  const people = staffWritten(line, context).map(({ name }) => name)
+  const isChinese = !isAlphabetic(line)
+  const people = isChinese ? staffWritten(line, context).map(({ name }) => name) : fullNamesIn(line, context.staff)
   const { times, sure, unread } = timesOfLine(line, context.meetings, people)
   const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
   const given = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
@@ -147,23 +168,10 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
   const cut = (due ?? (sure ? deadlines[0] : undefined))?.time.places ?? []
   for (const { at, end } of [...cut].sort((a, b) => b.at - a.at)) line = line.slice(0, at) + CUT + line.slice(end)
 
-  const joined = takeHelpers(line, context)
-  line = joined.line
-  const named = staffIn(line, context)
-  const doers = named.filter(({ alone }) => alone)
-  const ownerId = settle("owner", doers.length > 0 ? doers.map(({ id }) => id) : [...named.map(({ id }) => id), ""])
-  const once = doers.filter(({ name }) => doers.filter((other) => other.name === name).length === 1)
-  for (const { name } of doers.filter((doer) => once.includes(doer) || !ownerId || doer.id === ownerId))
-    line = line.replace(name, " ")
-  const title = line
-    .replace(/^\s*[请由让]\s/, "")
-    .replace(/^[\s、,，]*(?:负责(?!人))?|(?<![\s、,，])[\s、,，]+$/g, "")
-    .replaceAll(CUT, "")
-    .replace(/\s+/g, " ")
-    .trim()
-  const helperIds = ownerId
-    ? [...new Set([...joined.ids, ...once.map(({ id }) => id)])].filter((id) => id !== ownerId)
-    : []
+  const choose: ChooseOwner = (ids) => settle("owner", ids)
+  const { title, ownerId, helperIds } = isChinese
+    ? readChinesePeople(line, context, choose)
+    : readEnglishPeople(line, context.staff, choose)
   return {
     questions,
     unknown: [...unknown, ...unreadTimes],
@@ -179,7 +187,7 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
       ownerId,
       helperIds,
       priority: urgent ? 1 : 2,
-      area: area?.[1] ?? areaOfTitle(title),
+      area: area ?? areaOfTitle(title),
     },
   }
 }

@@ -1,4 +1,5 @@
 import type { Locale } from "@/lib/kernel/locale"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
 import type { AreaLeadRow, TaskKind, TaskRecord } from "../schema"
@@ -33,6 +34,9 @@ export const KEY_TASK_AREAS = {
   OTHER: "logistics",
 } as const
 
+/** A congress office asks for a written result. Elsewhere one press finishes a task. */
+export const usualProof = (): TaskRecord["proof"] => (isCongressOffice() ? "words" : "tick")
+
 /** A task that nobody has yet. */
 export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => ({
   id,
@@ -42,7 +46,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
   standard: "",
   meetingId: null,
   stage: "before",
-  proof: "words",
+  proof: usualProof(),
   ownerId: null,
   backupId: null,
   leaderId: null,

@@ -7,10 +7,9 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Columns, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { isSame } from "@/lib/kernel/same"
-import { AREA_WORDS, areaOfTitle } from "./area-words"
-import { itemOf, leadOfCell, MOST_ITEMS, TEMPLATE_COLUMNS, templateItems } from "./template-table"
+import { AREA_WORDS, areaOfTitle, areaOfWord, wordOfArea } from "./area-words"
+import { itemOf, leadOfCell, MOST_ITEMS, TEMPLATE_COLUMNS, templateItems, templateWords } from "./template-table"
 
-const areaIn = (text: string) => (Object.hasOwn(AREA_WORDS, text) ? AREA_WORDS[text] : undefined)
 const isDue = (text: string): boolean => leadOfCell(text) !== null
 
 const columns = {
@@ -22,9 +21,9 @@ const columns = {
     kind: {
       ...choice(
         { values: Object.values(AREA_WORDS), words: "tasks.areas", label: "tasks.template.fields.area" },
-        areaIn,
+        areaOfWord,
       ),
-      names: (text: string) => areaIn(text) !== undefined,
+      names: (text: string) => areaOfWord(text) !== undefined,
     },
     above: true,
   },
@@ -62,15 +61,14 @@ export type TemplateTable = { readonly rows: string[][]; readonly keptColumns: K
 
 /** The fields in the order of TEMPLATE_COLUMNS. */
 const STORED = ["id", "applies", "area", "title", "standard", "due", "after", "proof", "priority"] as const
-const AREA_NAMES = new Map(Object.entries(AREA_WORDS).map(([word, area]) => [area, word]))
 
 /** A row without them is for the whole event, and has the area that its words suggest. */
 function cellsOf(row: Row, id: string): string[] {
   for (const field of ["applies", "area"] as const) row.need(field, { orNone: true })
-  const { applies = "活动", title = "", area = areaOfTitle(title) } = row.values
+  const { applies = templateWords().event, title = "", area = areaOfTitle(title) } = row.values
   if (!row.values.applies) row.show("applies", [applies])
   row.show("area", [{ word: `tasks.areas.${area}` }])
-  const cells = { ...row.values, id, applies, area: AREA_NAMES.get(area), due: row.need("due") }
+  const cells = { ...row.values, id, applies, area: wordOfArea(area), due: row.need("due") }
   return STORED.map((field) => cells[field] ?? "")
 }
 

@@ -1,16 +1,31 @@
 import { meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { isMeetingKind, kindFromWords } from "@/lib/core/meetings/schema/kinds"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { phraseOf } from "@/lib/kernel/when/find"
 import { minutesMeant } from "@/lib/kernel/when/meaning"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { TaskKind, TaskRecord } from "../schema"
-import { AREA_WORDS } from "./area-words"
+import { areaOfWord } from "./area-words"
 import { circleAmong } from "./dependencies"
+import { usualProof } from "./task"
 import { leadOfPhrase, stageOf } from "./written-deadline"
 
 /** The columns of a template, as an office keeps it in a workbook (docs/tasks.md). */
 export const TEMPLATE_COLUMNS = ["编号", "适用", "板块", "任务", "标准", "期限", "前置", "凭据", "优先级"] as const
+
+const TEMPLATE_WORDS = {
+  "zh-CN": { columns: TEMPLATE_COLUMNS, event: "活动", meeting: "会议" },
+  en: {
+    columns: ["Number", "Applies to", "Area", "Task", "Standard", "Deadline", "After", "Proof", "Priority"],
+    event: "Event",
+    meeting: "Each meeting",
+  },
+} as const
+
+/** The headings and scopes of a template in the office's language. Both languages are read. */
+export const templateWords = (): { columns: readonly string[]; event: string; meeting: string } =>
+  TEMPLATE_WORDS[officeLocale()]
 
 export type TemplateItem = Pick<
   TaskRecord,
@@ -33,23 +48,42 @@ export type TemplateItem = Pick<
 }
 
 const PROOFS: Readonly<Record<string, TaskRecord["proof"]>> = {
-  "": "words",
   文字: "words",
   勾选: "tick",
   数字: "number",
   照片: "photo",
+  text: "words",
+  words: "words",
+  tick: "tick",
+  number: "number",
+  photo: "photo",
 }
-const PRIORITIES: Readonly<Record<string, number>> = { 紧急: 1, "": 2, 一般: 2, 可缓: 3, 1: 1, 2: 2, 3: 3 }
+const PRIORITIES: Readonly<Record<string, number>> = {
+  紧急: 1,
+  "": 2,
+  一般: 2,
+  可缓: 3,
+  urgent: 1,
+  high: 1,
+  normal: 2,
+  low: 3,
+  1: 1,
+  2: 2,
+  3: 3,
+}
 const KEY_TITLES: Readonly<Record<string, TaskKind>> = {
   会议通知: "NOTICE",
   材料分发: "MATERIALS",
   桌牌摆放: "NAME_CARDS",
+  "meeting notice": "NOTICE",
+  papers: "MATERIALS",
+  "name cards": "NAME_CARDS",
 }
 const wordIn = <T>(words: Readonly<Record<string, T>>, word: string): T | undefined =>
-  Object.hasOwn(words, word) ? words[word] : undefined
+  Object.hasOwn(words, word.toLowerCase()) ? words[word.toLowerCase()] : undefined
 
-const ONCE = /^(?:(?:整个|本次)(?:活动|会议|大会)|活动|大会|全程|一次)$/
-const EACH = /^(?:每一?[次个场]|各[次个场]?|所有|全部|历次)的?/
+const ONCE = /^(?:(?:整个|本次)(?:活动|会议|大会)|活动|大会|全程|一次|(?:the )?(?:whole )?event|once)$/i
+const EACH = /^(?:每一?[次个场]|各[次个场]?|所有|全部|历次|each |every |all )的?/i
 
 /** What a row is for: 活动, 每次会议, 全体会议、主席团会议. Words that are no usual kind are taken for one of the office's own. */
 const scopesOf = (cell: string): string[] =>
@@ -60,7 +94,7 @@ const scopesOf = (cell: string): string[] =>
     .map((words) => {
       const kind = words.replace(EACH, "")
       if (ONCE.test(words)) return "event"
-      if (kind === "会议" || kind === "") return "meeting"
+      if (/^(?:会议|meetings?|sessions?)?$/i.test(kind)) return "meeting"
       return isMeetingKind(kindFromWords(kind)) ? kindFromWords(kind) : words
     })
 
@@ -93,8 +127,8 @@ export function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_
     proofWord = "",
     priorityWord = "",
   ] = row
-  const area = wordIn(AREA_WORDS, areaWord)
-  const proof = wordIn(PROOFS, proofWord) ?? byAnswer<TaskRecord["proof"]>(proofWord, "words", "tick")
+  const area = areaOfWord(areaWord)
+  const proof = wordIn(PROOFS, proofWord || usualProof()) ?? byAnswer<TaskRecord["proof"]>(proofWord, "words", "tick")
   const priority = wordIn(PRIORITIES, priorityWord) ?? byAnswer(priorityWord, 1, 2)
   const afterIds = after.split(/[\s,，、]+/).filter(Boolean)
   if (id === "") return "编号"
@@ -133,7 +167,10 @@ export function templateItems(rows: readonly (readonly string[])[]): { items: Te
     else
       notes.push({
         key: "template.unreadable",
-        values: { row: `${row[0]} ${row[3]?.slice(0, 30)}`.trim(), column: typeof item === "string" ? item : "编号" },
+        values: {
+          row: `${row[0]} ${row[3]?.slice(0, 30)}`.trim(),
+          column: templateWords().columns[typeof item === "string" ? TEMPLATE_COLUMNS.indexOf(item) : 0] ?? "",
+        },
       })
   }
   const all = [...items.values()]

@@ -14,7 +14,7 @@ import { tasksFor } from "../queries/tasks"
 import { taskTemplates } from "../queries/templates"
 import { assignmentBlocks, breakdownBlocks, notebookBlocks } from "../rules/papers"
 import { peopleOfTask } from "../rules/task"
-import { TEMPLATE_COLUMNS } from "../rules/template-table"
+import { TEMPLATE_COLUMNS, templateWords } from "../rules/template-table"
 import type { taskPaperInput } from "../schema"
 
 /** The papers of tasks, and a template as a workbook to edit. Refusals: no_such_event, nothing_to_print. */
@@ -33,9 +33,9 @@ export async function printTasks(
     const kept = mayCreateEvent(actor) ? keptForExport(records) : []
     const table = reportTable(
       "",
-      [...TEMPLATE_COLUMNS, ...kept.map(({ header }) => header)].map((name) => [
+      [...templateWords().columns, ...kept.map(({ header }) => header)].map((name, at) => [
         name,
-        name === "任务" || name === "标准" ? 22 : 8,
+        TEMPLATE_COLUMNS[at] === "任务" || TEMPLATE_COLUMNS[at] === "标准" ? 22 : 8,
       ]),
       records.map((record) => [
         ...TEMPLATE_COLUMNS.map((_, at) => record.cells[at] ?? ""),
