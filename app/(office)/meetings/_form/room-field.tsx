@@ -10,8 +10,8 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { timeOf } from "@/lib/kernel/zoned"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
 import { addRoomAction } from "../actions"
@@ -44,7 +44,7 @@ function Offers({ choices: { rooms, zone }, roomId, preview, change }: Props) {
     <Callout tone="amber" title={title}>
       <div className="mt-1 flex flex-wrap gap-2">
         {preview.offers.map(({ roomId: id, from, to }) => {
-          const times = { from: timeOf(fromMinutes(from), zone), to: timeOf(fromMinutes(to), zone) }
+          const times = { from: formTime(fromMinutes(from), zone), to: formTime(fromMinutes(to), zone) }
           return (
             <Button key={`${id} ${from}`} size="sm" onClick={() => change(id === roomId ? times : { roomId: id })}>
               {id === roomId
@@ -123,7 +123,7 @@ export function RoomField(props: Props) {
             maxLength={60}
             defaultValue={choices.rooms[0]?.venueName ?? t("ownVenue")}
           />
-          <SelectField name="layout" label={t("layout")} defaultValue="回形">
+          <SelectField name="layout" label={t("layout")} defaultValue={defaultHallNames().layouts[2]}>
             {defaultHallNames().layouts.map((layout) => (
               <option key={layout}>{layout}</option>
             ))}

@@ -1,5 +1,6 @@
 import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 
@@ -13,6 +14,7 @@ export function meetingLines(
   if (!beginsTogether(meeting.kind)) return []
   const t = wordsFor(locale, "runSheet.onPage")
   const written = sheets.some(({ meetingId }) => meetingId === meeting.id)
+  if (!written && !isInChina()) return []
   const live = { label: t("live"), href: `/live/${event.id}/${meeting.id}` }
   const sheet = { label: t(written ? "open" : "write"), href: `/events/${event.id}/run-sheets/${meeting.id}` }
   const running = phase !== "notBegun" && phase !== "closed"

@@ -15,6 +15,7 @@ import { opinionsOf } from "@/lib/follow-up/minutes/queries/opinions"
 import { minutesFilePath, minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -57,7 +58,7 @@ async function notices({ actor, event, membership, meeting, phase, locale }: Pap
       }
     },
   )
-  const mayDraft = maySendNotices(actor, membership) && !meeting.cancelled && phase !== "closed"
+  const mayDraft = isInChina() && maySendNotices(actor, membership) && !meeting.cancelled && phase !== "closed"
   return mayDraft && papers.length === 0 ? [{ label: t("notice"), isToDraft: true }] : papers
 }
 
@@ -97,7 +98,7 @@ async function materialList({ event, meeting, locale }: PapersInput): Promise<Me
 }
 
 async function scripts({ actor, event, meeting, locale }: PapersInput): Promise<MeetingPaper[]> {
-  if (!mayReadTasks(actor) || !beginsTogether(meeting.kind)) return []
+  if (!isInChina() || !mayReadTasks(actor) || !beginsTogether(meeting.kind)) return []
   const t = wordsFor(locale, "live")
   const page = `/events/${event.id}/run-sheets/${meeting.id}`
   if ((await db().runSheet.count({ where: { meetingId: meeting.id } })) === 0)
@@ -153,7 +154,7 @@ async function registerPapers({ actor, event, meeting, locale }: PapersInput): P
 }
 
 async function minutesPapers({ actor, meeting, locale, now }: PapersInput): Promise<MeetingPaper[]> {
-  if (!beginsTogether(meeting.kind)) return []
+  if (!isInChina() || !beginsTogether(meeting.kind)) return []
   const t = wordsFor(locale, "meetingPage.papers")
   const page = minutesPath(meeting.id)
   const isBegun = (await db().minutes.count({ where: { meetingId: meeting.id } })) > 0

@@ -64,9 +64,9 @@ export async function nextTitleOf({ id: bodyId, name, term }: BodyHead, lastTitl
   const number = await nextNumberOf(db(), bodyId)
   if (lastTitle) return withOrdinal(lastTitle, number)
   const t = wordsFor(officeLocale(), "smallMeetings")
-  return t(name.endsWith("会议") ? "series.titleOfMeeting" : "series.titleOfBody", {
+  return t(/(?:会议|meeting)$/i.test(name) ? "series.titleOfMeeting" : "series.titleOfBody", {
     body: withTerm(name, term),
-    number: chineseNumber(number),
+    number: officeLocale() === "en" ? String(number) : chineseNumber(number),
   })
 }
 

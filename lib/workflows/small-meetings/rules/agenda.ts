@@ -1,4 +1,6 @@
 import { isOfficeOnly } from "@/lib/core/meetings/rules/calling"
+import { withRemark } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { withoutNumber } from "@/lib/kernel/official/typed-list"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { LONGEST_AGENDA_ITEM, MOST_AGENDA_ITEMS } from "../schema"
@@ -9,8 +11,11 @@ const LABELLED = /[（(，,\s](?:(?:报告|汇报|说明|发言|传达)人|[Ss]p
 /** A bracket without a label counts only after something that is delivered: 任命事项（副县长） names no speaker. */
 const BRACKETED = /(?<=(?:报告|汇报|说明|讲话|发言|致辞)》?\s?)[（(]([^（()）]{1,40})[)）][。；;]?$/u
 
+const SPEAKER_LABEL = { "zh-CN": "报告人：", en: "Speaker: " } as const
+
 /** An item as the form shows it. */
-export const agendaLine = ({ title, speaker }: Item): string => (speaker ? `${title}（报告人：${speaker}）` : title)
+export const agendaLine = ({ title, speaker }: Item): string =>
+  withRemark(title, speaker && SPEAKER_LABEL[officeLocale()] + speaker, officeLocale())
 
 function itemOfLine(line: string, names: readonly string[]): Item {
   const bracket = BRACKETED.exec(line)

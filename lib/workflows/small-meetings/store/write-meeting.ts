@@ -9,6 +9,7 @@ import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayDecide } from "@/lib/schedule/bookings/policy"
@@ -71,7 +72,7 @@ async function meetingFields(
 ) {
   const chair = chairAmong(people, form.chair)
   const chairId = chair && ids.get(chair.key)
-  const scopeText = "全体与会人员"
+  const scopeText = { "zh-CN": "全体与会人员", en: "Everyone" }[officeLocale()]
   const isNamedOnce =
     chair && (await tx.participation.count({ where: { eventId, person: { name: chair.name } } })) === 1
   const others = before

@@ -4,6 +4,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { maySendNotices } from "@/lib/core/notices/policy"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 
 const PAGES = {
@@ -30,7 +31,7 @@ export async function NoticeTabs({ access: { event, membership }, here }: { acce
   const pages: Page[] = [
     "receipts",
     "outlook",
-    "letters",
+    ...(isInChina() || here === "letters" ? (["letters"] as const) : []),
     ...(maySendNotices(actor, membership) ? (["units", "calls", "deliveries", "settings"] as const) : []),
   ]
   return (

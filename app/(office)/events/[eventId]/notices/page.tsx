@@ -28,6 +28,7 @@ import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-vie
 import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { requestsForDesk } from "@/lib/workflows/late-change/queries/requests"
@@ -148,7 +149,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
                 {board.maySend && reminder.count > 0 ? (
                   <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
                 ) : null}
-                {board.maySend ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
+                {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
                 {phones ? (
                   <a href={`${base}/phone-list${ofNotice}`} download className={buttonClass("plain", "sm")}>
                     {t("export")}

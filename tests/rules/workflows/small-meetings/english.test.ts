@@ -1,0 +1,20 @@
+import { expect, test } from "vitest"
+import { agendaItems, agendaLine } from "@/lib/workflows/small-meetings/rules/agenda"
+import { ordinalOf, withOrdinal } from "@/lib/workflows/small-meetings/rules/series"
+import { LONDON, pretendProfile } from "@/tests/support/office-profile"
+
+test.each([
+  ["20th Board meeting", 20, "21st Board meeting"],
+  ["Board meeting No. 4", 4, "Board meeting No. 21"],
+  ["Annual meeting 2027", null, "Annual meeting 2027"],
+  ["9th March meeting", null, "9th March meeting"],
+])("%s has the number %s", (title, number, renumbered) => {
+  expect([ordinalOf(title), withOrdinal(title, 21)]).toEqual([number, renumbered])
+})
+
+test("an English agenda line keeps its speaker", () => {
+  pretendProfile(LONDON)
+  const item = { title: "Budget", speaker: "Ann Lee" }
+  expect(agendaLine(item)).toBe("Budget (Speaker: Ann Lee)")
+  expect(agendaItems(agendaLine(item), [], [])).toMatchObject({ value: [item] })
+})
