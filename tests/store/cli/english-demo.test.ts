@@ -59,7 +59,7 @@ test.each([
   ...SHEET_KINDS.map((kind) => `${kind}?format=xlsx`),
   ...["pdf", "xlsx", "docx"].map((format) => `catering?format=${format}`),
   ...["breakdown", "assignment", "notebook"].map((paper) => `tasks?paper=${paper}`),
-  "badges?",
+  "attendance?paper=badges",
   "handbook?form=pages",
 ])("the paper %s has no Chinese, nor has its file's name", async (paper) => {
   const { id } = await meeting(/table-plan|catering/.test(paper) ? "Annual dinner" : "Opening plenary")
