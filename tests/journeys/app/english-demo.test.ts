@@ -101,4 +101,9 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await lookAt(page, "en-publish")
   await page.getByRole("button", { name: "Publish and notify" }).press("Enter")
   await seeText(page, "Everything is published.")
+
+  await page.getByRole("link", { name: "Seating", exact: true }).click()
+  await page.getByRole("link", { name: "Opening plenary" }).first().click()
+  await page.getByRole("heading", { level: 1, name: "Opening plenary" }).waitFor()
+  await lookAt(page, "en-seating")
 })

@@ -8,6 +8,7 @@ const read = (page: string): string => readFileSync(path.join(root, page), "utf8
 const docs = readdirSync(path.join(root, "docs"), { recursive: true, encoding: "utf8" })
 const PAGES = [
   "README.md",
+  "README.zh-CN.md",
   "CONTRIBUTING.md",
   "SECURITY.md",
   "tests/README.md",
