@@ -1,4 +1,4 @@
-/** The manual is written in this language. Readers of any other are told so. */
+/** The full manual is written in this language. Readers of any other get the shorter English help. */
 export const MANUAL_LANGUAGE = "zh-CN"
 
 /** The pages of the clerk's manual, one for each job: `docs/manual/<name>.md`. */
@@ -57,3 +57,18 @@ export type ManualPage = (typeof MANUAL_PAGES)[number]
 
 /** The page of this name. Only what it returns may become part of a file's path. */
 export const manualPageNamed = (name: string): ManualPage | undefined => MANUAL_PAGES.find((page) => page === name)
+
+/** The pages of the English help, `docs/manual/en/<name>.md`, each with the pages of the full manual that it stands in for. */
+const ENGLISH_PAGES = [
+  { name: "getting-started", covers: ["first-steps", "today", "start", "people"] },
+  { name: "meetings", covers: ["small-meeting", "next-meeting", "meeting-page", "schedule"] },
+  { name: "conflicts", covers: [] },
+  { name: "seating", covers: ["seats", "printing", "rank"] },
+  { name: "notices", covers: ["untold", "late-change"] },
+  { name: "tasks", covers: [] },
+] as const satisfies readonly { name: string; covers: readonly ManualPage[] }[]
+export type EnglishPage = (typeof ENGLISH_PAGES)[number]["name"]
+
+/** The English page that has this name, or stands in for the page of this name. */
+export const englishPageFor = (wanted: string): EnglishPage | undefined =>
+  ENGLISH_PAGES.find(({ name, covers }) => new Set<string>([name, ...covers]).has(wanted))?.name

@@ -5,6 +5,7 @@ import { type FormEvent, useRef, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { requestSignIn, type SignInResult } from "../sign-in-request"
 import { CodeField } from "./code-field"
 
@@ -72,7 +73,7 @@ export function SignInForm({ next }: { next: string }) {
             {t("code.back")}
           </Button>
         ) : (
-          <p className="m-0 text-[13px] text-ink-2">{t("signIn.lockHint")}</p>
+          <p className="m-0 text-[13px] text-ink-2">{t("signIn.lockHint", { assembly: usualEventType() })}</p>
         )}
         <noscript>
           <p className="m-0 text-[14px] text-seal">{t("signIn.noScript")}</p>

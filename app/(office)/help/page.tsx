@@ -7,7 +7,7 @@ export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("shell"))("help") }
 }
 
-export default async function HelpPage() {
+export default async function HelpPage({ searchParams }: { searchParams: Promise<{ lang?: string }> }) {
   await requireActor()
-  return <ManualText />
+  return <ManualText lang={(await searchParams).lang} />
 }

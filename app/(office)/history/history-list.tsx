@@ -6,6 +6,7 @@ import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { stepText } from "@/lib/core/undo-steps/rules/words"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageWith } from "@/lib/kernel/sentence"
@@ -23,7 +24,10 @@ async function wordsOf(entry: HistoryEntry, zone: string, locale: Locale): Promi
   }
   if (entry.kind === "arrangement") return (await getTranslations("undo"))("arranged", { count: entry.meetings })
   const t = await getTranslations("lateChange")
-  return t("record.title", { name: entry.subject, what: messageWith(t, `whats.${entry.what}` as "whats.leave", {}) })
+  return t("record.title", {
+    name: entry.subject,
+    what: messageWith(t, `whats.${entry.what}` as "whats.leave", { assembly: usualEventType() }),
+  })
 }
 
 /** The changes of an event or of the office, each with its way back. */

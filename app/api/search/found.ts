@@ -59,14 +59,14 @@ export async function foundLinks(
     ...officePagesOf(actor, off).map((key) => page(key, t(`nav.${key}`), "page", OFFICE_PAGES[key].path)),
   ]
   const happened = access && mayRunEvent(actor, access.membership) ? happenedIn(q) : null
-  if (happened) {
+  if (access && happened) {
     const { name, what } = happened
     const desk = wordsFor(locale, "lateChange")
     return (await searchFor(actor, eventId, name, locale))
       .filter((hit) => hit.kind === "person")
       .map(({ key, text, aside }) => ({
         key,
-        text: desk("record.title", { name: text, what: desk(`whats.${what}`) }),
+        text: desk("record.title", { name: text, what: desk(`whats.${what}`, { assembly: assemblyOf(access.event) }) }),
         aside,
         href: `${base}/change?${new URLSearchParams({ what, who: key })}`,
       }))

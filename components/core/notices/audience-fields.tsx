@@ -3,9 +3,11 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { useAssembly } from "@/components/core/events/assembly"
 import { CheckField } from "@/components/ui/field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import type { Audience } from "@/lib/core/notices/schema"
+import { categoryLabel } from "@/lib/core/people/rules/categories"
 
 type Props = { choices: AudienceChoices; audience: Audience; onChange: (audience: Audience) => void }
 
@@ -15,6 +17,7 @@ const toggled = <T,>(list: readonly T[], item: T, on: boolean): T[] =>
 /** The recipients of a notice: everybody who matches at least one choice, and single people by name. */
 export function AudienceFields({ choices, audience, onChange }: Props) {
   const t = useTranslations("notices")
+  const assembly = useAssembly()
   const people = useTranslations("people")
   const set = (part: Partial<Audience>) => onChange({ ...audience, ...part })
   const everybody = (
@@ -32,13 +35,13 @@ export function AudienceFields({ choices, audience, onChange }: Props) {
         {choices.categories.map(({ category, count }) => (
           <CheckField
             key={category}
-            label={`${people(`category.${category}`)} ${count}`}
+            label={`${categoryLabel(category, assembly, people)} ${count}`}
             checked={audience.categories.includes(category)}
             onChange={(event) => set({ categories: toggled(audience.categories, category, event.target.checked) })}
           />
         ))}
       </Choice>
-      <Choice title={t("new.groups")}>
+      <Choice title={t("new.groups", { assembly })}>
         {choices.groups.map(({ id, name, count }) => (
           <CheckField
             key={id}

@@ -2,6 +2,7 @@ import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import type { ConfirmRankInput, ShownLeaderOrder } from "@/lib/core/rank/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 
@@ -37,7 +38,7 @@ export function LeaderOrder({ order, confirm, children }: Props) {
         ) : null}
       </div>
       {leaders.length === 0 ? (
-        <p className="m-0 text-ink-2 text-sm">{t("nobody")}</p>
+        <p className="m-0 text-ink-2 text-sm">{t("nobody", { assembly: usualEventType() })}</p>
       ) : (
         <ol aria-label={t("title")} className="m-0 flex list-none flex-wrap gap-2 p-0">
           {leaders.map(({ personId, name, post, title }, at) => (

@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import type { VenueDto } from "@/lib/core/venues/schema"
 import type { VenueActions } from "./types"
 
@@ -63,7 +64,7 @@ export function VenueForm({
         />
         <TextField
           label={t("fields.address")}
-          hint={t("fields.addressHint")}
+          hint={t("fields.addressHint", { assembly: usualEventType() })}
           value={address}
           maxLength={120}
           onChange={(event) => setAddress(event.target.value)}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { UnwaiveButton, WaiveButton, type WaiverActions } from "@/components/core/findings/waive-button"
 import { WaivedBy } from "@/components/core/findings/waived-by"
 import { SeverityBadge } from "@/components/core/severity/severity-badge"
@@ -138,6 +139,7 @@ export function FindingsPanel({
   onOpen: (meetingId: string) => void
 }) {
   const t = useTranslations("schedule")
+  const assembly = useAssembly()
   const [all, setAll] = useState(false)
   const shown = all ? findings : findings.slice(0, SHOWN_FIRST)
   const input = useAction(askRoom, { done: t("approval.asked") })
@@ -158,7 +160,7 @@ export function FindingsPanel({
           ) : null
         }
       >
-        {findings.length === 0 && waived.length === 0 ? <EmptyState title={t("findings.none")} /> : null}
+        {findings.length === 0 && waived.length === 0 ? <EmptyState title={t("findings.none", { assembly })} /> : null}
         <ul className="m-0 list-none p-0">
           {shown.map((finding) => (
             <FindingLine

@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { classNames } from "@/components/ui/class-names"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
@@ -24,13 +25,16 @@ export function MeetingList({
   onOpen: (meetingId: string) => void
 }) {
   const t = useTranslations("schedule")
+  const assembly = useAssembly()
   const blocked = blockedMeetings(findings)
   return (
     <Panel>
       <List
         fixed
         label={t("list.label")}
-        columns={(["code", "title", "when", "room", "scope", "chair"] as const).map((key) => t(`list.${key}`))}
+        columns={(["code", "title", "when", "room", "scope", "chair"] as const).map((key) =>
+          t(`list.${key}`, { assembly }),
+        )}
         rows={inTimeOrder(meetings, ({ from }) => from).map(({ meeting, depth }) => ({
           key: meeting.id,
           cells: [

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
@@ -56,6 +57,7 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
 
 function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const t = useTranslations("schedule.meeting")
+  const assembly = useAssembly()
   const people = resolveNumbers(meeting.scopes, scene.words.prepared.roster).length
   const isHeading = scene.plan.meetings.some((other) => other.parentId === meeting.id)
   const facts: [string, string][] = [
@@ -67,7 +69,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
         ? t("openToAll")
         : [meeting.scopeText, people > 0 ? t("people", { count: people }) : ""].filter(Boolean).join(" · "),
     ],
-    [t("chair"), meeting.chairText],
+    [t("chair", { assembly }), meeting.chairText],
     [t("dress"), meeting.dress],
     [t("note"), meeting.note],
     ...(meeting.keptColumns ?? []).map(({ heading, text }): [string, string] => [heading, text]),

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import { TextField } from "@/components/ui/field"
-import { MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
+import { offeredKinds } from "@/lib/core/meetings/rules/offered-kinds"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 
 type Names = OfficeSettings["kindNames"]
@@ -10,7 +10,7 @@ export function KindNames({ names, onChange }: { names: Names; onChange: (names:
   const t = useTranslations("meetings")
   return (
     <div className="grid gap-3 sm:grid-cols-2">
-      {MEETING_KINDS.map((kind) => (
+      {offeredKinds().map((kind) => (
         <TextField
           key={kind}
           label={t(`kinds.${kind}`)}

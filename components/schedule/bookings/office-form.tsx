@@ -8,6 +8,7 @@ import { Button } from "@/components/ui/button"
 import { CheckField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import type { CheckLine } from "@/lib/core/findings/rules/find"
 import { chosenDays, enteredNotices } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
@@ -90,7 +91,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
           <div className="grid gap-3 sm:grid-cols-2">
             <TextField
               label={t("office.name")}
-              hint={t("office.nameHint")}
+              hint={t("office.nameHint", { assembly: usualEventType() })}
               value={fields.name}
               maxLength={60}
               onChange={set("name")}

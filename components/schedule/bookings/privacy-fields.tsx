@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { CheckField, TextField } from "@/components/ui/field"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 
 export type PrivacyChoice = { maskPhones: boolean; asksDigits: boolean; eraseMonths: string; auditMonths: string }
 
@@ -44,7 +45,7 @@ export function PrivacyFields({
       />
       <TextField
         label={t("eraseMonths")}
-        hint={t("monthsHint")}
+        hint={t("monthsHint", { assembly: usualEventType() })}
         inputMode="numeric"
         maxLength={3}
         value={choice.eraseMonths}

@@ -86,7 +86,7 @@ export function Toolbar({
             type="button"
             className={`${iconButton} border-line bg-white disabled:opacity-40`}
             disabled={!inGroup}
-            title={t("toolbar.groupHint")}
+            title={t("toolbar.groupHint", { assembly })}
             onClick={onGroup}
           >
             <Users size={15} aria-hidden="true" />

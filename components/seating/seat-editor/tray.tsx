@@ -1,6 +1,7 @@
 "use client"
 
 import { type PointerEvent, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
@@ -29,6 +30,7 @@ const kindOf = (person: SeatingPerson): string => (person.category === "DEPUTY" 
  */
 export function Tray({ people, why, carriedIds, mayEdit, onPick, onPickMany, onGrip }: Props) {
   const { t, category } = useSeatingWords()
+  const assembly = useAssembly()
   const [all, setAll] = useState(false)
   const [open, setOpen] = useState(false)
   const [kind, setKind] = useState<string | null>(null)
@@ -72,7 +74,7 @@ export function Tray({ people, why, carriedIds, mayEdit, onPick, onPickMany, onG
           <>
             {kinds.size > 1 ? (
               <fieldset className="m-0 flex flex-wrap gap-1 border-0 border-line-2 border-b px-3 py-1.5">
-                <legend className="sr-only">{t("tray.kinds")}</legend>
+                <legend className="sr-only">{t("tray.kinds", { assembly })}</legend>
                 {[...kinds.entries()].map(([key, list]) => (
                   <button
                     key={key}

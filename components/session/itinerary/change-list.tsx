@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import type { ChangeParts } from "@/lib/session/itineraries/rules/change-words"
@@ -15,6 +16,7 @@ const SHOWN = 300
 /** The changes of each person, by delegation, with filters by delegation, name and meeting. */
 export function ChangeList({ people }: { people: readonly ChangedPerson[] }) {
   const t = useTranslations("publishing")
+  const assembly = useAssembly()
   const [find, setFind] = useState("")
   const [group, setGroup] = useState("*")
   const [most, setMost] = useState(SHOWN_AT_FIRST)
@@ -32,7 +34,7 @@ export function ChangeList({ people }: { people: readonly ChangedPerson[] }) {
     <>
       <div className="no-print grid gap-3 border-line-2 border-b px-4 py-3 sm:grid-cols-2">
         <TextField type="search" label={t("filter")} value={find} onChange={(event) => setFind(event.target.value)} />
-        <SelectField label={t("group")} value={group} onChange={(event) => setGroup(event.target.value)}>
+        <SelectField label={t("group", { assembly })} value={group} onChange={(event) => setGroup(event.target.value)}>
           <option value="*">
             {t("allGroups")} · {people.length}
           </option>

@@ -82,10 +82,12 @@ test("each pictured screen shows the first label of its page, and 帮助 leads t
   await axe(page)
 })
 
-test("in English and on a phone the manual says that it is in Chinese, and knows only its own pages", async () => {
+test("in English and on a phone help is in English, links to the Chinese manual, and knows only its own pages", async () => {
   const page = await signedIn("zuzhi", "/help", { viewport: PHONE })
   await page.context().addCookies([{ name: "huiwu-locale", value: "en", url: product().baseUrl }])
   await page.goto("/help/seats")
+  await page.getByRole("heading", { name: "Seating and printing" }).waitFor()
+  await page.getByRole("link", { name: "Full manual (in Chinese)" }).click()
   await seeText(page, "The manual is in Chinese")
   expect(await page.locator("article").getAttribute("lang")).toBe("zh-CN")
   await fitsWidth(page)

@@ -4,10 +4,10 @@ import { describe, expect, it } from "vitest"
 import { fitsScreen, helpAddress, SCREENS } from "@/components/shell/help-address"
 import { filesBelow } from "@/lib/cli/bundle/contents"
 import { withoutAreas } from "@/lib/core/office/rules/manual"
-import { MANUAL_PAGES, manualPageNamed } from "@/lib/kernel/manual"
+import { englishPageFor, MANUAL_PAGES, manualPageNamed } from "@/lib/kernel/manual"
 import { type MarkdownBlock, readMarkdown, type TextRun } from "@/lib/kernel/markdown"
 import type { Words } from "@/lib/kernel/message-files"
-import { readManual } from "@/lib/platform/manual-files"
+import { readEnglishHelp, readManual } from "@/lib/platform/manual-files"
 import { messagesOf } from "@/lib/platform/messages"
 import { labelsIn, MANUAL, manualSource } from "@/tests/support/manual"
 
@@ -16,6 +16,16 @@ const FILES = ["README", ...MANUAL_PAGES]
 
 const textsOf = (words: Words): string[] =>
   Object.values(words).flatMap((value) => (typeof value === "string" ? value : textsOf(value)))
+
+/** A message as one kind of event shows it, with ×× for each argument. */
+function asLabel(message: string, assembly: string): string {
+  return message
+    .replace(/\{assembly, select,((?: \w+ \{(?:[^{}]|\{\w+\})*\})+)\}/g, (_, branches: string) => {
+      const found = [...branches.matchAll(/(\w+) \{((?:[^{}]|\{\w+\})*)\}/g)]
+      return found.find(([, name]) => name === assembly || name === "other")?.[2] ?? ""
+    })
+    .replace(/\{\w+\}/g, "××")
+}
 
 function runsIn(block: MarkdownBlock): readonly TextRun[] {
   if ("items" in block) return block.items.flat()
@@ -42,7 +52,7 @@ describe("the pages of the manual", () => {
   const files = FILES.map((name) => `${name}.md`).sort()
 
   it("are the files of its folder, are all in its contents, and go into the bundle", () => {
-    const found = readdirSync(MANUAL).filter((name) => name !== "pictures")
+    const found = readdirSync(MANUAL).filter((name) => name !== "pictures" && name !== "en")
     expect(found.sort()).toEqual(files)
     expect(new Set(linksIn("README"))).toEqual(new Set(MANUAL_PAGES.map((name) => `${name}.md`)))
     expect(filesBelow(ROOT, "docs/manual", new Set())).toEqual(
@@ -66,7 +76,7 @@ describe("the pages of the manual", () => {
   })
 
   it("quote only labels that are messages of the product, with ×× for an argument", () => {
-    const messages = new Set(textsOf(messagesOf("zh-CN")).map((text) => text.replace(/\{\w+\}/g, "××")))
+    const messages = new Set(textsOf(messagesOf("zh-CN")).map((text) => asLabel(text, "congress")))
     const labels = FILES.flatMap((name) => labelsIn(name).map((label) => ({ name, label })))
     expect(labels.length).toBeGreaterThan(300)
     expect(labels.filter(({ label }) => !messages.has(label))).toEqual([])
@@ -92,6 +102,37 @@ describe("the pages of the manual", () => {
 
   it.each(["README", "../operating", "today.md", "Today", "constructor", ""])("have none named %j", (name) => {
     expect(manualPageNamed(name)).toBeUndefined()
+  })
+})
+
+describe("the English help", () => {
+  const files = readdirSync(path.join(MANUAL, "en")).filter((file) => file !== "README.md")
+  const messages = new Set(textsOf(messagesOf("en")).map((text) => asLabel(text, "ordinary")))
+
+  it("lists every page in its contents", () => {
+    expect(linksIn("en/README").sort()).toEqual([...files].sort())
+  })
+
+  it.each(files)("%s is served, quotes real labels, links to English pages and has no Chinese", async (file) => {
+    const name = path.basename(file, ".md")
+    const source = manualSource(`en/${name}`)
+    expect(await readEnglishHelp(englishPageFor(name))).toEqual(readMarkdown(source))
+    const labels = [...source.matchAll(/“([^”]*)”/g)].map(([, label = ""]) => label)
+    expect(labels.length).toBeGreaterThan(5)
+    expect(labels.filter((label) => !messages.has(label))).toEqual([])
+    expect(linksIn(`en/${name}`).filter((href) => !files.includes(href))).toEqual([])
+    expect(source).not.toMatch(/\p{Script=Han}/u)
+  })
+
+  it.each([
+    ["/events/7", "getting-started"],
+    ["/events/7/schedule", "meetings"],
+    ["/events/7/print", "seating"],
+    ["/events/7/publish", "notices"],
+    ["/my-tasks", "tasks"],
+    ["/cars", undefined],
+  ])("explains %s on the page %s", (screen, page) => {
+    expect(englishPageFor(path.basename(helpAddress(screen)))).toBe(page)
   })
 })
 

@@ -8,6 +8,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { accountsFor, linkablePeople } from "@/lib/core/accounts/queries/accounts"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { listed } from "@/lib/kernel/listed"
 import { officeZone } from "@/lib/kernel/office-profile"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -81,7 +82,7 @@ export default async function AccountsPage() {
     <>
       <PageHead
         title={t("page.title")}
-        lead={t("page.lead")}
+        lead={t("page.lead", { assembly: usualEventType() })}
         actions={
           <>
             <InviteColleagues action={inviteColleaguesAction} from={people} />

@@ -9,13 +9,15 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { channelsFor } from "@/lib/core/channels/queries"
 import { failureWords } from "@/lib/core/channels/rules"
 import { TEMPLATE_KINDS } from "@/lib/kernel/channels"
-import { officeZone } from "@/lib/kernel/office-profile"
+import { isInChina, officeZone } from "@/lib/kernel/office-profile"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { testChannelAction } from "./actions"
 import { ChannelForm } from "./channel-form"
+
+const isEmail = ({ kind }: { kind: string }): boolean => kind === "mail" || kind === "mailbox"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("channels"))("title") }
@@ -24,11 +26,14 @@ export async function generateMetadata() {
 export default async function ChannelsPage() {
   const channels = (await channelsFor(await requireActor())) ?? notFound()
   const [t, locale] = await Promise.all([getTranslations("channels"), currentLocale()])
+  const ordered = isInChina()
+    ? channels
+    : [...channels.filter(isEmail), ...channels.filter((channel) => !isEmail(channel))]
   return (
     <>
       <PageHead title={t("title")} lead={t("lead")} />
       <div className="grid grid-cols-1 gap-4 lg:grid-cols-2">
-        {channels.map((channel) => {
+        {ordered.map((channel) => {
           const { kind, works, downSince, lastError, pausedUntil, unreadable, lookups, settings } = channel
           const ownTemplates = TEMPLATE_KINDS.filter((of) => settings.templates[of]?.template)
           return (

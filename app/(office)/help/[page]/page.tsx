@@ -1,7 +1,7 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { manualPageNamed } from "@/lib/kernel/manual"
+import { englishPageFor, manualPageNamed } from "@/lib/kernel/manual"
 import { requireActor } from "@/lib/platform/auth"
 import { ManualText } from "../manual-text"
 
@@ -9,9 +9,15 @@ export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("shell"))("help") }
 }
 
-export default async function HelpTopicPage({ params }: { params: Promise<{ page: string }> }) {
+export default async function HelpTopicPage({
+  params,
+  searchParams,
+}: {
+  params: Promise<{ page: string }>
+  searchParams: Promise<{ lang?: string }>
+}) {
   await requireActor()
-  const page = manualPageNamed((await params).page)
-  if (!page) notFound()
-  return <ManualText page={page} />
+  const { page } = await params
+  if (!manualPageNamed(page) && !englishPageFor(page)) notFound()
+  return <ManualText name={page} lang={(await searchParams).lang} />
 }

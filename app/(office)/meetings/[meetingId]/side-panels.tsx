@@ -2,6 +2,7 @@ import { getTranslations } from "next-intl/server"
 import { SeatMap } from "@/components/seating/seat-map/seat-map"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
@@ -74,7 +75,7 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
               <li key={id} className={ROW}>
                 <span className="text-ink-2 text-sm">{dayAndTime(at, event.zone, locale)}</span>
                 <Link href={`/events/${event.id}/change/${id}`} className="min-w-0 flex-1 text-blue">
-                  {record.subject.name} · {whats(headingOf(record))}
+                  {record.subject.name} · {whats(headingOf(record), { assembly: assemblyOf(event) })}
                 </Link>
               </li>
             ))}

@@ -6,6 +6,7 @@ import { ActionButton, ActionForm } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { listed } from "@/lib/kernel/listed"
 import { currentLocale } from "@/lib/platform/i18n"
 import type { FirstSteps } from "@/lib/workflows/start/queries/office"
@@ -84,7 +85,7 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
                 name="name"
                 hideLabel
                 label={t("name.title")}
-                placeholder={t("name.example")}
+                placeholder={t("name.example", { assembly: usualEventType() })}
                 required
                 maxLength={60}
               />
@@ -95,7 +96,7 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
           mark="2"
           done={doneIf(people > 0 && rooms > 0)}
           title={t("files.title")}
-          summary={people + rooms > 0 ? listed(lists, locale) : t("files.lead")}
+          summary={people + rooms > 0 ? listed(lists, locale) : t("files.lead", { assembly: usualEventType() })}
           action={people > 0 ? link("/directory", t("look"), t("files.title")) : null}
         >
           <OfficeFiles first={people === 0} />

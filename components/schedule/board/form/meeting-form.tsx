@@ -1,11 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { offeredKinds } from "@/lib/core/meetings/rules/offered-kinds"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
 import type { Placement } from "../board-geometry"
 import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
@@ -30,6 +31,7 @@ export function MeetingForm({
   onClose: () => void
 }) {
   const t = useTranslations("schedule")
+  const assembly = useAssembly()
   const form = useMeetingForm(scene, meeting, place, actions, onClose)
   const { fields, put, bad } = form
   return (
@@ -58,7 +60,7 @@ export function MeetingForm({
           error={bad("title")}
         />
         <SelectField className="sm:col-span-2" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
-          {[...new Set([...MEETING_KINDS, fields.kind])].map((kind) => (
+          {[...new Set([...offeredKinds(assembly), fields.kind])].map((kind) => (
             <option key={kind} value={kind}>
               {scene.kindLabels[kind] ?? kind}
             </option>
@@ -75,8 +77,8 @@ export function MeetingForm({
         />
         <TextField
           className="sm:col-span-2"
-          label={t("form.chair")}
-          hint={t("form.chairHint")}
+          label={t("form.chair", { assembly })}
+          hint={t("form.chairHint", { assembly })}
           value={fields.chairText}
           maxLength={200}
           onChange={put("chairText")}

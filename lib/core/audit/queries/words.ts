@@ -73,7 +73,7 @@ const CLOCKS = new Set(["opensAt", "closesAt", "dayFrom", "dayTo"])
 const INSTANT = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
 /** A label that differs outside a congress. An entry does not say whose meeting it was. */
-const BY_ASSEMBLY = /^\{assembly, select, congress \{([^{}]*)\}/
+const BY_ASSEMBLY = /^\{assembly, select, (?:congress|ordinary \{[^{}]*\} other) \{([^{}]*)\}/
 
 /** The text at a path of the messages, also of a group with a label. Null when there is none. */
 function textAt(words: Words, path: readonly string[]): string | null {

@@ -1,3 +1,4 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { isNounOff } from "@/lib/core/office/schema/areas"
 import type { Locale } from "@/lib/kernel/locale"
@@ -29,7 +30,7 @@ type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], 
 /** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
   const { tx, event, plan, now } = reading
-  const ownPart = ownPartLines(plan, now)
+  const ownPart = ownPartLines(plan, now, assemblyOf(event))
   const wording = perLanguage((locale) => ({
     locale,
     t: wordsFor(locale, "notices"),

@@ -1,4 +1,5 @@
 import type { Translator } from "next-intl"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { Locale } from "@/lib/kernel/locale"
@@ -69,6 +70,7 @@ type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; rea
 export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
+  assembly: Assembly,
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => FirstLine[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
@@ -91,7 +93,14 @@ export function ownPartLines(
       if (away || (!speaks && role !== "CHAIR")) return []
       const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
       return [
-        ...(role === "CHAIR" ? [{ text: t("published.chairs", values), about: `role_changed ${meeting.id}` }] : []),
+        ...(role === "CHAIR"
+          ? [
+              {
+                text: t("published.chairs", { ...values, assembly }),
+                about: `role_changed ${meeting.id}`,
+              },
+            ]
+          : []),
         ...(speaks
           ? [
               {

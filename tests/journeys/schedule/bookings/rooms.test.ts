@@ -318,7 +318,7 @@ test("on a phone and in English", async () => {
   await english.getByRole("button", { name: "保存" }).click()
   await english.getByText("已保存。").waitFor()
   await english.getByRole("button", { name: "English" }).click()
-  await english.getByRole("heading", { name: "Office settings" }).waitFor()
+  await english.getByRole("heading", { name: "Organisation settings" }).waitFor()
   await axe(english)
   await english.goto("/rooms?day=2027-01-14")
   await english.getByRole("heading", { name: "Rooms", level: 1 }).waitFor()

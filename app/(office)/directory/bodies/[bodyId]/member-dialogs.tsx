@@ -7,7 +7,8 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
 import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
-import { possibleCategories } from "@/lib/core/people/rules/categories"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
+import { categoryLabel, possibleCategories } from "@/lib/core/people/rules/categories"
 import { PersonFields } from "../../_components/person-fields"
 import {
   addMembersAction,
@@ -31,7 +32,7 @@ function PlaceFields({ place }: { place: Partial<MemberPlace> }) {
         maxLength={50}
       />
       <SelectField name="category" label={people("fields.category")} defaultValue={place.category}>
-        {optionsFor(possibleCategories(), (category) => people(`category.${category}`))}
+        {optionsFor(possibleCategories(), (category) => categoryLabel(category, usualEventType(), people))}
       </SelectField>
       <TextField name="delegation" label={people("fields.groupName")} defaultValue={place.delegation} maxLength={50} />
     </>

@@ -5,6 +5,8 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { PersonPage } from "@/lib/core/directory/queries/person"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
+import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { dayOf } from "@/lib/kernel/zoned"
 import { NameLink, PersonLink } from "../../_components/frame"
 import { mergeAction, removeOtherPhoneAction, splitAction } from "../../actions"
@@ -70,7 +72,7 @@ export function EventsPanel({ person: { events } }: { person: PersonPage }) {
               {event.title}
             </NameLink>,
             event.startsOn,
-            [people(`category.${category}`), group?.name, duty].filter(Boolean).join(" · "),
+            [categoryLabel(category, usualEventType(), people), group?.name, duty].filter(Boolean).join(" · "),
           ],
         }))}
         empty={t("empty.events")}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { EventTypeField } from "@/components/core/events/event-type-field"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
@@ -35,13 +36,18 @@ type Props = { eventId: string; settings: EventSettings }
 /** The Chinese customs for the order of the rostrum and of names. */
 function OrderFields({ eventId, settings }: Props): ReactElement {
   const t = useTranslations("events")
+  const assembly = useAssembly()
   const [evenRule, setEvenRule] = useState<string>(settings.evenRule)
   const choice = (name: keyof typeof CHOICES) => (
     <SelectField
       key={name}
       name={name}
       label={t(`customs.${name}.label`)}
-      hint={name === "evenRule" ? messageOfData(t, `customs.evenRule.example.${evenRule}`) : t(`customs.${name}.hint`)}
+      hint={
+        name === "evenRule"
+          ? messageOfData(t, `customs.evenRule.example.${evenRule}`)
+          : t(`customs.${name}.hint`, { assembly })
+      }
       defaultValue={settings[name]}
       onChange={name === "evenRule" ? (changed) => setEvenRule(changed.target.value) : undefined}
     >
@@ -71,6 +77,7 @@ function OrderFields({ eventId, settings }: Props): ReactElement {
 /** The customs of the place. Each choice says in the field's own words what it does. */
 export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: boolean }) {
   const t = useTranslations("events")
+  const assembly = useAssembly()
   const words = useRefusalWords()
   const { run, busy, refusal } = useAction(updateSettingsAction, { done: t("settings.saved"), quiet: true })
   const { followsCongressRules } = eventTraits({ settings })
@@ -106,7 +113,7 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
           max={120}
           required
           label={t("customs.arriveEarly")}
-          hint={t("customs.arriveEarlyHint")}
+          hint={t("customs.arriveEarlyHint", { assembly })}
           defaultValue={settings.arriveEarlyMinutes}
         />
         {followsCongressRules ? (
@@ -124,7 +131,7 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
           name="contactName"
           maxLength={50}
           label={t("customs.contactName")}
-          hint={t("customs.contactHint")}
+          hint={t("customs.contactHint", { assembly })}
           defaultValue={settings.contactName}
         />
         <TextField

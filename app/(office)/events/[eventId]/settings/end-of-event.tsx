@@ -3,6 +3,7 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
@@ -21,6 +22,7 @@ const KINDS = ["people", "groups", "meetings", "seatingPlans", "notices", "tasks
 /** Archives or deletes the event. Lists first what will be deleted with it. */
 export function EndOfEvent({ event, archived, wasPublished, contents }: Props) {
   const t = useTranslations("events")
+  const assembly = useAssembly()
   const archiveWords = useTranslations("archive")
   const router = useRouter()
   const [asking, setAsking] = useState(false)
@@ -39,7 +41,9 @@ export function EndOfEvent({ event, archived, wasPublished, contents }: Props) {
         </Button>
       </div>
       <div>
-        <p className="mt-0 mb-2 text-[14px] text-ink-2">{t(wasPublished ? "end.deleteRefused" : "end.deleteHint")}</p>
+        <p className="mt-0 mb-2 text-[14px] text-ink-2">
+          {t(wasPublished ? "end.deleteRefused" : "end.deleteHint", { assembly })}
+        </p>
         {wasPublished ? null : (
           <Button tone="danger" onClick={() => setAsking(true)}>
             {t("end.delete")}
@@ -60,7 +64,7 @@ export function EndOfEvent({ event, archived, wasPublished, contents }: Props) {
             <p className="mt-0">{t("end.hanging")}</p>
             <ul>
               {hanging.map((kind) => (
-                <li key={kind}>{t(`end.contents.${kind}`, { count: contents[kind] })}</li>
+                <li key={kind}>{t(`end.contents.${kind}`, { count: contents[kind], assembly })}</li>
               ))}
             </ul>
           </>

@@ -8,6 +8,7 @@ import { CheckField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { type EventSettings, mealTime } from "@/lib/core/events/schema"
 import type { CheckLine } from "@/lib/core/findings/rules/find"
 import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
@@ -48,14 +49,16 @@ export function RulesForm({ eventId, settings, checks }: Props) {
       </dl>
       <RuleList checks={checks} chosen={chosen} onChange={setChosen} />
       <div className="grid gap-5 p-4">
-        <div>
-          <CheckField
-            label={t("termChanges")}
-            checked={termChanges}
-            onChange={(changed) => setTermChanges(changed.target.checked)}
-          />
-          <p className="m-0 text-[14px] text-ink-2">{t("termChangesHint")}</p>
-        </div>
+        {eventTraits({ settings }).followsCongressRules ? (
+          <div>
+            <CheckField
+              label={t("termChanges")}
+              checked={termChanges}
+              onChange={(changed) => setTermChanges(changed.target.checked)}
+            />
+            <p className="m-0 text-[14px] text-ink-2">{t("termChangesHint")}</p>
+          </div>
+        ) : null}
         <MealFields meals={meals} onChange={setMeals} />
         {wrong ? (
           <p role="alert" className="m-0 text-[14px] text-seal">

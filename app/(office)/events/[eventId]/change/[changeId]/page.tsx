@@ -4,6 +4,7 @@ import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -45,7 +46,10 @@ export default async function ChangeRecordPage({ params }: Props) {
   return (
     <>
       <PageHead
-        title={t("record.title", { name: record.subject.name, what: t(`whats.${headingOf(record)}`) })}
+        title={t("record.title", {
+          name: record.subject.name,
+          what: t(`whats.${headingOf(record)}`, { assembly: assemblyOf(found.event) }),
+        })}
         lead={t("record.lead", { time: momentLabel(at, zone, locale), by: byName })}
         actions={
           <>

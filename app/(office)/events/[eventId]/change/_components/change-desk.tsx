@@ -3,6 +3,7 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useOptimistic, useState, useTransition } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { EmptyState } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
@@ -26,6 +27,7 @@ import { useSeveral } from "./use-several"
 export function ChangeDesk(props: ChangeDeskProps) {
   const { eventId, zone, what, address, choices, confirm } = props
   const t = useTranslations("lateChange")
+  const assembly = useAssembly()
   const several = useSeveral()
   const refusalWords = useRefusalWords()
   const router = useRouter()
@@ -85,7 +87,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
             value={fields.what}
             options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
               value,
-              label: t(`whats.${value}`),
+              label: t(`whats.${value}`, { assembly }),
             }))}
             onChange={(next) => go({ what: next, ...(wanted.who ? { who: wanted.who } : {}) })}
           />

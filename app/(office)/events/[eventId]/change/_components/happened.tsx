@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
 import { peopleOfEvent } from "@/components/core/directory/use-candidates"
+import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField, TextField } from "@/components/ui/field"
 import { isOfPlace } from "@/lib/workflows/late-change/schema"
 import { JoinsFields, Options, TypedFields, type TypedWords } from "./happened-fields"
@@ -25,6 +26,7 @@ type Props = Pick<
 /** What is asked of each kind of change. */
 export function HappenedFields({ eventId, what, address, wanted, preview, words, onWords, onShow, ...choices }: Props) {
   const t = useTranslations("lateChange")
+  const assembly = useAssembly()
   const { scopes, categories, groups, places } = choices
   const { requestId: _, ...asked } = wanted
   const show = (next: Record<string, string>): void => onShow({ ...asked, ...next })
@@ -77,7 +79,7 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
       ) : null}
       {what === "delegation" ? (
         <SelectField
-          label={t("newGroup")}
+          label={t("newGroup", { assembly })}
           value={wanted.groupId ?? ""}
           onChange={(event) => show({ groupId: event.target.value })}
         >

@@ -4,6 +4,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { listed } from "@/lib/kernel/listed"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -66,7 +67,7 @@ export default async function CheckChangePage({ params }: Props) {
               <h2 className="m-0 font-bold font-serif text-[24px]">
                 {t(undone ? "check.undoTitle" : "record.title", {
                   name: record.subject.name,
-                  what: t(`whats.${headingOf(record)}`),
+                  what: t(`whats.${headingOf(record)}`, { assembly: assemblyOf(event) }),
                 })}
               </h2>
               <p className="m-0 text-ink-2">

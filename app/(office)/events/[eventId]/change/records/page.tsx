@@ -5,6 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -38,7 +39,10 @@ export default async function ChangeRecordsPage({ params }: Props) {
               className="flex flex-wrap items-baseline gap-x-3 border-line-2 border-b px-4 py-2.5 last:border-b-0"
             >
               <Link href={`/events/${eventId}/change/${id}`} className="min-h-7 font-medium text-blue">
-                {t("record.title", { name: record.subject.name, what: t(`whats.${headingOf(record)}`) })}
+                {t("record.title", {
+                  name: record.subject.name,
+                  what: t(`whats.${headingOf(record)}`, { assembly: assemblyOf(found.event) }),
+                })}
               </Link>
               <span className="text-[14px] text-ink-2">{t("touched", { count: record.meetings.length })}</span>
               {undoneAt ? <Badge>{t("record.undoDone")}</Badge> : null}

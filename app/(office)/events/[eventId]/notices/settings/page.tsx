@@ -9,6 +9,7 @@ import { openChannels } from "@/lib/core/channels/queries"
 import { offeredChannels } from "@/lib/core/channels/rules"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { CHASE_STEPS, SHORT_KINDS } from "@/lib/core/events/schema/notices"
 import { audienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import { LOCALES, languageOf } from "@/lib/kernel/locale"
@@ -31,6 +32,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
   const { people } = (await audienceChoices(actor, eventId, locale)) ?? notFound()
   const offered = offeredChannels(await openChannels())
   const { invitations, alarmMinutes, headsFirst, ladder, shortTexts } = access.event.settings.notices
+  const assembly = assemblyOf(access.event)
   return (
     <NoticeTabPage
       access={access}
@@ -84,7 +86,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
         <ActionForm action={noticeSettingsAction} fixed={{ eventId }} submit={t("save")} done={t("saved")}>
           <Panel padded title={t("general")}>
             <FieldGroup least={320}>
-              <CheckField name="headsFirst" label={t("headsFirst")} defaultChecked={headsFirst} />
+              <CheckField name="headsFirst" label={t("headsFirst", { assembly })} defaultChecked={headsFirst} />
               <CheckField name="invitations" label={t("invitations")} defaultChecked={invitations} />
               <TextField
                 name="alarmMinutes"

@@ -16,7 +16,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { officeShares } from "@/lib/core/office/queries/settings"
-import { possibleCategories } from "@/lib/core/people/rules/categories"
+import { categoryLabel, possibleCategories } from "@/lib/core/people/rules/categories"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -57,7 +57,9 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
       fixed={{ eventId }}
     >
       <SelectField name="category" label={people("fields.category")}>
-        {optionsFor(possibleCategories(assemblyOf(access.event)), (category) => people(`category.${category}`))}
+        {optionsFor(possibleCategories(assemblyOf(access.event)), (category) =>
+          categoryLabel(category, assemblyOf(access.event), people),
+        )}
       </SelectField>
       <BodyFields
         shares={await officeShares()}

@@ -4,6 +4,7 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { useAssembly } from "@/components/core/events/assembly"
 import { ActionForm } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -22,6 +23,7 @@ type Props = {
 /** A field for the rank of everybody who has or needs one, and a way to add anybody else. Only changed ranks are sent. */
 export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Props) {
   const t = useTranslations("start.ranks")
+  const assembly = useAssembly()
   const router = useRouter()
   const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map())
   const type = (id: string, text: string): void => setTyped(new Map(typed).set(id, text))
@@ -66,7 +68,7 @@ export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Prop
       done={t("saved")}
       onDone={() => (afterwards ? router.push(afterwards) : setTyped(new Map()))}
     >
-      {lines.length > 0 ? fields : <p className="m-0 text-ink-2">{t("nobody")}</p>}
+      {lines.length > 0 ? fields : <p className="m-0 text-ink-2">{t("nobody", { assembly })}</p>}
       <Picker
         className="max-w-sm"
         label={t("add")}

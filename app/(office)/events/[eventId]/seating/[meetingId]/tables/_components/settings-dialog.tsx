@@ -1,6 +1,7 @@
 "use client"
 
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
@@ -38,6 +39,7 @@ export function SettingsDialog({
   onSave: (settings: TableSettings) => void
 }) {
   const { t } = useTableWords()
+  const assembly = useAssembly()
   const [draft, setDraft] = useState(settings)
   const set = (patch: Partial<TableSettings>) => setDraft((now) => ({ ...now, ...patch }))
   return (
@@ -78,7 +80,7 @@ export function SettingsDialog({
           </fieldset>
           <OrderedPeople
             label={t("settings.tableHosts")}
-            hint={t("settings.tableHostsHint")}
+            hint={t("settings.tableHostsHint", { assembly })}
             people={people}
             value={draft.tableHosts}
             most={500}
@@ -163,6 +165,7 @@ function MainTable({
 /** Hosts, minimum number of people per table, and whether delegations sit together. */
 function Rules({ draft, set }: Draft) {
   const { t } = useTableWords()
+  const assembly = useAssembly()
   return (
     <div className="grid grid-cols-2 gap-3">
       <SelectField
@@ -187,7 +190,7 @@ function Rules({ draft, set }: Draft) {
         onChange={(event) => set({ least: Math.max(0, Math.min(30, Math.trunc(Number(event.target.value)))) })}
       />
       <SelectField
-        label={t("settings.delegations")}
+        label={t("settings.delegations", { assembly })}
         value={draft.delegations}
         onChange={(event) =>
           set({

@@ -1,5 +1,6 @@
 "use client"
 
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Scroller } from "@/components/ui/scroller"
 import type { TableRing } from "@/lib/seating/rules/tables/ring"
@@ -30,6 +31,7 @@ export function TableList({
   onUnseat: (participationId: string) => void
 }) {
   const { t, table: tableWord } = useTableWords()
+  const assembly = useAssembly()
   const at = new Map(seats.map((seat) => [seat.seatId, seat]))
   return (
     <Scroller label={t("list.label")}>
@@ -38,7 +40,7 @@ export function TableList({
           <tr>
             <th>{t("list.seat")}</th>
             <th>{t("list.name")}</th>
-            <th>{t("list.group")}</th>
+            <th>{t("list.group", { assembly })}</th>
             {mayEdit ? <th>{t("list.actions")}</th> : null}
           </tr>
         </thead>

@@ -1,6 +1,7 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import type { HallTable, Seat } from "@/lib/core/venues/schema"
 import { messageWith, plainValues } from "@/lib/kernel/sentence"
 import { wordValues } from "@/lib/seating/rules/word-values"
@@ -14,6 +15,7 @@ const NAMED = 4
 /** Formats the texts of the page of tables. */
 export function useTableWords() {
   const t = useTranslations("tables")
+  const assembly = useAssembly()
   const locale = useLocale()
   const names = (list: readonly string[]): string =>
     list.length > NAMED
@@ -34,7 +36,7 @@ export function useTableWords() {
       wish: (TableWish & { names: string; at: string }) | undefined,
     ): string => {
       if (wish) return t(`wishes.${wish.kind}`, { names: wish.names, tables: wish.at })
-      if (verdict.id === "delegations") return t(verdict.kind === "mixed" ? "rules.mixed" : "rules.whole")
+      if (verdict.id === "delegations") return t(verdict.kind === "mixed" ? "rules.mixed" : "rules.whole", { assembly })
       return isOwn(verdict.id) ? t(`rules.${verdict.id}`) : verdict.id
     },
     /** The violations of a rule, in the unit it counts. */
