@@ -4,6 +4,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { beginsTogether, isMeetingKind, isPlenary, usualWord } from "@/lib/core/meetings/schema/kinds"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 import { listed, withRemark } from "@/lib/kernel/listed"
+import { usesChineseScript } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import type { Sentence } from "@/lib/kernel/sentence"
@@ -29,7 +30,9 @@ type Ground = {
 
 function scopeName(scope: string): string {
   if (scope === "meeting") return templateWords().meeting
-  return officeLocale() === "en" && isMeetingKind(scope) ? scope.toLowerCase().replaceAll("_", " ") : usualWord(scope)
+  return !usesChineseScript(officeLocale()) && isMeetingKind(scope)
+    ? scope.toLowerCase().replaceAll("_", " ")
+    : usualWord(scope)
 }
 
 function meetingsOfScope(scope: string, { meetings, only, kindNames = {} }: Ground): (MeetingPlan | null)[] {

@@ -8,6 +8,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { chineseNumber } from "@/lib/kernel/chinese-number"
 import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { usesChineseScript } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
@@ -66,7 +67,7 @@ export async function nextTitleOf({ id: bodyId, name, term }: BodyHead, lastTitl
   const t = wordsFor(officeLocale(), "smallMeetings")
   return t(/(?:会议|meeting)$/i.test(name) ? "series.titleOfMeeting" : "series.titleOfBody", {
     body: withTerm(name, term),
-    number: officeLocale() === "en" ? String(number) : chineseNumber(number),
+    number: usesChineseScript(officeLocale()) ? chineseNumber(number) : String(number),
   })
 }
 
