@@ -51,7 +51,7 @@ export const seatingSettings = z.object({
   zones: z
     .array(category)
     .max(CATEGORIES.length)
-    .default(["SPEAKER", "DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "PRESS", "STAFF"]),
+    .default(["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "PRESS", "STAFF"]),
   /** Zones placed in the rear sections (upstairs) even if the first section has room. */
   upstairs: z.array(category).max(6).default([]),
 })

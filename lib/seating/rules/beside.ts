@@ -1,5 +1,6 @@
 import type { SeatingPerson, SeatingPlanDto } from "../schema"
 import type { PlaceIndex } from "../schema/placing"
+import { zoneOrder } from "./zone-order"
 
 /** Seats within this distance to the left or right count as beside, in front or behind (seat units). */
 const NEAR = 2
@@ -34,5 +35,5 @@ export function whyUnseated(
 ): "away" | "no_seat_left" | "not_in_zones" | null {
   if (away.includes(person.id)) return "away"
   if (isFull) return "no_seat_left"
-  return settings.zones.includes(person.category) ? null : "not_in_zones"
+  return zoneOrder(settings).includes(person.category) ? null : "not_in_zones"
 }

@@ -5,6 +5,7 @@ import { blockOf } from "./constraints/breaches"
 import { type HallIndex, hallIndex } from "./constraints/hall-index"
 import type { Region } from "./constraints/regions"
 import { type HallLayout, layoutHall } from "./layout"
+import { zoneOrder } from "./zone-order"
 
 export type RegionsInput = {
   input: SeatHallInput
@@ -81,7 +82,7 @@ function ordered({ input, people, regions, usable }: RegionsInput): { region: Re
     input.geometry.seats.reduce((sum, seat, index) => sum + (usable(seat) && allowed?.[index] !== 0 ? 1 : 0), 0)
   const slack = new Map(present.map(({ region, people: own }) => [region, size(region) - own.length]))
   const zone = (own: readonly Participant[]): number =>
-    Math.min(...own.map(({ category }) => input.settings.zones.indexOf(category)))
+    Math.min(...own.map(({ category }) => zoneOrder(input.settings).indexOf(category)))
   return present.sort((a, b) => {
     if (a.region.zoned !== b.region.zoned) return a.region.zoned ? -1 : 1
     if (a.region.zoned) return (slack.get(a.region) ?? 0) - (slack.get(b.region) ?? 0)

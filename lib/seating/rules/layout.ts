@@ -9,6 +9,7 @@ import { joinBlocks } from "./join-blocks"
 import { fillingSequence } from "./orders/filling"
 import { planSection, type ZoneInput, type ZonePlace } from "./section-plan"
 import { seatZone } from "./zone"
+import { zoneOrder } from "./zone-order"
 
 export type HallLayout = {
   given: SeatGiven[]
@@ -92,7 +93,7 @@ function zoneAsks({ people, settings, customs, reserve }: LayoutInput): ZoneInpu
   )
 }
 
-const inOrder = (asks: readonly ZoneInput[], { zones }: SeatingSettings): ZoneInput[] =>
+const inOrder = (asks: readonly ZoneInput[], settings: SeatingSettings): ZoneInput[] =>
   asks
-    .filter(({ category }) => zones.includes(category))
-    .sort((a, b) => zones.indexOf(a.category) - zones.indexOf(b.category))
+    .filter(({ category }) => zoneOrder(settings).includes(category))
+    .sort((a, b) => zoneOrder(settings).indexOf(a.category) - zoneOrder(settings).indexOf(b.category))

@@ -21,6 +21,7 @@ import { type StageResult, seatStage } from "./seat-stage"
 import { seatZones } from "./seat-zones"
 import { stagePeople } from "./stage-people"
 import { seatTables } from "./tables/seat-tables"
+import { zoneOrder } from "./zone-order"
 
 const NOBODY_ON_STAGE: StageResult = { given: [], left: [], notes: [] }
 
@@ -51,7 +52,7 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
   const called = calledToStage(attending, rules, geometry, [...stage.given, ...locks])
   const onStage = [...ranked, ...called]
   const seated = new Set([...onStage.map((assignment) => assignment.participationId), ...lockedSeat.keys()])
-  const zoned = new Set(settings.zones)
+  const zoned = new Set(zoneOrder(settings))
   const waiting = attending.filter((person) => !seated.has(person.id))
   const inHall = waiting.filter((person) => zoned.has(person.category))
   const reserve = reservesWanted(constraints, company)
