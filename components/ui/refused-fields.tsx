@@ -10,14 +10,22 @@ export const FieldErrors = createContext<Readonly<Record<string, string>>>({})
 
 /**
  * Shows a refusal at the fields inside that it names: the `fields` of bad input, or the one `input` of any other refusal. A field
- * takes part by its `name`.
+ * takes part by its `name`. `prefix`: the path under which the fields are sent.
  */
-export function RefusedFields({ refusal, children }: { refusal: Refusal | null; children: ReactNode }) {
+export function RefusedFields({
+  refusal,
+  prefix = "",
+  children,
+}: {
+  refusal: Refusal | null
+  prefix?: string
+  children: ReactNode
+}) {
   const t = useTranslations("shell")
   const words = useRefusalWords()
   const errors: Record<string, string> = {}
   if (refusal?.code === "bad_input" && Array.isArray(refusal.fields))
-    for (const name of refusal.fields) errors[String(name)] = t("fieldWrong")
+    for (const name of refusal.fields) errors[String(name).replace(prefix, "")] = t("fieldWrong")
   else if (refusal && typeof refusal.input === "string") errors[refusal.input] = words(refusal)
   return <FieldErrors value={errors}>{children}</FieldErrors>
 }

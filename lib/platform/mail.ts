@@ -15,14 +15,19 @@ import { wordsFor } from "./messages"
 /** True when the environment names a mail server (SMTP_URL). */
 export const mailIsSetUp = (): boolean => Boolean(process.env.SMTP_URL)
 
-const sender = (): string =>
-  process.env.MAIL_FROM || `${wordsFor(officeLocale(), "shell")("product")} <huiwu@localhost>`
+const sender = (organisation = ""): string =>
+  process.env.MAIL_FROM ||
+  `${organisation ? JSON.stringify(organisation) : wordsFor(officeLocale(), "shell")("product")} <huiwu@localhost>`
 
 /** The Message-ID of an outbox row. It is always the same, so that receivers recognise a repeated delivery. */
 export const messageIdFor = (rowId: string, from = ""): string =>
   `<${rowId}@${/@([A-Za-z0-9.-]+)/.exec(senderAddress(from || sender()))?.[1] ?? "localhost"}>`
 
-export const mailOfEnvironment = () => ({ on: true, url: process.env.SMTP_URL, sign: sender() })
+export const mailOfEnvironment = (organisation = "") => ({
+  on: true,
+  url: process.env.SMTP_URL,
+  sign: sender(organisation),
+})
 
 /** The bare address of a sender such as "会务 <huiwu@example.cn>". */
 export const senderAddress = (from = sender()): string => parseAddresses(from, { flatten: true })[0]?.address ?? ""

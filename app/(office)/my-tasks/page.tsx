@@ -3,14 +3,17 @@ import { paperAddress } from "@/components/session/documents/paper-address"
 import { PrintButton } from "@/components/session/tasks/print-button"
 import { WorkList } from "@/components/session/tasks/task-parts"
 import { ActionButton } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Provisional } from "@/components/ui/provisional"
+import { mayManageAccounts } from "@/lib/core/accounts/policy"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import { tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import {
   acceptOwnTasksAction,
@@ -28,6 +31,7 @@ export default async function MyTasksPage() {
   const actor = await requireActor()
   const now = clock.now()
   const [found, t] = await Promise.all([myTasks(actor), getTranslations("tasks")])
+  const mayLink = !found.linked && mayManageAccounts(actor)
   const open = found.tasks.filter((task) => task.status !== "DONE")
   return (
     <>
@@ -45,7 +49,7 @@ export default async function MyTasksPage() {
         const rank = ({ ownerId, status }: TaskDto) => (status === "DONE" ? 2 : Number(ownerId !== participationId))
         const buttons = (
           <>
-            {waiting > 0 ? (
+            {waiting > 0 && tasksNeedAccepting() ? (
               <ActionButton
                 size="sm"
                 tone="primary"
@@ -75,8 +79,11 @@ export default async function MyTasksPage() {
       })}
       {found.events.length === 0 ? (
         <Panel title={t("mine.tasks")}>
-          <EmptyState title={found.linked ? t("mine.none") : t("mine.unlinked")}>
-            {found.linked ? null : t("mine.unlinkedBody")}
+          <EmptyState
+            title={found.linked ? t("mine.none") : t("mine.unlinked")}
+            action={mayLink ? <LinkButton href="/admin/accounts">{t("mine.linkAccount")}</LinkButton> : undefined}
+          >
+            {found.linked ? null : t(mayLink ? "mine.linkHint" : "mine.unlinkedBody")}
           </EmptyState>
         </Panel>
       ) : null}

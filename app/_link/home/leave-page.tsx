@@ -1,6 +1,7 @@
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
+import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
 import { clock } from "@/lib/platform/clock"
 import type { RefusedForm } from "../answer-form"
@@ -50,6 +51,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
         version={part.version?.number ?? 0}
         rules={settings.attendance}
         represented={part.represented}
+        needsPost={needsSubstitutePost(part.event)}
         recipientId={chosen ? undefined : notice?.recipientId}
       />
       {leave.length > 0 ? (

@@ -2,10 +2,12 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { ANSWERS, type GivenAnswer } from "@/lib/core/presence/schema"
 import type { EnterAction, ListedReceipt } from "./types"
 
@@ -13,6 +15,7 @@ import type { EnterAction, ListedReceipt } from "./types"
 export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter: EnterAction; onClose: () => void }) {
   const t = useTranslations("notices")
   const shell = useTranslations("shell")
+  const { needsSubstitutePost } = ASSEMBLIES[useAssembly()]
   const [answer, setAnswer] = useState<GivenAnswer>("ATTEND")
   const [reason, setReason] = useState(row.reason)
   const [substituteName, setName] = useState(row.substituteName)
@@ -52,12 +55,14 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
             <TextField
               label={t("substituteName")}
               value={substituteName}
+              required
               maxLength={50}
               onChange={(event) => setName(event.target.value)}
             />
             <TextField
               label={t("substitutePost")}
               value={substitutePost}
+              required={needsSubstitutePost}
               maxLength={100}
               onChange={(event) => setPost(event.target.value)}
             />

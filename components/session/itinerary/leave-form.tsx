@@ -24,6 +24,7 @@ type Props = {
   rules: Pick<AttendanceSettings, "leaveDays" | "leaveReasons">
   /** Whether they may send somebody else. */
   represented: boolean
+  needsPost: boolean
   /** The copy of a notice about something that is none of the choices. The form then answers that notice. */
   recipientId?: string
 }
@@ -100,7 +101,7 @@ export function LeaveForm(props: Props) {
             name="substitutePost"
             value={typed.substitutePost}
             label={t("receipt.substitutePost")}
-            isNeeded
+            isNeeded={props.needsPost}
             max={100}
           />
           <Line

@@ -8,7 +8,7 @@ import { TextAreaField, TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
 import { midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, isUnaccepted } from "@/lib/session/tasks/rules/task"
+import { dueText, isUnaccepted, statusKey, tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES } from "@/lib/session/tasks/schema/choices"
 import type { WorkActions } from "./types"
@@ -30,7 +30,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
     )
   return (
     <Badge mark tone={task.status === "DONE" ? "pine" : task.status === "ACCEPTED" ? "blue" : "neutral"}>
-      {t(`statuses.${task.status}`)}
+      {t(statusKey(task.status))}
     </Badge>
   )
 }
@@ -84,13 +84,13 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
     return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={input} />
   return (
     <>
-      {status === "OPEN" ? (
+      {status === "OPEN" && tasksNeedAccepting() ? (
         <ActionButton {...button} label={t("accept")} done={t("accepted")} action={actions.accept} input={input} />
       ) : null}
       {proof === "tick" ? (
         <ActionButton
           {...button}
-          label={t("tick")}
+          label={t(tasksNeedAccepting() ? "tick" : "markDone")}
           done={t("finished")}
           action={actions.finish}
           input={{ ...input, result: "" }}
@@ -98,9 +98,9 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
       ) : (
         <FormDialog
           {...button}
-          label={t("finish")}
+          label={t(tasksNeedAccepting() ? "finish" : "markDone")}
           lead={task.standard}
-          submit={t("finish")}
+          submit={t(tasksNeedAccepting() ? "finish" : "markDone")}
           done={t("finished")}
           action={actions.finish}
           fixed={input}

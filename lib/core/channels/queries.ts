@@ -1,6 +1,8 @@
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { CHANNEL_KINDS, channelSettings } from "@/lib/kernel/channels"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { lookupAllowance } from "@/lib/platform/channels/members"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
@@ -39,7 +41,10 @@ export async function openChannels(tx: Tx = db()): Promise<OpenChannels> {
   const open = new Map(
     (await storedChannels(tx)).flatMap(({ kind, settings }) => (settings.on ? [[kind, settings] as const] : [])),
   )
-  if (!open.has("mail") && mailIsSetUp()) open.set("mail", channelSettings.parse(mailOfEnvironment()))
+  if (!open.has("mail") && mailIsSetUp()) {
+    const organisation = isCongressOffice() ? "" : (await officeSettingsOf(tx)).name
+    open.set("mail", channelSettings.parse(mailOfEnvironment(organisation)))
+  }
   return open
 }
 

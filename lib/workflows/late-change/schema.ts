@@ -27,7 +27,7 @@ const whatHappened = z.discriminatedUnion("what", [
     /** The person's request, waiting or approved. Its substitute, scope and reason then hold. */
     requestId: idInput.optional(),
     name: z.string().trim().min(1).max(50),
-    post: z.string().trim().min(1).max(100),
+    post: line(100),
     ...contact,
   }),
   /** Somebody who is not on the list yet. */

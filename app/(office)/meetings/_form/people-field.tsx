@@ -22,7 +22,7 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
   const list = useList()
   const people = all.filter(({ key }) => !form.without.includes(key))
   const busyCount = people.filter(({ key }) => busy[key]).length
-  const chair = form.chair === NO_CHAIR ? NO_CHAIR : chairAmong(people, form.chair)?.key
+  const chair = chairAmong(people, form.chair)?.key ?? NO_CHAIR
   return (
     <>
       <p role="status" className="m-0 flex flex-wrap items-center gap-x-3">

@@ -18,7 +18,7 @@ import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { ownTasks, provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, usualProof } from "@/lib/session/tasks/rules/task"
+import { dueText, tasksNeedAccepting, usualProof } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { takeForm } from "../forms/take-form"
@@ -31,7 +31,7 @@ function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDt
   if (!withFile && usualProof() === "tick")
     return (
       <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
-        <Send>{t("tick")}</Send>
+        <Send>{t("markDone")}</Send>
       </PostForm>
     )
   return (
@@ -79,7 +79,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}
         </p>
       ) : null}
-      {waiting > 0 ? (
+      {waiting > 0 && tasksNeedAccepting() ? (
         <PostForm link={link} name="accept-tasks" fields={{}}>
           <Send>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>

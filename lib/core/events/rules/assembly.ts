@@ -1,4 +1,4 @@
-import { isCongressOffice } from "@/lib/kernel/office-profile"
+import { isCongressOffice, isInChina } from "@/lib/kernel/office-profile"
 import { type EventHead, type EventSettings, type EventType, eventSettings, isSmallMeeting } from "../schema"
 
 /**
@@ -23,6 +23,12 @@ type AssemblyTraits = {
   readonly hasSecretariat: boolean
   /** A session without assigned attendees is open to all. */
   readonly hasOpenSessions: boolean
+  /** Unknown rooms of a programme are created, and the start page imports clear files without confirmation. */
+  readonly hasQuickImports: boolean
+  /** A substitute's post must be given. */
+  readonly needsSubstitutePost: boolean
+  /** The first mail lists the person's sessions. */
+  readonly mailsSchedule: boolean
 }
 
 const OF_CONGRESS_OFFICE: AssemblyTraits = {
@@ -33,6 +39,9 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   keepsOfficeHours: true,
   hasSecretariat: true,
   hasOpenSessions: false,
+  hasQuickImports: false,
+  needsSubstitutePost: true,
+  mailsSchedule: false,
 }
 
 export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
@@ -47,6 +56,9 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
     keepsOfficeHours: false,
     hasSecretariat: false,
     hasOpenSessions: true,
+    hasQuickImports: true,
+    needsSubstitutePost: false,
+    mailsSchedule: true,
   },
 }
 
@@ -81,4 +93,4 @@ export const isOfCongress = (event: Held): boolean => eventTraits(event).hasPres
 export const usualEventType = (): EventType => (isCongressOffice() ? "congress" : "ordinary")
 
 export const initialSettings = (eventType: EventType = usualEventType()): EventSettings =>
-  eventSettings.parse({ ...INITIAL_SETTINGS[eventType], eventType })
+  eventSettings.parse({ ...INITIAL_SETTINGS[eventType], ...(isInChina() ? {} : { arriveEarlyMinutes: 0 }), eventType })

@@ -12,6 +12,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import type { Reach } from "../rules/reach"
 import { type GroupTally, tallyByGroup } from "../rules/tally"
+import { replacedRecipients } from "./replaced"
 import { beforeMove, saidAbout } from "./said-about"
 
 export type ReceiptRow = {
@@ -241,10 +242,11 @@ type Counted = {
  */
 export async function receiptTallies(eventId: string): Promise<(GroupTally & { name: string })[]> {
   const away = JSON.stringify(Object.fromEntries(await awayThroughout(db(), eventId)))
+  const uncounted = [...(await barredFrom(db(), eventId, null)), ...(await replacedRecipients(eventId, null))]
   const rows = await db().$queryRaw<Counted[]>`
     SELECT pa."groupId", coalesce(g.name, '') AS name, coalesce(said.answer::text, 'NONE') AS answer,
       said.decision::text, CASE WHEN said.id IS NULL THEN ${away}::jsonb ->> pa.id END AS away, count(*)::int AS count
-    FROM ${copiesOf(eventId, null)} WHERE pa.id <> ALL(${await barredFrom(db(), eventId, null)}::text[])
+    FROM ${copiesOf(eventId, null)} WHERE pa.id <> ALL(${uncounted}::text[])
     GROUP BY pa."groupId", g.id, said.answer, said.decision, away
     ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa."groupId"`
   const names = new Map(rows.map(({ groupId, name }) => [groupId, name]))

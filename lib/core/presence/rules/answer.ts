@@ -33,6 +33,9 @@ export type GivenReceipt = Receipt & { answer: GivenAnswer }
 /** What says whether those who attend an event hold a mandate. */
 type Gathering = { readonly kind: string; readonly bodyId: string | null; readonly settings: unknown }
 
+export const needsSubstitutePost = (event?: Pick<Gathering, "settings">): boolean =>
+  ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType].needsSubstitutePost
+
 const hasMandates = oncePer(
   (event: Gathering): boolean =>
     !(isSmallMeeting(event) && event.bodyId === null) &&
@@ -58,7 +61,10 @@ export function decideAnswer(
   event?: Gathering,
 ): Outcome<{ receipt: GivenReceipt; changed: boolean }, FieldsRefusal> {
   if (input.answer === "LEAVE" && input.reason === "") return refuse({ code: "leave_needs_reason" })
-  if (input.answer === "SUBSTITUTE" && (input.substituteName === "" || input.substitutePost === ""))
+  if (
+    input.answer === "SUBSTITUTE" &&
+    (input.substituteName === "" || (input.substitutePost === "" && needsSubstitutePost(event)))
+  )
     return refuse({ code: "substitute_needs_name" })
   if (input.answer === "SUBSTITUTE" && !mayBeRepresented(category, event))
     return refuse({ code: "deputies_attend_in_person" })

@@ -6,7 +6,7 @@ import { daysLater } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "../policy"
-import { hasLapsed } from "../rules/task"
+import { hasLapsed, tasksNeedAccepting } from "../rules/task"
 import { acceptOwnTasks } from "../store/work"
 import { STILL_TO_DO } from "./tasks"
 
@@ -48,7 +48,7 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
       return { ...common, code: "task_due", id, due: dueAt, sentence, detail, button: t("waiting.work"), eventId }
     })
   const assigned = groupedBy(
-    tasks.filter(({ status }) => status === "OPEN"),
+    tasks.filter(({ status }) => status === "OPEN" && tasksNeedAccepting()),
     ({ eventId }) => eventId,
   )
   const toAccept = [...assigned].map(

@@ -37,6 +37,13 @@ export const KEY_TASK_AREAS = {
 /** A congress office asks for a written result. Elsewhere one press finishes a task. */
 export const usualProof = (): TaskRecord["proof"] => (isCongressOffice() ? "words" : "tick")
 
+/** Only in a congress office does an owner accept a task before doing it. */
+export const tasksNeedAccepting = (): boolean => isCongressOffice()
+
+/** The message key of a status. */
+export const statusKey = (status: TaskRecord["status"]): `statuses.${TaskRecord["status"]}` | "toDo" =>
+  status === "OPEN" && !tasksNeedAccepting() ? "toDo" : `statuses.${status}`
+
 /** A task that nobody has yet. */
 export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => ({
   id,
@@ -101,7 +108,11 @@ export function withAreaLead(task: TaskRecord, leads: readonly AreaLeadRow[], no
 
 /** 即交即办: true when the day on which it was given has passed and the owner has not accepted it. */
 export const isUnaccepted = ({ status, ownerId, assignedAt }: TaskRecord, today: Date): boolean =>
-  status === "OPEN" && ownerId !== null && assignedAt !== null && Date.parse(assignedAt) < today.getTime()
+  tasksNeedAccepting() &&
+  status === "OPEN" &&
+  ownerId !== null &&
+  assignedAt !== null &&
+  Date.parse(assignedAt) < today.getTime()
 
 /** What a task adds to its owner's day: 3 when urgent, 1 when it can wait. */
 export const taskWeight = ({ priority }: Pick<TaskRecord, "priority">): number => 4 - priority

@@ -5,6 +5,7 @@ import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, type EditRefusal, patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { putSubstitute } from "@/lib/core/people/store/substitute"
+import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { answerFields } from "@/lib/core/presence/schema"
 import { type RecordRefusal, recordAbsence, recordBarred } from "@/lib/core/presence/store/record"
 import type { Actor } from "@/lib/kernel/actor"
@@ -29,7 +30,7 @@ export async function writePeople(
   happened: ToPerson,
   { change, before: { participants }, after, standingLeaveId, request, substitute: named, absence }: WorkedOut,
   now: Date,
-): Promise<Outcome<Written, PeopleRefusal>> {
+): Promise<Outcome<Written, PeopleRefusal & { readonly input?: string }>> {
   const { event } = access
   const eventId = event.id
   const rank = async (ranks: ReadonlyMap<string, number>, newcomerId: string | null) => {
@@ -84,6 +85,8 @@ export async function writePeople(
     return barred.ok ? accept({ ...NOTHING, ...barred.value }) : barred
   }
   const substitute = happened.what === "substitute" ? happened : null
+  if (substitute?.post === "" && needsSubstitutePost(event))
+    return refuse({ code: "substitute_needs_name", input: "post" })
   const fields = answerFields.parse({
     answer: substitute ? "SUBSTITUTE" : "LEAVE",
     reason,

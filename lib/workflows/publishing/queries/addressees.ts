@@ -1,5 +1,6 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
@@ -10,7 +11,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { newsOfVersion, type VersionStep } from "../rules/addressees"
+import { newsOfVersion, type VersionStep, withoutMissedOpenSessions } from "../rules/addressees"
 import { expectedAt } from "../rules/meeting-notice"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
@@ -88,7 +89,9 @@ export async function addresseesOf(
   { tx, event, now }: Reading,
   step: VersionStep,
 ): Promise<Map<string, readonly Change[]>> {
-  const news = newsOfVersion(event, step, now)
+  const all = newsOfVersion(event, step, now)
+  const open = [...(step.before?.meetings ?? []), ...step.after.meetings].filter((meeting) => meeting.open)
+  const news = open.length > 0 ? withoutMissedOpenSessions(all, open, await presenceOf(event.id, tx)) : all
   const { people } = await routedPeople(tx, event.id, [...news.keys()])
   return new Map(people.map(({ id }) => [id, news.get(id) ?? []]))
 }

@@ -1,6 +1,7 @@
 import { addDays } from "date-fns"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import type { LineAudience } from "@/lib/core/notices/schema/by-hand"
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
@@ -53,6 +54,28 @@ export function newsOfVersion(
     )
   const isNews = (change: Change): boolean => !("meetingId" in change) || toCome.has(change.meetingId)
   return new Map([...changes].map(([id, own]) => [id, own.filter(isNews)] as const).filter(([, own]) => own.length > 0))
+}
+
+/** Leaves out news of the `open` sessions (old and new versions) that a person misses at both times. */
+export function withoutMissedOpenSessions(
+  news: ReadonlyMap<string, readonly Change[]>,
+  open: PlanSnapshot["meetings"],
+  presence: Presence,
+): Map<string, readonly Change[]> {
+  const versions = groupedBy(open, ({ id }) => id)
+  const misses = (personId: string, meetingId: string): boolean =>
+    versions
+      .get(meetingId)
+      ?.every(
+        ({ startsAt }) =>
+          absentOf([personId], presence, { meetingId, startsAt: startsAt ? new Date(startsAt) : null }).length > 0,
+      ) ?? false
+  return new Map(
+    [...news].flatMap(([id, own]): [string, Change[]][] => {
+      const kept = own.filter((change) => !("meetingId" in change && misses(id, change.meetingId)))
+      return kept.length === 0 && own.length > 0 ? [] : [[id, kept]]
+    }),
+  )
 }
 
 /** Changes of a meeting itself, which are the same for all who take part. */

@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { Locale } from "@/lib/kernel/locale"
@@ -66,7 +66,47 @@ export type FirstLine = { readonly text: string; readonly about?: string }
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
-/** Words a person's own part in the meetings to come: whom they stand in for, their first seat, and each meeting that they chair or speak at. */
+const MAX_SESSIONS = 12
+
+/** A person's coming sessions and their addresses. If there are too many, assigned sessions take priority over open ones. */
+function scheduleLines(
+  entries: readonly ItineraryEntry[],
+  zone: string,
+  now: Date,
+  { locale, t, changes }: Wording,
+): FirstLine[] {
+  const coming = entries
+    .filter(({ cancelled, removed, away, endsAt }) => !cancelled && !removed && !away && new Date(endsAt) > now)
+    .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
+  const chosen = new Set(
+    [...coming.filter(({ open }) => !open), ...coming.filter(({ open }) => open)].slice(0, MAX_SESSIONS),
+  )
+  const shown = coming.filter((entry) => chosen.has(entry))
+  const sessions = shown.map(
+    ({ meetingId, startsAt, title, room, seat, open }): FirstLine => ({
+      text: [
+        dayAndTime(new Date(startsAt), zone, locale),
+        open ? t("published.optional", { title }) : title,
+        room,
+        seat && seatWords(seat, changes),
+      ]
+        .filter(Boolean)
+        .join(" · "),
+      ...(seat && { about: `seat ${meetingId}` }),
+    }),
+  )
+  const addresses = new Set(
+    shown.flatMap(({ venue, address }) => (address ? t("published.venueAddress", { venue, address }) : [])),
+  )
+  const count = coming.length - shown.length
+  return [
+    ...sessions,
+    ...(count > 0 ? [{ text: t("published.moreSessions", { count }) }] : []),
+    ...[...addresses].map((text) => ({ text })),
+  ]
+}
+
+/** Words a person's own part in the meetings to come: whom they stand in for, their schedule or first seat, and each meeting that they chair or speak at. */
 export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
@@ -123,7 +163,11 @@ export function ownPartLines(
     ]
     return [
       ...names.map((name) => ({ text: t("published.standsFor", { name }) })),
-      ...(seatLine ? [{ text: seatLine, about: `seat ${seated.meetingId}` }] : []),
+      ...(ASSEMBLIES[assembly].mailsSchedule
+        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes })
+        : seatLine
+          ? [{ text: seatLine, about: `seat ${seated.meetingId}` }]
+          : []),
       ...roles,
     ]
   }

@@ -1,4 +1,5 @@
 import type { Writing } from "@/lib/core/contracts/change"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
 import type { Locale } from "@/lib/kernel/locale"
@@ -62,8 +63,11 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
     const next = nextEntry(entries, now)
     // Only the notice of a later newcomer does not name the opening itself.
     const named = number > 1 && isNewcomer(changes) ? undefined : opening
+    const listsSchedule = isNewcomer(changes) && eventTraits(event).mailsSchedule
     const firstMeeting = (locale: Locale): string[] =>
-      next && next.meetingId !== named?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []
+      next && !listsSchedule && next.meetingId !== named?.id
+        ? firstMeetingLines(next, event.zone, locale, notices(locale))
+        : []
     const essentials = (locale: Locale): string[] => [dates(locale), ...firstMeeting(locale)]
     const copy = { participationId, changes: [...changes], outset: { ...outset, lines: essentials(officeLocale()) } }
     const linesOf = (some: readonly Change[], locale: Locale) => some.map((change) => lineOf(change, entries, locale))

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { worksFor } from "@/lib/core/events/rules/lead-time"
 import { admit } from "@/lib/core/events/store/admit"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -66,7 +67,8 @@ type Planned = { eventId: string; meetingId: string; from: number; now: Date } &
 
 /**
  * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, or else half-way
- * to it, and then in the office hours before. If those are over, it is due at the start.
+ * to it, and then in the office hours before. If those are over, it is due at the start. An ordinary meeting gets only
+ * the tasks for which an owner was chosen.
  */
 export async function writeKeyTasks(
   tx: Tx,
@@ -82,7 +84,7 @@ export async function writeKeyTasks(
   const put: TaskRecord[] = []
   for (const kind of KEY_TASK_KINDS) {
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
-    if (known && owners[kind] === "") continue
+    if ((known || !eventTraits(event).hasSecretariat) && owners[kind] === "") continue
     const userId = owners[kind] || actor.id
     const place = await placeOfOwner(tx, actor, { eventId, answers }, userId)
     if (!place.ok) return place

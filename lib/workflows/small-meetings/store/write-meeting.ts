@@ -9,7 +9,7 @@ import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
-import { officeLocale } from "@/lib/kernel/office-profile"
+import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayDecide } from "@/lib/schedule/bookings/policy"
@@ -162,6 +162,12 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
     : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after })
   if (!seated.ok) return seated
   const { owners, answers } = form
+  const headcount = await tx.participation.count({ where: { eventId } })
   const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })
-  return tasks.ok ? accept(meetingId) : tasks
+  if (!tasks.ok) return tasks
+  if (isCongressOffice() || headcount === (await tx.participation.count({ where: { eventId } })))
+    return accept(meetingId)
+  // A task's owner has joined the list, and "Everyone" includes them.
+  const reseated = await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id })
+  return reseated.ok ? accept(meetingId) : reseated
 }

@@ -108,6 +108,6 @@ function requestText(asked: AskedBy, { t, zone, locale }: Words): string {
   if (answer === "LEAVE" && reason === "") return part === "" ? t("requestBare") : t("requestBarePart", { part })
   if (answer === "LEAVE") return part === "" ? t("requestLeave", { reason }) : t("requestPart", { part, reason })
   return part === ""
-    ? t("requestSubstitute", { name, post, reason })
-    : t("requestSubstitutePart", { name, post, part, reason })
+    ? t("requestSubstitute", { name, post, hasPost: String(post !== ""), reason })
+    : t("requestSubstitutePart", { name, post, hasPost: String(post !== ""), part, reason })
 }

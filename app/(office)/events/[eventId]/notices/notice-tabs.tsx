@@ -4,7 +4,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import { isInChina } from "@/lib/kernel/office-profile"
+import { isInChina, officeProfile } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 
 const PAGES = {
@@ -28,16 +28,18 @@ export const titleOfTab = (page: Page) => async () => ({ title: (await getTransl
 /** The pages about notices that this user may open. */
 export async function NoticeTabs({ access: { event, membership }, here }: { access: EventAccess; here: Page }) {
   const [actor, t] = await Promise.all([requireActor(), getTranslations("notices")])
+  const isPublicOffice = isInChina() && officeProfile().organisation !== "other"
+  const isShown = (page: Page): boolean => isPublicOffice || page === here || (page !== "letters" && page !== "units")
   const pages: Page[] = [
     "receipts",
     "outlook",
-    ...(isInChina() || here === "letters" ? (["letters"] as const) : []),
+    "letters",
     ...(maySendNotices(actor, membership) ? (["units", "calls", "deliveries", "settings"] as const) : []),
   ]
   return (
     <Tabs
       label={t("title")}
-      tabs={pages.map((page) => ({
+      tabs={pages.filter(isShown).map((page) => ({
         href: `/events/${event.id}/notices${PAGES[page]}`,
         label: t(`tabs.${page}`),
         here: page === here,

@@ -20,6 +20,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { receiptPageData } from "@/lib/core/notices/queries/page-data"
+import { replacedRecipients } from "@/lib/core/notices/queries/replaced"
 import { recipientNames } from "@/lib/core/notices/rules/names"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
 import { reminderPreview } from "@/lib/core/notices/rules/reminder"
@@ -93,7 +94,8 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const t = await getTranslations("notices")
   const { zone } = board.event
   const selected = board.notices.find((notice) => notice.id === noticeId)
-  const tallies = tallyByGroup(receipts)
+  const replaced = await replacedRecipients(eventId, noticeId)
+  const tallies = tallyByGroup(receipts.filter(({ participationId }) => !replaced.includes(participationId)))
   const groupNames = new Map(receipts.map((row) => [row.groupId, row.groupName]))
   const groups = [...groupNames].map(([id, name]) => ({ id, name }))
   const words = { t, zone, locale: (await getLocale()) as Locale }

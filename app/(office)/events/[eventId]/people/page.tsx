@@ -10,6 +10,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
+import { replacedCategories } from "@/lib/core/presence/queries/replaced"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -32,8 +33,12 @@ export default async function PeoplePage({ params, searchParams }: Props) {
   const words = await getTranslations("directory")
   const offers = await offersFor(actor, event.id, clock.now())
   const base = `/events/${event.id}/people`
+  const replaced = await replacedCategories(event.id)
+  const coming = (category: (typeof CATEGORIES)[number]): number =>
+    (list.categories[category] ?? 0) - replaced.filter((other) => other === category).length
   const counts = CATEGORIES.filter((category) => list.categories[category])
-    .map((category) => `${t(`many.${category}`)} ${list.categories[category]}`)
+    .map((category) => `${t(`many.${category}`)} ${coming(category)}`)
+    .concat(replaced.length > 0 ? [t("replacedCount", { count: replaced.length })] : [])
     .join(" · ")
   return (
     <>

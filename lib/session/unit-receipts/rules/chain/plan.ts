@@ -4,7 +4,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import type { Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import { decideAnswer, isOpen, type Standing } from "@/lib/core/presence/rules/answer"
+import { decideAnswer, isOpen, needsSubstitutePost, type Standing } from "@/lib/core/presence/rules/answer"
 import { type AnswerFields, type AnswerState, answerFields } from "@/lib/core/presence/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainAnswer, readChainAnswer } from "./answer"
@@ -111,7 +111,7 @@ function checkAnswer({ row, person }: Read, fields: AnswerFields, { event }: Cha
   // A missing post is not asked for where nobody may stand in.
   const sound = decideAnswer(null, { ...fields, substitutePost: "-" }, person.category, event)
   if (!sound.ok) row.note(null, "reply_unsound", "error", { why: sound.refusal.code })
-  else if (fields.answer === "SUBSTITUTE" && fields.substitutePost === "")
+  else if (fields.answer === "SUBSTITUTE" && fields.substitutePost === "" && needsSubstitutePost(event))
     row.note(null, "reply_substitute_post", "error", { name: fields.substituteName })
 }
 

@@ -4,7 +4,7 @@ import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -55,6 +55,9 @@ export default async function ChangeRecordPage({ params }: Props) {
           <>
             <LinkButton href={`/events/${eventId}/change/records`}>{t("records")}</LinkButton>
             <LinkButton href={`/events/${eventId}/change`}>{t("again")}</LinkButton>
+            {record.newcomer && !undoneAt && !eventTraits(found.event).followsCongressRules ? (
+              <LinkButton href={`/events/${eventId}/people/${record.newcomer.id}`}>{t("record.enterNeeds")}</LinkButton>
+            ) : null}
             {undoneAt ? null : (
               <a
                 className={buttonClass("primary")}

@@ -92,7 +92,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
             onChange={(next) => go({ what: next, ...(wanted.who ? { who: wanted.who } : {}) })}
           />
         </div>
-        <RefusedFields refusal={action.refusal}>
+        <RefusedFields prefix="happened." refusal={action.refusal}>
           <HappenedFields {...fields} wanted={wanted} key={fields.what} words={words} onWords={setWords} onShow={go} />
         </RefusedFields>
       </section>

@@ -6,6 +6,7 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { ApproverField } from "@/components/core/notices/approver-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { Choice } from "./types"
 
@@ -112,6 +113,10 @@ const LIMITS = { reason: 500, name: 50, post: 100, phone: 40, email: 200 } as co
 
 export function TypedFields({ eventId, needsApprover, what, words, onChange }: TypedProps) {
   const t = useTranslations("lateChange")
+  const { needsSubstitutePost, followsCongressRules } = ASSEMBLIES[useAssembly()]
+  const required =
+    what === "leave" ? ["reason"] : what === "substitute" ? ["name", ...(needsSubstitutePost ? ["post"] : [])] : []
+  const fields = (TYPED[what] ?? []).filter((field) => field !== "approvedBy" || needsApprover || followsCongressRules)
   const labels = {
     reason: t("reason"),
     approvedBy: t("approvedBy"),
@@ -120,7 +125,7 @@ export function TypedFields({ eventId, needsApprover, what, words, onChange }: T
     name: t(what === "details" ? "details.name" : "substitute.name"),
     post: t(what === "details" ? "details.post" : "substitute.post"),
   }
-  return (TYPED[what] ?? []).map((field) =>
+  return fields.map((field) =>
     field === "approvedBy" ? (
       <ApproverField
         key={field}
@@ -137,7 +142,7 @@ export function TypedFields({ eventId, needsApprover, what, words, onChange }: T
         key={field}
         type={field === "phone" ? "tel" : field === "email" ? field : "text"}
         name={field}
-        required={field === (what === "leave" ? "reason" : "name") && what !== "details"}
+        required={required.includes(field)}
         label={labels[field]}
         value={words[field]}
         maxLength={LIMITS[field]}

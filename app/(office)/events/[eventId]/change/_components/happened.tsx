@@ -54,7 +54,7 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
     ? t(`barred.${preview.bar}`)
     : preview?.isOnLeave
       ? preview.substitute
-        ? t("substitute.approved", preview.substitute)
+        ? t("substitute.approved", { ...preview.substitute, hasPost: String(preview.substitute.post !== "") })
         : t("onLeave")
       : null
   return (

@@ -30,7 +30,7 @@ export function RequestFields({ eventId, zone, name, request, substitute, words,
       <div className="break-words">
         <p className="m-0 font-semibold">
           {substitute
-            ? t("request.substitute", { who: name, ...substitute, part })
+            ? t("request.substitute", { who: name, ...substitute, hasPost: String(substitute.post !== ""), part })
             : notices("toDo.asksLeave", { name, part })}
         </p>
         {reason ? <p className="m-0 text-ink-2">{t("record.reason", { reason })}</p> : null}

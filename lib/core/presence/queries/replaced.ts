@@ -1,0 +1,36 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
+import { db } from "@/lib/platform/db"
+import { partOf, scopeOf } from "../rules/scope"
+
+/**
+ * The substitute of each person who is replaced for a whole ordinary event, by participation id. Head counts take the two as one.
+ * Callers check permissions.
+ */
+export async function replacementsIn(eventId: string): Promise<Map<string, string>> {
+  const rows = await db().presence.findMany({
+    where: {
+      participation: { eventId },
+      noticeId: null,
+      endedAt: null,
+      decision: "APPROVED",
+      substituteId: { not: null },
+    },
+  })
+  if (rows.length === 0) return new Map()
+  const { settings } = await db().event.findUniqueOrThrow({ where: { id: eventId }, select: { settings: true } })
+  if (ASSEMBLIES[eventSettings.parse(settings).eventType].followsCongressRules) return new Map()
+  return new Map(
+    rows.flatMap((row): [string, string][] =>
+      row.substituteId && !partOf(scopeOf(row)) ? [[row.participationId, row.substituteId]] : [],
+    ),
+  )
+}
+
+/** The category of each person who is replaced. Callers check permissions. */
+export async function replacedCategories(eventId: string): Promise<string[]> {
+  const ids = [...(await replacementsIn(eventId)).keys()]
+  if (ids.length === 0) return []
+  const people = await db().participation.findMany({ where: { id: { in: ids } }, select: { category: true } })
+  return people.map(({ category }) => category)
+}
