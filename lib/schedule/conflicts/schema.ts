@@ -44,6 +44,8 @@ export type Confirmation = {
 /** Settings of the conflict engine. A plan read from a file has none: default severities, no meals, no calendar. */
 export type ConflictSettings = {
   severities?: Readonly<Partial<Record<FindingKind, SeverityChoice>>>
+  /** Sessions without attendees are open to all. */
+  hasOpenSessions?: boolean
   termChanges?: boolean
   meals?: readonly MealTime[]
   /** Report meetings on weekends and public holidays (taking 调休 into account). */

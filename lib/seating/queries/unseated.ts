@@ -1,6 +1,8 @@
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { isSignedUp } from "@/lib/core/meetings/rules/sign-ups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { participantsOf } from "@/lib/core/people/queries/participants"
@@ -8,7 +10,14 @@ import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { isStandingLayout } from "@/lib/core/venues/rules/usual-hall"
 import { db } from "@/lib/platform/db"
 
-export type UnseatedMeeting = { meeting: MeetingPlan; roomName: string; attending: number; isForEverybody: boolean }
+/** `isForEverybody`: all attend, or most have signed up. `isOpen`: nobody is assigned, so seating is free. */
+export type UnseatedMeeting = {
+  meeting: MeetingPlan
+  roomName: string
+  attending: number
+  isForEverybody: boolean
+  isOpen: boolean
+}
 
 /** Nobody needs a seat for a meal this short, such as a coffee break. */
 const isBreak = ({ kind, from, to }: MeetingPlan): boolean =>
@@ -27,9 +36,17 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
       return []
     const invited = new Set(resolveScope(meeting.scopes, participants, SEATED_ROLES))
-    if (invited.size === 0 || isBreak(meeting) || (room.hallId === null && room.layouts.every(isStandingLayout)))
+    const isOpen = isOpenSession(meeting, { hasOpenSessions: true })
+    if (
+      (invited.size === 0 && !isOpen) ||
+      isBreak(meeting) ||
+      (room.hallId === null && room.layouts.every(isStandingLayout))
+    )
       return []
-    const isForEverybody = (attendees.length > 0 ? attendees : participants).every(({ id }) => invited.has(id))
-    return { meeting, roomName: room.name, attending: invited.size, isForEverybody }
+    const expected = attendees.length > 0 ? attendees : participants
+    const coming = expected.filter(({ id }) => invited.has(id)).length
+    const isForEverybody =
+      !isOpen && (meeting.scopes.some(isSignedUp) ? coming * 2 > expected.length : coming === expected.length)
+    return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
   })
 }

@@ -1,5 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import type { MeetingRefusal } from "@/lib/core/meetings/schema"
+import { assignEverybody } from "@/lib/core/meetings/store/attendees"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { unseatedMeetings } from "../queries/unseated"
@@ -8,16 +10,23 @@ import { createAndArrangePlan } from "./plan"
 
 /**
  * Seats every meeting that everybody attends and that has no plan. Each is a change of its own, which can be undone. Returns how many
- * were seated. Refusals: those of createPlan.
+ * were seated. With `meetingId`, assigns everybody to that open session and seats it alone. Refusals: those of createPlan
+ * and assignEverybody.
  */
 export async function seatEverybody(
   actor: Actor,
-  { eventId }: { eventId: string },
-): Promise<Outcome<{ meetings: number }, SeatingRefusal>> {
+  { eventId, meetingId }: { eventId: string; meetingId?: string | undefined },
+): Promise<Outcome<{ meetings: number }, SeatingRefusal | MeetingRefusal>> {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "seating")) return refuse({ code: "not_allowed" })
-  const wanted = (await unseatedMeetings(eventId)).filter(({ isForEverybody }) => isForEverybody)
+  if (meetingId) {
+    const assigned = await assignEverybody(actor, { eventId, meetingId })
+    if (!assigned.ok) return assigned
+  }
+  const wanted = (await unseatedMeetings(eventId)).filter(({ meeting, isForEverybody }) =>
+    meetingId ? meeting.id === meetingId : isForEverybody,
+  )
   for (const { meeting } of wanted) {
     const arranged = await createAndArrangePlan(actor, eventId, meeting.id)
     if (!arranged.ok) return arranged

@@ -8,6 +8,7 @@ import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { mergeFindings } from "@/lib/schedule/conflicts/rules/gather"
 import { type BoundByMeeting, type MoveImpact, moveImpact } from "@/lib/schedule/conflicts/rules/move-impact"
 import { type EditJudge, editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
+import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Hand } from "./hand"
@@ -68,7 +69,8 @@ export function judgementOf(prepared: Prepared, bound: BoundByMeeting): Judgemen
         (id) => prepared.meetings.get(id),
         movedMeetings(prepared.plan.meetings, { meetingId: meeting.id, ...spot, family: false }),
       ),
-    people: ({ meeting }) => prepared.peopleOf(meeting.id).length,
+    people: ({ meeting }) =>
+      (isOpenIn(prepared.plan, meeting) ? prepared.plan.participants : prepared.peopleOf(meeting.id)).length,
     hint(hand, roomId) {
       const fit = judgement.fit(hand, roomId)
       if (!fit || fit.verdict === "fits") return null

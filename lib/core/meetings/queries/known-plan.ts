@@ -25,7 +25,7 @@ export async function readPlan(event: EventHead, tx: Tx = db()): Promise<KnownPl
     event,
     meetings,
     roster: () => {
-      roster ??= rosterOf(event.id, tx)
+      roster ??= rosterOf(event, tx)
       return roster
     },
     rooms: () => {

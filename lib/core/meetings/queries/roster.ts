@@ -1,14 +1,20 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
+import { type SignUp, signUpsIn } from "../rules/sign-ups"
 
 export type MeetingRoster = {
   groups: { name: string; shortName: string; kind?: string }[]
   participants: Participant[]
+  signUps?: readonly SignUp[]
 }
 
 /** The people and groups that the words of a scope can name. Callers check permissions. */
-export async function rosterOf(eventId: string, tx: Tx = db()): Promise<MeetingRoster> {
+export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<MeetingRoster> {
+  const eventId = event.id
   const [groups, participants] = await Promise.all([
     tx.group.findMany({
       where: { eventId },
@@ -17,5 +23,12 @@ export async function rosterOf(eventId: string, tx: Tx = db()): Promise<MeetingR
     }),
     participantsOf(eventId, tx),
   ])
-  return { groups, participants }
+  if (!eventTraits(event).hasOpenSessions) return { groups, participants }
+  const rows = await tx.participation.findMany({
+    where: { eventId, standsForId: null },
+    select: { id: true, keptColumns: true },
+    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+  })
+  const signUps = signUpsIn(rows.map((row) => ({ id: row.id, keptColumns: keptColumns.parse(row.keptColumns) })))
+  return { groups, participants, signUps }
 }

@@ -2,6 +2,7 @@ import type { MeetingPlan, ScopeItem, ScopeRole } from "../schema"
 import { meetingScopes } from "./meeting-scopes"
 import type { ScopeRoster } from "./scope"
 import { plainWord, sameItem } from "./scope-words"
+import { isSignedUp } from "./sign-ups"
 
 /** A person added by hand in the form of a meeting. */
 export type Picked = { role: ScopeRole; participationId: string; optional?: boolean | undefined }
@@ -49,7 +50,7 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): Required<P
   const named = meetingScopes(before.scopeText, before.chairText, roster).items
   return before.scopes.flatMap((item) => {
     const { role, kind, participationId, optional = false } = item
-    if (kind !== "PERSON" || participationId === null) return []
+    if (kind !== "PERSON" || participationId === null || isSignedUp(item)) return []
     return optional || !named.some((other) => sameItem(other, item)) ? [{ role, participationId, optional }] : []
   })
 }
@@ -70,6 +71,8 @@ export function scopesOfForm(fields: ScopeFields, before: Before | null, roster:
     if (at < 0) items.push(item)
     else items[at] = item
   }
+  // The browser does not know the sign-ups.
+  if (!roster.signUps && before?.scopeText === fields.scopeText) items.push(...before.scopes.filter(isSignedUp))
   const gone = (item: ScopeItem): boolean =>
     (fields.without ?? []).some(
       (excluded) => excluded.role === item.role && excluded.kind === item.kind && excluded.ref === item.ref,

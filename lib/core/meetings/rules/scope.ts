@@ -4,11 +4,14 @@ import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { plainWord, sameItem, wordMeanings } from "./scope-words"
+import { type SignUp, signUpNamed } from "./sign-ups"
 
 /** The people and groups that the words of a scope can name. */
 export type ScopeRoster = {
   groups: readonly { name: string; shortName: string; kind?: string }[]
   participants: readonly { id: string; name: string; category?: string }[]
+  /** Only in events that have open sessions. */
+  signUps?: readonly SignUp[]
 }
 
 export type ParsedScope = {
@@ -112,6 +115,14 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
   const add = (item: ScopeItem): void => {
     if (!parsed.items.some((known) => sameItem(known, item))) parsed.items.push(item)
   }
+  const addSignedUp = (word: string): boolean => {
+    const signUp = role === "ATTEND" ? signUpNamed(word, roster.signUps) : undefined
+    if (!signUp?.ids.length) return false
+    if (!parsed.items.some(({ ref }) => ref === signUp.label))
+      for (const participationId of signUp.ids)
+        parsed.items.push({ role, kind: "PERSON", ref: signUp.label, participationId })
+    return true
+  }
   const known = (word: string): boolean => {
     const meanings = meaningsIn(word, roster)
     const group = meanings.length > 0 ? null : groupNamed(word, roster)
@@ -163,6 +174,7 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
     else keep(piece.trim())
   }
   const read = (written: string, level: number): void => {
+    if (roster.signUps && !isKnown(written) && addSignedUp(written)) return
     const [, label = "", names = ""] = LABELLED.exec(written) ?? []
     if (saysAway(label.replace(/人员$/, ""))) {
       parsed.away.push(...names.split(/[,，、\s]+/).filter((name) => name !== ""))

@@ -6,6 +6,7 @@ import type { Confirmation, Finding } from "../schema"
 import { dayOff } from "./day-off"
 import { missingEquipment } from "./equipment"
 import { makeFinding } from "./make-finding"
+import { isOpenIn } from "./open"
 import { closedMinutes } from "./opening"
 import { idsOf, type Prepared } from "./prepare"
 
@@ -74,7 +75,7 @@ export function fitOf(
   if (off) found.push(makeFinding(off, when, prepared))
   const attend = meeting.scopes.filter((item) => item.role === "ATTEND")
   const words = attend.filter((item) => item.kind === "TEXT").map((item) => item.ref)
-  if (attend.length === 0 || words.length > 0)
+  if ((attend.length === 0 && !isOpenIn(prepared.plan, meeting)) || words.length > 0)
     found.push(makeFinding({ kind: "people_unknown", words }, when, prepared))
   return found
 }

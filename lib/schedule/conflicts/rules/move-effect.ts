@@ -2,6 +2,7 @@ import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { ConflictPlan, Finding } from "../schema"
 import { findConflicts } from "./conflicts"
+import { isOpenIn } from "./open"
 import { idsOf, prepare } from "./prepare"
 
 export type MoveEffect = {
@@ -37,9 +38,11 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
     arising: then.filter((finding) => !nowIds.has(finding.id)),
     solved: now.filter((finding) => !thenIds.has(finding.id)),
     remaining: then.filter((finding) => nowIds.has(finding.id)),
-    people: idsOf(
-      [...numbers].sort((x, y) => x - y),
-      before.roster,
-    ),
+    people: moved.some((meeting) => isOpenIn(plan, meeting))
+      ? plan.participants.map(({ id }) => id)
+      : idsOf(
+          [...numbers].sort((x, y) => x - y),
+          before.roster,
+        ),
   }
 }

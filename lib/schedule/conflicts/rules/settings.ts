@@ -26,6 +26,7 @@ export const conflictSettings = (
   meals: event.settings.meals,
   termChanges: event.settings.termChanges,
   holidays: true,
+  ...(eventTraits(event).hasOpenSessions && { hasOpenSessions: true }),
   ownDays: office.ownDays,
   ...(eventTraits(event).keepsOfficeHours
     ? {}

@@ -8,6 +8,7 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { moveIn } from "@/lib/workflows/start/rules/gaps"
 import { moveMeetingsAction } from "../schedule/actions"
+import { SignUpWarning } from "../schedule/sign-up-warning"
 import { seatEverybodyAction } from "../seating/actions"
 import { JobLink, JobRow } from "./job-row"
 
@@ -69,7 +70,11 @@ function ScheduleRow({ guide: { event, meetings, blockers }, base }: RowProps): 
   )
 }
 
-function SeatingRow({ guide: { event, unseated, blockers }, overview, base }: RowProps): ReactElement {
+function SeatingRow({
+  guide: { event, unseated, blockers, people, meetings },
+  overview,
+  base,
+}: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.seating")
   const words = findingWords(useLocale(), event.zone)
   const blocker = blockers.find(({ mendedAt }) => mendedAt === "seating")
@@ -88,8 +93,14 @@ function SeatingRow({ guide: { event, unseated, blockers }, overview, base }: Ro
       </JobRow>
     )
   const count = overview.preparation.seated
+  const missing = people.length === 0 ? "people" : meetings.some(({ hasRoom }) => hasRoom) ? "attendees" : "rooms"
   return (
-    <JobRow job="seating" state={count > 0 ? "done" : "notStarted"} summary={t("summary", { count })}>
+    <JobRow
+      job="seating"
+      state={count > 0 ? "done" : "notStarted"}
+      summary={t("summary", { count })}
+      detail={count > 0 ? undefined : t("nothingToSeat", { missing })}
+    >
       <JobLink href={count > 0 ? `${base}/print` : `${base}/seating`}>{t(count > 0 ? "print" : "open")}</JobLink>
     </JobRow>
   )
@@ -136,12 +147,15 @@ function NoticesRow({ guide, overview: { version, receipts, hasMeetings }, base 
 export function JobRows(props: Props): ReactElement {
   const row = { ...props, base: `/events/${props.guide.event.id}` }
   return (
-    <ul className="m-0 list-none p-0">
-      <PeopleRow {...row} />
-      <ScheduleRow {...row} />
-      <SeatingRow {...row} />
-      <TasksRow {...row} />
-      <NoticesRow {...row} />
-    </ul>
+    <>
+      <SignUpWarning eventId={props.guide.event.id} />
+      <ul className="m-0 list-none p-0">
+        <PeopleRow {...row} />
+        <ScheduleRow {...row} />
+        <SeatingRow {...row} />
+        <TasksRow {...row} />
+        <NoticesRow {...row} />
+      </ul>
+    </>
   )
 }

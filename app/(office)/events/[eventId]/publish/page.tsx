@@ -25,6 +25,7 @@ import { compareVersions, publishPageData } from "@/lib/workflows/publishing/que
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { tryPublishingAction } from "../notices/actions"
+import { SignUpWarning } from "../schedule/sign-up-warning"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
 import { ProgrammePanel } from "./programme-panel"
 import { PublishDraftPanel } from "./publish-draft-panel"
@@ -74,6 +75,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
   )
   return (
     <>
+      <SignUpWarning eventId={eventId} />
       <PageHead
         title={t("title")}
         lead={

@@ -12,6 +12,7 @@ import {
   updateMeetingInput,
 } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
+import { applySignUps } from "@/lib/core/meetings/store/attendees"
 import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
@@ -39,6 +40,12 @@ export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingI
   refresh(),
 )
 export const deleteMeetingAction = timedAction("meeting.delete", deleteMeetingInput, freeing(deleteMeeting), refresh)
+export const applySignUpsAction = formAction(
+  "meeting.signups",
+  cancelMeetingInput.pick({ eventId: true }),
+  changePlan(applySignUps),
+  () => refresh(),
+)
 export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, changePlan(setAgenda), () => refresh())
 
 /** Previews the effects of a move while the dialog is open. Writes nothing. */

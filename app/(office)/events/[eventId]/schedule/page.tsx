@@ -39,6 +39,7 @@ import {
   updateMeetingAction,
 } from "./actions"
 import { OtherFindings } from "./other-findings"
+import { SignUpWarning } from "./sign-up-warning"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("schedule"))("title") }
@@ -99,6 +100,7 @@ export default async function SchedulePage({
   const waiving = found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null
   return (
     <>
+      <SignUpWarning eventId={eventId} />
       <ScheduleDesk
         eventId={eventId}
         plan={JSON.stringify({ ...found.plan, participants })}

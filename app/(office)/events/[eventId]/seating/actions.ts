@@ -26,7 +26,7 @@ export const rehallAction = formAction("seating.rehall", planInput, moveToHall, 
 export const saveTablesAction = formAction("seating.tables", tableSettingsInput, setTables, () => refresh())
 export const seatEverybodyAction = formAction(
   "seating.everybody",
-  createPlanInput.pick({ eventId: true }),
+  createPlanInput.partial({ meetingId: true }),
   seatEverybody,
   () => refresh(),
 )

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
@@ -12,10 +13,20 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
+import { SignUpWarning } from "../schedule/sign-up-warning"
 import { seatEverybodyAction } from "./actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("seating"))("title") }
+}
+
+async function AssignButton(input: { eventId: string; meetingId: string }): Promise<ReactElement> {
+  const t = await getTranslations("seating")
+  return (
+    <div className="px-4 pb-3 text-right">
+      <ActionButton label={t("assignEverybody")} action={seatEverybodyAction} input={{ ...input }} />
+    </div>
+  )
 }
 
 export default async function SeatingPage({ params }: { params: Promise<{ eventId: string }> }) {
@@ -43,6 +54,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
       attending,
       plan: null,
     }))
+  const open = new Set(found.unseated.flatMap(({ meeting, isOpen }) => (isOpen ? meeting.id : [])))
   const count = found.unseated.filter(({ isForEverybody }) => isForEverybody).length
   const states = [...found.states, ...undrawn].sort(
     (a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE),
@@ -68,6 +80,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
           ) : undefined
         }
       />
+      <SignUpWarning eventId={eventId} />
       <Panel>
         {states.length === 0 ? (
           <EmptyState title={t("empty.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>
@@ -86,7 +99,8 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
                   <span className="order-last min-w-0 grow basis-full sm:order-none sm:basis-0">
                     <b className="font-semibold">{state.title}</b>
                     <span className="ml-2 text-[14px] text-ink-2">
-                      {state.hallName} · {t("attending", { count: state.attending })}
+                      {state.hallName} ·{" "}
+                      {open.has(state.meetingId) ? t("freeSeating") : t("attending", { count: state.attending })}
                     </span>
                   </span>
                   <span className="ml-auto flex flex-wrap gap-1.5">
@@ -116,6 +130,9 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
                     )}
                   </span>
                 </Link>
+                {found.mayEdit && open.has(state.meetingId) ? (
+                  <AssignButton eventId={eventId} meetingId={state.meetingId} />
+                ) : null}
               </li>
             ))}
           </ul>

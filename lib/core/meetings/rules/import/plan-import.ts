@@ -8,6 +8,7 @@ import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
 import { sameItem } from "../scope-words"
+import { isSignedUp } from "../sign-ups"
 import { timeWords } from "../summary"
 import { agendaIn, agendaText, withKnownItems } from "./agenda"
 import { type ImportedMeeting, partsByHand, saidOf, withParts } from "./by-hand"
@@ -96,7 +97,7 @@ function completed(
     const inColumn = (item: ScopeItem): boolean => (item.role === "CHAIR") === chair
     if (!has(column)) return found.scopes.filter(inColumn)
     const read = entry.scopes.filter(inColumn)
-    const byHand = found.scopes.filter((item) => inColumn(item) && item.kind === "PERSON")
+    const byHand = found.scopes.filter((item) => inColumn(item) && item.kind === "PERSON" && !isSignedUp(item))
     return sameWords ? [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))] : read
   }
   const scopes = [

@@ -1,0 +1,30 @@
+import { getFormatter, getTranslations } from "next-intl/server"
+import type { ReactElement } from "react"
+import { ActionButton } from "@/components/ui/action-form"
+import { Callout } from "@/components/ui/panel"
+import { signUpChangesFor } from "@/lib/core/meetings/queries/sign-ups"
+import { requireActor } from "@/lib/platform/auth"
+import { applySignUpsAction } from "./actions"
+
+/** Shown while the attendees of sessions differ from the sign-ups in the list of people. */
+export async function SignUpWarning({ eventId }: { eventId: string }): Promise<ReactElement | null> {
+  const changes = await signUpChangesFor(await requireActor(), eventId)
+  if (!changes || changes.updated.length + changes.unclear.length === 0) return null
+  const t = await getTranslations("meetings.signUps")
+  const format = await getFormatter()
+  return (
+    <div className="mb-3 flex flex-col gap-2">
+      {changes.updated.length > 0 ? (
+        <Callout
+          tone="amber"
+          action={<ActionButton label={t("apply")} action={applySignUpsAction} input={{ eventId }} />}
+        >
+          {t("differ", { titles: format.list(changes.updated.map(({ title }) => title)) })}
+        </Callout>
+      ) : null}
+      {changes.unclear.length > 0 ? (
+        <Callout tone="amber">{t("unclear", { titles: format.list(changes.unclear) })}</Callout>
+      ) : null}
+    </div>
+  )
+}

@@ -1,0 +1,67 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { writtenMeeting } from "../queries/plan"
+import type { MeetingRoster } from "../queries/roster"
+import { everybodyText, signUpChanges, withAttendees } from "../rules/attendees"
+import { isOpenSession } from "../rules/open-session"
+import { resolveScope } from "../rules/resolve"
+import type { MeetingPlan, MeetingRefusal } from "../schema"
+import { rewriteHolds } from "./holds"
+import { keepMeetings } from "./keep"
+import { type OpenedMeetings, openMeetings } from "./open"
+import { scopeRows } from "./write"
+
+type Written = Promise<Outcome<{ meetings: number }, MeetingRefusal>>
+
+const writeAttendees = (
+  actor: Actor,
+  eventId: string,
+  change: (opened: OpenedMeetings, roster: MeetingRoster) => MeetingPlan[],
+): Written =>
+  ledgerTransaction(async (tx): Written => {
+    const opened = await openMeetings(tx, actor, eventId)
+    if (!opened.ok) return opened
+    const roster = await opened.value.roster()
+    const changed = change(opened.value, roster)
+    const summary = ({ scopeText, scopes }: MeetingPlan): { scope: string } => ({
+      scope: scopeText && `${scopeText} (${resolveScope(scopes, roster.participants, ["ATTEND"]).size})`,
+    })
+    for (const meeting of changed) {
+      const { id, title, scopeText, scopes } = meeting
+      await tx.meetingScope.deleteMany({ where: { meetingId: id } })
+      const row = await tx.meeting.update({
+        where: { id },
+        data: { scopeText, revision: { increment: 1 }, scopes: { create: scopeRows(scopes) } },
+      })
+      await writeAudit(tx, actor, {
+        eventId,
+        action: "meeting.update",
+        subject: { kind: "meeting", id, title },
+        before: summary(opened.value.find(id) ?? meeting),
+        after: summary(meeting),
+      })
+      opened.value.wrote([await writtenMeeting(tx, row)])
+    }
+    const holds = await rewriteHolds(tx, opened.value, new Set<string>())
+    if (!holds.ok) return holds
+    await keepMeetings(tx, actor, opened.value, "meeting_changed", changed[0]?.id ?? "")
+    return accept({ meetings: changed.length })
+  })
+
+/** Gives the sessions the people who signed up for them, as one change that can be undone. */
+export const applySignUps = (actor: Actor, { eventId }: { eventId: string }): Written =>
+  writeAttendees(actor, eventId, ({ meetings }, roster) => signUpChanges(meetings, roster).updated)
+
+/** Assigns everybody to a session, if it is still open. */
+export const assignEverybody = (
+  actor: Actor,
+  { eventId, meetingId }: { eventId: string; meetingId: string },
+): Written =>
+  writeAttendees(actor, eventId, ({ meetings, event }, roster) =>
+    meetings
+      .filter((meeting) => meeting.id === meetingId && isOpenSession(meeting, eventTraits(event)))
+      .map((meeting) => withAttendees(meeting, everybodyText(), roster)),
+  )

@@ -1,0 +1,57 @@
+import { expect, test } from "vitest"
+import { must } from "@/lib/cli/demo/must"
+import { signUpChangesFor } from "@/lib/core/meetings/queries/sign-ups"
+import { applySignUps } from "@/lib/core/meetings/store/attendees"
+import { importScheduleFile } from "@/lib/core/meetings/store/import"
+import { importRosterFile } from "@/lib/core/people/store/import"
+import { importRoomsFile } from "@/lib/core/venues/store/import"
+import { db } from "@/lib/platform/db"
+import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
+import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { createSession } from "@/lib/workflows/start/store/session"
+import { freshDatabase } from "@/tests/support/database"
+import { NEW_YORK } from "@/tests/support/office-profile"
+import { saveOfficeProfile } from "@/tests/support/save-office-profile"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const SCHEDULE = `Date,Start,End,Session,Room
+2027-03-02,9:00,10:00,Opening Plenary,Hall
+2027-03-02,11:00,12:00,Maps,Hall
+2027-03-02,14:00,15:00,Outlook,Hall
+2027-03-02,18:00,20:00,Gala Dinner,Hall`
+
+test.each([true, false])("sign-ups decide who is seated (list first: %s)", async (isListFirst) => {
+  await saveOfficeProfile(NEW_YORK)
+  const day = isListFirst ? "2027-03-02" : "2027-03-09"
+  const actor = await makeUser(`organiser${isListFirst}`, "ORGANISER")
+  const details = { title: "Forum", shortTitle: "", startsOn: day, endsOn: day, zone: NEW_YORK.zone }
+  const { eventId } = must("event", await createSession(actor, details))
+  const importList = async (answer: string): Promise<void> => {
+    const list = `Name,Email,Workshop,Dinner\nAnn Young,a@example.org,Maps,Yes\nTom Reed,t@example.org,,Yes\nEve Hill,e@example.org,,${answer}`
+    must("list", await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+  }
+  const seated = (title: string): Promise<number> =>
+    db().seatAssignment.count({ where: { plan: { meeting: { eventId, title } } } })
+  must("rooms", await importRoomsFile(actor, Buffer.from("场馆,会场,容量,布局\nInn,Hall,40,Theatre"), "rooms.csv"))
+  if (isListFirst) await importList("Yes")
+  must(
+    "schedule",
+    await importScheduleFile(actor, eventId, Buffer.from(SCHEDULE.replaceAll("2027-03-02", day)), "agenda.csv"),
+  )
+  expect(await signUpChangesFor(actor, eventId)).toEqual({ updated: [], unclear: [] })
+  await importList("No")
+  expect(must("apply", await applySignUps(actor, { eventId }))).toEqual({ meetings: isListFirst ? 1 : 2 })
+  expect(await signUpChangesFor(actor, eventId)).toEqual({ updated: [], unclear: [] })
+  expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 2 })
+  expect(await seated("Gala Dinner")).toBe(2)
+
+  const { id: meetingId } = await db().meeting.findFirstOrThrow({ where: { eventId, title: "Outlook" } })
+  expect((await findingsFor(actor, eventId))?.findings).toEqual([])
+  const move = { eventId, meetingId, from: 30_066_720, to: 30_066_780, roomId: null, family: false }
+  expect(must("move", await previewMove(actor, move)).people).toHaveLength(3)
+  must("open session", await seatEverybody(actor, { eventId, meetingId }))
+  expect(await seated("Outlook")).toBe(3)
+})
