@@ -7,6 +7,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { changeFixture, moveFixture } from "@/lib/core/venues/rules/edit/fixtures"
 import type { HallDescription, HallGeometry } from "@/lib/core/venues/schema"
 import { FIXTURES } from "@/lib/core/venues/schema/hall-parts"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 export type Tool = "choose" | "seat" | "door" | (typeof FIXTURES)[number]
 const TOOLS: readonly Tool[] = ["choose", "seat", "door", ...FIXTURES]
@@ -22,7 +23,7 @@ export function PlacingTools({ tool, onChange }: { tool: Tool; onChange: (tool: 
       className="w-44"
       onChange={(event) => onChange(TOOLS.find((candidate) => candidate === event.target.value) ?? "choose")}
     >
-      {TOOLS.map((choice) => (
+      {TOOLS.filter((choice) => choice !== "ballotBox" || isCongressOffice()).map((choice) => (
         <option key={choice} value={choice}>
           {choice === "choose" || choice === "seat" || choice === "door"
             ? t(`edit.tools.${choice}`)

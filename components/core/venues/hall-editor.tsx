@@ -10,7 +10,7 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import { withStableIds } from "@/lib/core/venues/rules/edit/parts"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
-import type { HallDescription, HallDto } from "@/lib/core/venues/schema"
+import type { HallDescription, HallDto, RoomLayout } from "@/lib/core/venues/schema"
 import { HallDrawing } from "./hall-drawing"
 import { HallFile } from "./hall-file"
 import { HallProblems } from "./hall-problems"
@@ -78,7 +78,7 @@ export function HallEditor({
               error={form.name === "—" ? t("hall.errors.name") : undefined}
             />
           </Panel>
-          <Parts form={form} change={change} />
+          <Parts room={room} form={form} change={change} />
           {saving.refusal && !inUse ? <Callout tone="seal">{words(saving.refusal)}</Callout> : null}
           <div className="sticky bottom-0 z-10 flex flex-wrap items-center gap-3 border-line border-t bg-paper py-3">
             <Button
@@ -151,7 +151,15 @@ function useUnreadable(): [ReadonlySet<string>, (id: string, is: boolean) => voi
 }
 
 /** The stage and the sections of a hall with their fields. */
-function Parts({ form, change }: { form: HallDescription; change: (next: HallDescription, tag?: string) => void }) {
+function Parts({
+  room,
+  form,
+  change,
+}: {
+  room: RoomLayout
+  form: HallDescription
+  change: (next: HallDescription, tag?: string) => void
+}) {
   const t = useTranslations("venues")
   return (
     <>
@@ -165,6 +173,7 @@ function Parts({ form, change }: { form: HallDescription; change: (next: HallDes
       />
       {form.sections.map((section, index) => (
         <SectionFields
+          room={room}
           key={section.key}
           section={section}
           index={index}

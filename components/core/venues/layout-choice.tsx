@@ -5,16 +5,19 @@ import { CheckField, SelectField } from "@/components/ui/field"
 import { LAYOUT_KINDS, layoutKind, withLayout } from "@/lib/core/venues/rules/edit/layouts"
 import type { MakeKey } from "@/lib/core/venues/rules/edit/parts"
 import { readWhole } from "@/lib/core/venues/rules/edit/typed"
-import type { HallSection } from "@/lib/core/venues/schema"
+import type { HallSection, RoomLayout } from "@/lib/core/venues/schema"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { TypedField } from "./typed-field"
 
 /** The layout of a section with its parameter. */
 export function LayoutChoice({
   section,
+  room,
   makeKey,
   onChange,
 }: {
   section: HallSection
+  room: RoomLayout
   makeKey: MakeKey
   onChange: (section: HallSection) => void
 }) {
@@ -44,7 +47,7 @@ export function LayoutChoice({
         value={kind}
         onChange={(event) => {
           const chosen = LAYOUT_KINDS.find((candidate) => candidate === event.target.value)
-          if (chosen) onChange(withLayout(section, chosen, makeKey))
+          if (chosen) onChange(withLayout(section, chosen, makeKey, isCongressOffice() ? undefined : room))
         }}
       >
         {LAYOUT_KINDS.map((choice) => (

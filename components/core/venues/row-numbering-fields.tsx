@@ -1,9 +1,10 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { readWhole } from "@/lib/core/venues/rules/edit/typed"
 import { ROW_STYLES, type RowNumbering } from "@/lib/core/venues/schema/hall-parts"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { TypedField } from "./typed-field"
 
 /** The labels of rows: entered by hand, or counted in digits, Chinese numbers or letters. */
@@ -17,6 +18,7 @@ export function RowNumberingFields({
   onChange: (numbering: RowNumbering | undefined) => void
 }) {
   const t = useTranslations("venues")
+  const offersChinese = useLocale() !== "en" || isCongressOffice() || numbering?.style === "chinese"
   return (
     <div className="grid items-end gap-3 sm:grid-cols-2">
       <SelectField
@@ -27,11 +29,13 @@ export function RowNumberingFields({
           onChange(style && { ...numbering, style })
         }}
       >
-        {(["own", ...ROW_STYLES] as const).map((style) => (
-          <option key={style} value={style}>
-            {t(`hall.rowStyles.${style}`)}
-          </option>
-        ))}
+        {(["own", ...ROW_STYLES] as const)
+          .filter((style) => style !== "chinese" || offersChinese)
+          .map((style) => (
+            <option key={style} value={style}>
+              {t(`hall.rowStyles.${style}`)}
+            </option>
+          ))}
       </SelectField>
       {numbering && !numbering.continuing ? (
         <TypedField

@@ -9,6 +9,7 @@ import { insertRow, removeRow } from "@/lib/core/venues/rules/edit/rows"
 import { addAtEnd, markSeats, removeSeats, restoreRow } from "@/lib/core/venues/rules/edit/seats"
 import { nextLabel } from "@/lib/core/venues/rules/row-groups"
 import type { HallDescription, HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { freshKey } from "./new-hall"
 import { TypedField } from "./typed-field"
 
@@ -62,9 +63,11 @@ export function SeatTools({
           <Button size="sm" onClick={() => flip("accessible")}>
             {t(selected.some((seat) => !seat.accessible) ? "edit.accessible" : "edit.notAccessible")}
           </Button>
-          <Button size="sm" onClick={flipVotes}>
-            {t(selected.some((seat) => seat.votes === false) ? "edit.votes" : "edit.noVotes")}
-          </Button>
+          {isCongressOffice() ? (
+            <Button size="sm" onClick={flipVotes}>
+              {t(selected.some((seat) => seat.votes === false) ? "edit.votes" : "edit.noVotes")}
+            </Button>
+          ) : null}
           <Button
             size="sm"
             tone="danger"

@@ -7,8 +7,9 @@ import { CheckField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { HallPart, MakeKey } from "@/lib/core/venues/rules/edit/parts"
 import { readList, readWhole } from "@/lib/core/venues/rules/edit/typed"
-import type { HallSection } from "@/lib/core/venues/schema"
+import type { HallSection, RoomLayout } from "@/lib/core/venues/schema"
 import { enumerated } from "@/lib/kernel/listed"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { LayoutChoice } from "./layout-choice"
 import { NumberingFields } from "./numbering-fields"
 import { RowGroupFields } from "./row-group-fields"
@@ -59,14 +60,16 @@ export function PartFields<P extends HallPart>({
         blocks={Math.max(1, ...part.rows.map((row) => row.blocks.length))}
         onChange={(numbering) => onChange({ ...part, numbering })}
       />
-      <CheckField
-        label={t("hall.votes")}
-        checked={part.votes !== false}
-        onChange={(event) => {
-          const { votes: _before, ...rest } = part
-          onChange((event.target.checked ? rest : { ...rest, votes: false }) as P)
-        }}
-      />
+      {isCongressOffice() ? (
+        <CheckField
+          label={t("hall.votes")}
+          checked={part.votes !== false}
+          onChange={(event) => {
+            const { votes: _before, ...rest } = part
+            onChange((event.target.checked ? rest : { ...rest, votes: false }) as P)
+          }}
+        />
+      ) : null}
     </>
   )
 }
@@ -74,12 +77,14 @@ export function PartFields<P extends HallPart>({
 /** The fields of a section: layout, rows, numbers, doors, position. */
 export function SectionFields({
   section,
+  room,
   index,
   makeKey,
   onChange,
   onRemove,
 }: {
   section: HallSection
+  room: RoomLayout
   index: number
   makeKey: MakeKey
   onChange: Change<HallSection>
@@ -106,7 +111,7 @@ export function SectionFields({
           makeKey={makeKey}
           mayContinue={index > 0}
           onChange={onChange}
-          before={<LayoutChoice section={section} makeKey={makeKey} onChange={onChange} />}
+          before={<LayoutChoice room={room} section={section} makeKey={makeKey} onChange={onChange} />}
         />
         <TypedField
           label={t("hall.doors")}

@@ -5,6 +5,7 @@ import { CheckField, SelectField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { MakeKey } from "@/lib/core/venues/rules/edit/parts"
 import type { HallStage } from "@/lib/core/venues/schema"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { PartFields } from "./section-fields"
 
 const LECTERNS = ["right", "left", "center", "none"] as const
@@ -21,7 +22,7 @@ export function StageFields({
 }) {
   const t = useTranslations("venues")
   const fresh = (): HallStage => ({
-    name: t("hall.stage"),
+    name: t(isCongressOffice() ? "hall.stage" : "hall.topTable"),
     rows: [{ label: "1", blocks: [17], key: makeKey() }],
     lectern: "right",
     numbering: { scheme: "left-to-right" },
@@ -34,7 +35,7 @@ export function StageFields({
     />
   )
   return (
-    <Panel title={t("hall.stage")} padded>
+    <Panel title={t(isCongressOffice() ? "hall.stage" : "hall.topTable")} padded>
       {stage ? (
         <div className="flex flex-col gap-3">
           <div className="flex flex-wrap items-end justify-between gap-3">

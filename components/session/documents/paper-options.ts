@@ -1,11 +1,17 @@
 import type { MessageKey, Translator } from "next-intl"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { onPaper, paperSheet } from "@/lib/kernel/paper-size"
 import { READING_ORDERS } from "@/lib/seating/rules/release/read-aloud"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
 import { CARD_FORMATS, CARD_GROUNDS, TILINGS } from "@/lib/session/documents/schema"
 
-/** A choice for a document. `name` as in the URL; the first option is the default. */
-type PaperOption = { name: string; label: string; options: readonly { value: string; label: string }[] }
+/** A choice for a document. `name` as in the URL; the first option is the server's default, and is shown unless another is `preselected`. */
+type PaperOption = {
+  name: string
+  preselected?: string
+  label: string
+  options: readonly { value: string; label: string }[]
+}
 export type PaperKind = {
   kind: MessageKey<"documents.about">
   options: readonly PaperOption[]
@@ -38,6 +44,11 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
     label: t(`choice.${name}.label`),
     options: values.map((value) => ({ value, label: label(value) })),
   })
+  const { followsCongressRules } = ASSEMBLIES[sheet.assembly]
+  const size = (fitsOfficePaper: boolean): PaperOption => ({
+    ...choice("size", ["a3", "a4"], (value) => paperSheet(value).name),
+    ...(fitsOfficePaper && !followsCongressRules ? { preselected: "a4" } : {}),
+  })
   const sections: PaperOption[] =
     sheet.sections.length === 0
       ? []
@@ -59,7 +70,7 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
     {
       kind: "seat-chart",
       options: [
-        choice("size", ["a3", "a4"], (value) => paperSheet(value).name),
+        size(sheet.ways[""]?.some((way) => way.size === "a4" && way.sheets === 1 && way.readable) ?? false),
         choice("tiles", TILINGS, (value) =>
           value === "1x1" ? t("choice.tiles.one") : t("choice.tiles.many", tilesOf(value)),
         ),
@@ -85,7 +96,7 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
         ...(sheet.isAlphabetical
           ? []
           : [choice("order", ["strokes", "pinyin"], (value) => t(`choice.order.${value}`))]),
-        choice("size", ["a3", "a4"], (value) => paperSheet(value).name),
+        size(true),
       ],
       formats: ["pdf", "xlsx"],
     },
@@ -112,7 +123,9 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
       formats: ["pdf"],
     },
   ]
-  return [...(sheet.seated > 0 ? seated : []), ...(sheet.meeting.expected > 0 ? lists : [])]
+  return [...(sheet.seated > 0 ? seated : []), ...(sheet.meeting.expected > 0 ? lists : [])].filter(
+    ({ kind }) => followsCongressRules || kind !== "read-aloud",
+  )
 }
 
 const tilesOf = (value: string): { columns: number; rows: number } => {

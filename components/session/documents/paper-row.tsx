@@ -22,7 +22,7 @@ export function PaperRow({ eventId, version, sheet, paper }: Props) {
   const t = useTranslations("documents")
   const { kind, options, formats } = paper
   const [chosen, setChosen] = useState<Readonly<Record<string, string>>>(() =>
-    Object.fromEntries(options.map((option) => [option.name, option.options[0]?.value ?? ""])),
+    Object.fromEntries(options.map((option) => [option.name, option.preselected ?? option.options[0]?.value ?? ""])),
   )
   const choose = (more: Record<string, string>) => setChosen((before) => ({ ...before, ...more }))
   const what = t(`kind.${kind}`)

@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
+import { SubmitOnChange } from "./submit-on-change"
 
 export type Choice = { value: string; label: string }
 type Props = { meeting: string; meetings: readonly Choice[]; version: string; versions: readonly Choice[] }
@@ -15,7 +16,7 @@ export async function PrintChoice({ meeting, meetings, version, versions }: Prop
       </option>
     ))
   return (
-    <form method="get" className="flex flex-wrap items-end gap-3">
+    <SubmitOnChange method="get" className="flex flex-wrap items-end gap-3">
       {meetings.length > 0 ? (
         <SelectField
           key={meeting}
@@ -31,6 +32,6 @@ export async function PrintChoice({ meeting, meetings, version, versions }: Prop
         {options(versions)}
       </SelectField>
       <Button type="submit">{t("desk.show")}</Button>
-    </form>
+    </SubmitOnChange>
   )
 }

@@ -1,13 +1,22 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Panel } from "@/components/ui/panel"
+import { paperAddress } from "./paper-address"
 import { PrintLinks } from "./print-links"
 import { SheetPicture } from "./sheet-picture"
 
-type Props = { eventId: string; version: string; address: string; small: boolean; children: ReactNode }
+type Props = {
+  eventId: string
+  version: string
+  address: string
+  small: boolean
+  offersAgenda: boolean
+  offersBadges: boolean
+  children: ReactNode
+}
 
 /** Documents of the whole event: the schedule, the agenda, and slips with the QR code of the personal link (below `address`). */
-export async function WholeEvent({ eventId, version, address, small, children }: Props) {
+export async function WholeEvent({ eventId, version, address, small, offersAgenda, offersBadges, children }: Props) {
   const t = await getTranslations("documents")
   const link = (kind: string, what: string, format: string, more: Record<string, string> = {}) => ({
     what,
@@ -36,11 +45,22 @@ export async function WholeEvent({ eventId, version, address, small, children }:
           <SheetPicture address={pictureOf("slips")} what={slips} />
           <PrintLinks what={slips} opens={opens} links={[link("slips", slips, "PDF")]} />
         </div>
-        <PrintLinks
-          what={agenda}
-          opens={opens}
-          links={[link("agenda", agenda, "PDF"), link("agenda", agenda, "Word", { format: "docx" })]}
-        />
+        {offersAgenda ? (
+          <PrintLinks
+            what={agenda}
+            opens={opens}
+            links={[link("agenda", agenda, "PDF"), link("agenda", agenda, "Word", { format: "docx" })]}
+          />
+        ) : null}
+        {offersBadges ? (
+          <PrintLinks
+            what={t("desk.badges")}
+            opens={opens}
+            links={[
+              { what: t("desk.badges"), format: "PDF", href: paperAddress(eventId, "attendance", { paper: "badges" }) },
+            ]}
+          />
+        ) : null}
         {children}
       </div>
       {local ? <p className="mt-2 mb-0 text-[14px] text-ink-2">{t("desk.localAddress", { address })}</p> : null}

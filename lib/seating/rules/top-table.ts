@@ -1,5 +1,6 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { Participant } from "@/lib/core/people/schema"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingCustoms } from "../schema"
 
 /** The most seats of a generated top table. */
@@ -25,4 +26,10 @@ export function topTablePeople(
     ranked.length > Math.max(LONGEST_TOP_TABLE, attendees.length / 2)
   const chosen = new Set(ordersWholeRoom ? ranked.slice(0, Math.max(0, seats - chairs.size)) : ranked)
   return attendees.filter((person) => chairs.has(person.id) || chosen.has(person))
+}
+
+/** The seats on the stage and at the head table of a dinner. */
+export function topTableSeats({ seats, tables }: HallGeometry): Set<string> {
+  const main = new Set(tables.filter((table) => table.main && table.shape === "round").map(({ id }) => id))
+  return new Set(seats.filter(({ area, table }) => area === "stage" || main.has(table ?? "")).map(({ id }) => id))
 }

@@ -1,11 +1,16 @@
 import { expect, test } from "vitest"
 import { initialSettings } from "@/lib/core/events/rules/assembly"
+import { withLayout } from "@/lib/core/venues/rules/edit/layouts"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
 import { usualHall } from "@/lib/core/venues/rules/usual-hall"
+import { proposeChange } from "@/lib/seating/rules/change/propose"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
+import { topTableSeats } from "@/lib/seating/rules/top-table"
 import { seatingSettings } from "@/lib/seating/schema"
+import { lateChange } from "@/lib/seating/schema/change"
+import { withoutEmptyTables } from "@/lib/session/documents/rules/chart/crop"
 import { CHINESE_COMPANY, LONDON, pretendProfile } from "@/tests/support/office-profile"
 import { person } from "@/tests/support/paper-plan"
 
@@ -34,7 +39,12 @@ function arrange(layout: string, count: number, ranked: number, chairIds: string
         .map(({ participationId }) => ({ ...seat, who: participationId })),
     )
     .sort((a, b) => a.x - b.x)
-  return { geometry, taken, findings: checkSeating({ ...input, seats: assignments, holds: [] }) }
+  return {
+    plan: { ...input, seats: assignments, holds: [] },
+    geometry,
+    taken,
+    findings: checkSeating({ ...input, seats: assignments, holds: [] }),
+  }
 }
 
 test.each([
@@ -91,3 +101,46 @@ test.each(["Theatre", "Classroom", "Boardroom", "Banquet", "U-shape", "Hollow sq
     expect(JSON.stringify(taken)).not.toMatch(/\p{Script=Han}/u)
   },
 )
+
+test.each([
+  ["Banquet", { added: ["new"] }],
+  ["Banquet", { added: ["new"], absent: ["2"] }],
+  ["Banquet", { substitutes: [{ out: "2", in: "new" }] }],
+  ["Theatre", { substitutes: [{ out: "2", in: "new" }] }],
+])("%s: %j brings nobody without a rank to the top table", (layout, change) => {
+  const { plan, geometry } = arrange(layout, 30, 5)
+  const input = {
+    ...plan,
+    participants: [...plan.participants, person("new", "Aaron", { rank: null })],
+    attendIds: [...plan.attendIds, "new"],
+  }
+  const top = topTableSeats(geometry)
+  for (const { seats, unseated } of proposeChange(input, lateChange.parse(change)).proposals) {
+    expect(unseated).toEqual([])
+    expect(seats.filter(({ seatId, participationId }) => top.has(seatId) && !/^[1-5]$/.test(participationId))).toEqual(
+      [],
+    )
+  }
+})
+
+test.each([
+  ["Rounds of 8", 8],
+  ["圆桌（每桌16人）", 4],
+  ["Banquet", 7],
+])("%s for 64 has %i tables", (layout, tables) => {
+  expect(hallGeometry(usualHall("Room", "Floor", { layout, capacity: 64 })).tables).toHaveLength(tables)
+})
+
+test("a chart leaves out the tables at which nobody sits", () => {
+  const { geometry, taken } = arrange("Banquet", 5, 5)
+  const { tables, seats } = withoutEmptyTables(geometry, new Set(taken.map(({ id }) => id)))
+  expect([tables.length, seats.length]).toEqual([1, 10])
+})
+
+test("the editor's round tables follow the room", () => {
+  const room = { layout: "Rounds of 8", capacity: 64 }
+  let keys = 0
+  const { sections } = usualHall("Room", "Floor", { ...room, layout: "Theatre" })
+  const rows = sections.flatMap((section) => withLayout(section, "round", () => `k${keys++}`, room).rows)
+  expect(rows.flatMap(({ blocks }) => blocks)).toEqual(Array(8).fill(8))
+})

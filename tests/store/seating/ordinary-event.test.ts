@@ -7,6 +7,7 @@ import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { staleCateringLists } from "@/lib/session/documents/queries/catering"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printCateringList } from "@/lib/session/documents/store/catering"
 import { printDocument } from "@/lib/session/documents/store/print"
@@ -96,6 +97,11 @@ test("an event in New York is seated in one step and printed in English on Lette
   const list = await read(printCateringList(actor, catering("Dinner"), when))
   expect(list).toContain(`Ann Young ${DIET}`)
   expect(list).toContain("Total 12 1 0")
+  expect(list).toContain(`${DIET} 1`)
+  expect(JSON.stringify(await db().printRecord.findMany())).not.toContain("sesame")
+  expect(await staleCateringLists(actor, eventId)).toEqual([])
+  await db().participation.updateMany({ where: { rank: 1 }, data: { diet: "No nuts" } })
+  expect(await staleCateringLists(actor, eventId)).toMatchObject([{ title: "Dinner" }])
   expect(list).not.toContain("Abbott")
   expect(await read(printCateringList(actor, catering("Interview"), when))).toContain("No seat Ann Young")
   await read(printAttendance(actor, attendancePaperInput.parse({ eventId, paper: "badges" }), when))

@@ -16,6 +16,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { staleCateringLists } from "@/lib/session/documents/queries/catering"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { type Overview, overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
@@ -70,7 +71,14 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
     text: words.finding(finding),
     cure: finding.cure && { ...finding.cure, text: words.cure(finding, finding.cure.sentence) },
   }))
-  const outdated = lines.slice(blocking).filter(({ finding }) => finding.mendedAt === "print")
+  const documents = await getTranslations("documents")
+  const outdated = [
+    ...lines
+      .slice(blocking)
+      .filter(({ finding }) => finding.mendedAt === "print")
+      .map(({ text }) => text),
+    ...(await staleCateringLists(actor, eventId)).map(({ title }) => documents("catering.outdated", { title })),
+  ]
   const reminders = lines.slice(blocking).filter(({ finding }) => finding.mendedAt !== "print")
 
   const guide = eventTraits(event).hasShortMenu && found.stage !== "archived" ? await guideFor(actor, eventId) : null
@@ -78,7 +86,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
     return (
       <ShortOverview guide={guide} overview={found} daysLeft={daysLeft}>
         {waiting.length > 0 ? <NextPanel base={base} steps={[]} waiting={waiting} /> : null}
-        <OutdatedPrints base={base} sentences={outdated.map(({ text }) => text)} />
+        <OutdatedPrints base={base} sentences={outdated} />
       </ShortOverview>
     )
   return (
@@ -135,7 +143,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
             ) : null}
           </Panel>
           <div className="flex min-w-0 flex-col gap-4">
-            <OutdatedPrints base={base} sentences={outdated.map(({ text }) => text)} />
+            <OutdatedPrints base={base} sentences={outdated} />
             {found.receipts.total > 0 ? (
               <ReceiptsPanel base={base} receipts={found.receipts} slowest={found.slowest} />
             ) : null}

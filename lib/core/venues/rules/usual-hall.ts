@@ -48,8 +48,16 @@ const filled = (capacity: number, length: number): HallRow[] =>
     blocks: [Math.min(length, capacity - index * length)],
   }))
 
-function roundTables(capacity: number): Furnished {
-  const tables = filled(capacity, capacity <= MOST_AT_ONE_TABLE ? capacity : 10)
+/** "Rounds of 8", "8 per table", "8-tops", 每桌8人, 8人桌. */
+const TABLE_SIZE = /(?:(?:rounds?|tables?) (?:of|for) |每桌\s*)(\d+)|(\d+)\s*(?:per table|-?tops?\b|人[一/圆]?桌)/i
+
+/** Round tables for a room's capacity, of the size that the name of its layout gives. */
+export function roundTables({ layout, capacity }: RoomLayout): Furnished {
+  const match = TABLE_SIZE.exec(layout.normalize("NFKC"))
+  const named = Number(match?.[1] ?? match?.[2])
+  const usual = capacity <= MOST_AT_ONE_TABLE ? capacity : 10
+  const size = named >= 2 && named <= MOST_AT_ONE_TABLE && capacity <= named * MOST_AROUND ? named : usual
+  const tables = filled(Math.min(capacity, size * MOST_AROUND), size)
   const rows = tables.map((table, index) => (index === 0 ? { ...table, main: true } : table))
   return { rows, layout: { kind: "round", columns: Math.ceil(Math.sqrt(rows.length)) }, numbering: IN_ORDER }
 }
@@ -63,7 +71,7 @@ function inRows(capacity: number, withDesks: boolean): Furnished {
 /** Null for a layout in which people face a rostrum. A small room whose layout says nothing has a long table. */
 function aroundTables({ layout, capacity }: RoomLayout): Furnished | null {
   const name = layout.normalize("NFKC").toLowerCase()
-  if (ROUND_TABLES.test(name) && capacity <= 10 * MOST_AROUND) return roundTables(capacity)
+  if (ROUND_TABLES.test(name) && capacity <= 10 * MOST_AROUND) return roundTables({ layout, capacity })
   if (capacity > MOST_AROUND || /剧院|影院|课桌|教室|鱼骨|报告|theat|class|school|lecture|auditorium/.test(name))
     return null
   if (capacity >= 8 && /回|口字|围|square/.test(name)) return hollowSquare(capacity)

@@ -1,19 +1,23 @@
 import type { Seat } from "@/lib/core/venues/schema"
+import { seatsByGivenRank, topTableSeats } from "../top-table"
 import { slotMap } from "./slots"
-import type { SortedOut } from "./sort-out"
+import { type SortedOut, sitsByTable } from "./sort-out"
 
 /**
  * Seats newcomers for whom their block has no room: on the free hall seat nearest to their own people, or else on the first
- * one. Seats for wheelchairs and seats kept for others stay free. Adds to `at`.
+ * one. Seats for wheelchairs and seats kept for others stay free. At an ordinary event the head table is the last resort for
+ * people without a rank, and their group's table the first choice. Adds to `at`.
  */
 export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
-  const without = plan.waiting.filter((id) => !at.has(id) && !plan.out.has(id))
+  const byTable = sitsByTable(plan.input)
+  const without = [...plan.waiting, ...(byTable ? plan.at.keys() : [])].filter((id) => !at.has(id) && !plan.out.has(id))
   if (without.length === 0) return
   const { participants, geometry } = plan.input
   const { placeOf } = slotMap(geometry)
   const person = new Map(participants.map((participant) => [participant.id, participant]))
   const taken = new Set([...at.values(), ...[...plan.holds, ...plan.reserves].map((kept) => kept.seatId)])
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
+  const top = seatsByGivenRank(plan.input.customs) ? topTableSeats(geometry) : new Set<string>()
   for (const id of without) {
     const own = person.get(id)
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
@@ -27,7 +31,17 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
         (least, other) => Math.min(least, Math.hypot(other.x - seat.x, other.y - seat.y)),
         Number.MAX_SAFE_INTEGER,
       )
-    const [best] = free.map((seat) => ({ seat, far: distance(seat) })).sort((a, b) => a.far - b.far)
+    const isRanked = typeof own?.rank === "number"
+    const ownTables = new Set(near.map(({ table }) => table))
+    const usedTables = new Set(Array.from(at.values(), (seatId) => placeOf.get(seatId)?.seat.table))
+    const preference = (seat: Seat): number => {
+      if (top.has(seat.id)) return isRanked ? 0 : 4
+      if (!byTable || ownTables.has(seat.table)) return 1
+      return usedTables.has(seat.table) ? 2 : 3
+    }
+    const [best] = free
+      .map((seat) => ({ seat, order: preference(seat), far: distance(seat) }))
+      .sort((a, b) => a.order - b.order || a.far - b.far)
     if (!best) return
     at.set(id, best.seat.id)
     free.splice(free.indexOf(best.seat), 1)

@@ -8,7 +8,7 @@ import { blockLine } from "./block-line"
 import type { Line, LineContext } from "./line"
 import { rostrumLine } from "./rostrum-line"
 import { slotMap } from "./slots"
-import type { SortedOut } from "./sort-out"
+import { type SortedOut, sitsByTable } from "./sort-out"
 import { precedenceOf } from "./stage-rows"
 
 export type Lines = {
@@ -38,6 +38,7 @@ export function linesOf(plan: SortedOut, asked: Asked): Lines {
   }
   const lines = [...touched].sort().flatMap((key) => {
     const line = key.startsWith("stage/") ? rostrumLine : blockLine
+    if (line === blockLine && sitsByTable(plan.input)) return []
     return line(context, key, waiting.get(key) ?? []) ?? []
   })
   const seated = new Set(lines.flatMap((line) => line.order))

@@ -1,8 +1,10 @@
 import type { Participant } from "@/lib/core/people/schema"
+import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
 import { pick } from "@/lib/kernel/pick"
 import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import type { ChangeProblem, SeatChange } from "../../schema/change"
 import { attendingOf } from "../attending"
+import { seatsByGivenRank, topTableSeats } from "../top-table"
 import { changedRanks } from "./ranks"
 import { newStageRows, precedenceOf } from "./stage-rows"
 
@@ -52,6 +54,24 @@ function sitsInBlock({ geometry, holds }: ChangeInput, person: Participant | und
   const isEscorted = holds.some(({ forParticipationId }) => forParticipationId === person.id)
   return !isEscorted && geometry.seats.some(({ id, area }) => id === seatId && area !== "stage")
 }
+
+/** A seat at the top table passes only to a substitute who has a rank or leads the session, unless the room is full. */
+function inheritsSeat(plan: ChangeInput, absentId: string, substituteId: string, seatId: string): boolean {
+  if (!seatsByGivenRank(plan.customs)) return true
+  const top = topTableSeats(plan.geometry)
+  if (!top.has(seatId) || plan.chairIds?.some((id) => id === absentId || id === substituteId)) return true
+  if (plan.participants.some(({ id, rank }) => id === substituteId && rank !== null)) return true
+  const taken = new Set([...plan.seats, ...plan.holds, ...(plan.reserves ?? [])].map((kept) => kept.seatId))
+  return plan.geometry.seats.every(
+    ({ id, blocked, accessible }) => blocked || accessible || top.has(id) || taken.has(id),
+  )
+}
+
+/** Whether guests belong to a round table instead of a place in an order, so that nobody moves up. */
+export const sitsByTable = ({ customs, geometry }: ChangeInput): boolean =>
+  seatsByGivenRank(customs) &&
+  geometry.seats.every((seat) => seat.area === "stage" || atRoundTable(seat)) &&
+  geometry.tables.every(({ shape }) => shape === "round")
 
 /** The plan as it was. Leave or another delegation may have been entered already, but what they break is the doing of this change. */
 function planBefore(plan: ChangeInput, { regrouped = [] }: SeatChange, left: readonly string[]): ChangeInput {
@@ -117,7 +137,7 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
     leave(goes)
     if (!known(stands) || !comes(stands)) continue
     at.delete(stands)
-    if (takes === "seat" && seat !== undefined) at.set(stands, seat)
+    if (takes === "seat" && seat !== undefined && inheritsSeat(plan, goes, stands, seat)) at.set(stands, seat)
     else waiting.push(stands)
   }
   for (const id of change.added) {

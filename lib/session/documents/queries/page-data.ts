@@ -1,3 +1,4 @@
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
@@ -11,6 +12,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
 import type { DocumentInput } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
+import { type StaleCatering, staleCateringLists } from "./catering"
 import { planToPrint } from "./plan"
 import { type PrintMeeting, type PrintSheet, printSheet } from "./print-sheet"
 import { printedRecords } from "./prints"
@@ -29,6 +31,9 @@ export type PrintPageData = {
   /** Everything of the event that has to be printed again. */
   stale: readonly StalePrints[]
   staleWhole: StaleWhole
+  staleCatering: readonly StaleCatering[]
+  offersAgenda: boolean
+  offersBadges: boolean
   offersCateringList: boolean
   prints: readonly PrintedRecord[]
 }
@@ -73,6 +78,9 @@ export async function printPageData(
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
     offersCateringList: !eventTraits(access.event).followsCongressRules && maySeePersonalData(actor, access.membership),
+    staleCatering: await staleCateringLists(actor, eventId),
+    offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
+    offersBadges: eventTraits(access.event).hasShortMenu && mayIssueLinks(actor, access.membership),
     prints: records,
   }
 }

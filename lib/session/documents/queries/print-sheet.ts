@@ -1,4 +1,5 @@
-import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
+import { type Assembly, assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
+import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
@@ -37,6 +38,8 @@ export type PrintSheet = {
   /** The parts of the hall that can be printed separately; the stage is "stage". */
   sections: readonly { area: string; name: string }[]
   hasTables: boolean
+  /** A meal of an ordinary event in a room that is laid out in rows. */
+  isMealInRows: boolean
   /** Lists go by surname, so there is no order of names to choose. */
   isAlphabetical: boolean
   assembly: Assembly
@@ -87,6 +90,11 @@ export async function printSheet(
     sections,
     assembly,
     isAlphabetical: areMostlyLatin(plan.people),
+    isMealInRows:
+      !eventTraits(access.event).followsCongressRules &&
+      plan.meetings.some(({ id, kind }) => id === meeting.id && kindRules(kind).meal === "isMeal") &&
+      (hall?.description.sections.every(({ layout }) => !layout || ["theatre", "classroom"].includes(layout.kind)) ??
+        false),
     hasTables: seats.length > 0 && tablePlanDocument(paper, meeting.id) !== null,
     ways: seats.length === 0 ? {} : waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]),
     rare: rareNames(paper, meeting.id, printFontCoverage()),

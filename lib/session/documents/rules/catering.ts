@@ -69,6 +69,15 @@ export function cateringList(
         countRow(t("catering.total"), guests),
       ],
     },
+    ...(["diet", "access"] as const).flatMap((need): ReportTable[] => {
+      const texts = guests.map((guest) => guest[need].trim()).filter(Boolean)
+      const same = [...groupedBy(texts, (text) => text.toLowerCase()).values()].sort((a, b) => b.length - a.length)
+      if (same.length === 0) return []
+      const rows = same.map((group) => [group[0] ?? "", group.length])
+      return [
+        { kind: "table", title: t(`catering.totals.${need}`), columns: [column(need, 48), column("people", 14)], rows },
+      ]
+    }),
   ]
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("catering.confidential")]
     .filter(Boolean)

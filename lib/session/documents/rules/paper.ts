@@ -138,7 +138,9 @@ export function absencesOf(paper: Paper, { id: meetingId, startsAt, away = [] }:
     const { t } = paper
     remarks.set(
       participationId,
-      standing === "onLeave" || name === "" ? t("signIn.onLeave") : t("signIn.represented", { name }),
+      standing === "onLeave" || name === ""
+        ? t("signIn.onLeave", assemblyOn(paper))
+        : t("signIn.represented", { name }),
     )
     if (substituteId === null) continue
     remarks.set(substituteId, t("signIn.standsFor", { name: nameOf(participationId) }))

@@ -6,7 +6,7 @@ import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ScheduleDocument, ScheduleRow } from "../schema"
 import { PARTS_OF_DAY } from "../schema/weekly"
 import { ems, POINTS_PER_MM } from "./fit"
-import { headOf, type Paper, placeWords, toldApart } from "./paper"
+import { assemblyOn, headOf, type Paper, placeWords, toldApart } from "./paper"
 import { type Parallel, parallelOf, roomTables } from "./schedule-rooms"
 
 type Tree = { children: Map<string | null, SnapshotMeeting[]>; byId: Map<string, SnapshotMeeting> }
@@ -129,7 +129,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
       title: t("column.meeting"),
       place: t("column.place"),
       people: t("column.people"),
-      chair: t("column.chair"),
+      chair: t("column.chair", assemblyOn(paper)),
     },
     partWidth: 4 + Math.max(...PARTS_OF_DAY.map((part) => (ems(t(`part.${part}`)) * 9.6) / POINTS_PER_MM)),
     days: open.length > 0 ? [...tables, { title: t("unscheduled"), rows: open }] : tables,

@@ -1,8 +1,10 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
 import { paperSheet } from "@/lib/kernel/paper-size"
+import { areMostlyLatin } from "../rules/latin-names"
 import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
 import { columnSize, isSetAsLatin } from "./fit"
 import {
@@ -56,11 +58,18 @@ export function signInDocument(
   const widths = { ...SHEETS[turn], ...(expected.some(({ name }) => isSetAsLatin(name)) ? LATIN_COLUMNS : {}) }
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
+  const ranksFirst = !ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules && !areMostlyLatin(plan.people)
+  const inOrder = (members: readonly Participant[]): Participant[] => {
+    const byName = [...nameOrder(members, plan.event.settings)]
+    return ranksFirst
+      ? byName.sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
+      : byName
+  }
   const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
     const names = namesBeside(members, unitAndPost)
     return {
       title,
-      rows: nameOrder(members, plan.event.settings).map((person, index) => {
+      rows: inOrder(members).map((person, index) => {
         const seat = seats.get(person.id)
         const name = names.get(person.id) ?? person.name
         const post = unitAndPost(person)
@@ -118,14 +127,16 @@ export function signInDocument(
  * is known, the rest is counted at the door.
  */
 function totalWords(
-  { t }: Paper,
+  paper: Paper,
   members: readonly Participant[],
   { onLeave, substitutes, barredIds }: ReturnType<typeof absencesOf>,
 ): string {
   const due = members.filter((person) => !barredIds.has(person.id))
   const count = due.filter((person) => !substitutes.has(person.id)).length
   const leave = due.filter((person) => onLeave.has(person.id)).length
-  return leave === 0 ? t("signIn.total", { count }) : t("signIn.totalWithLeave", { count, leave })
+  return leave === 0
+    ? paper.t("signIn.total", { count, ...assemblyOn(paper) })
+    : paper.t("signIn.totalWithLeave", { count, leave, ...assemblyOn(paper) })
 }
 
 function widthsOf(

@@ -98,7 +98,7 @@ export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook 
       column("post", 30),
     ]
     const rows = facts.map(({ name, seat, group, post }, index) => [index + 1, spacedName(name), seat, group, post])
-    const head = headOf(paper, t("title.nameCards", { meeting: meeting.title }), "")
+    const head = headOf(paper, t("title.nameCards", { meeting: meeting.title, ...assemblyOn(paper) }), "")
     return book(head, [{ name: t("sheet.cards"), columns, rows }])
   }
   if (input.kind === "sign-in") {

@@ -8,7 +8,8 @@ const choices = z.record(z.string().max(20), z.string().max(20)).default({})
 
 /**
  * PrintRecord.contents. cards: each card, and earlier ones to remove (`removed`). seats: the people on a chart, an
- * index or a list, with their seat as text ("" = listed without a seat).
+ * index or a list, with their seat as text ("" = listed without a seat). The caterer's list stores no people, only a hash
+ * in `choices.digest`.
  */
 const contentsV1 = z.discriminatedUnion("kind", [
   z.object({

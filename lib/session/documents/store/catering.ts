@@ -6,11 +6,13 @@ import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
+import { cateringDigest } from "../queries/catering"
 import { planToPrint } from "../queries/plan"
 import { cateringList } from "../rules/catering"
 import { isFinal } from "../rules/paper"
 import type { cateringInput } from "../schema/catering"
 import type { PrintedFile, PrintRefusal } from "./print"
+import type { PrintToRecord } from "./print-record"
 import { handOutReport, type PrintMoment } from "./report"
 
 /**
@@ -30,14 +32,24 @@ export async function printCateringList(
   const t = wordsFor(locale, "documents")
   const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }
   const peopleWords = wordsFor(locale, "people")
-  const needs = new Map((await listedPeople(eventId)).map((person) => [person.id, describeNeeds(person, peopleWords)]))
+  const people = await listedPeople(eventId)
+  const needs = new Map(people.map((person) => [person.id, describeNeeds(person, peopleWords)]))
   const list = cateringList(paper, meeting, needs)
   if (!list) return refuse({ code: "nothing_to_print" })
   const report = { ...list.report, mark: isFinal(paper) ? "" : t("draft") }
+  const digest = cateringDigest(plan, meeting, people) ?? ""
+  const print: PrintToRecord = {
+    eventId,
+    kind: "catering",
+    meetingId: meeting,
+    versionNumber: version,
+    releaseNumber: release?.number ?? null,
+    contents: { kind: "seats", section: "", seats: [], choices: { digest } },
+  }
   return handOutReport(
     actor,
     access.event,
-    { report, format, people: list.people, version: version ?? undefined },
+    { report, format, people: list.people, version: version ?? undefined, print },
     when,
   )
 }

@@ -1,4 +1,4 @@
-import { recordHandOut } from "@/lib/core/audit/store"
+import { type HandedOut, handOutRecord, recordHandOut } from "@/lib/core/audit/store"
 import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -20,6 +20,7 @@ import type { DocumentHead } from "../schema"
 import type { PrintedReport, ReportFormat, ReportPaper } from "../schema/report"
 import { hasWordFile, reportDocx } from "../templates/word/report"
 import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "./print"
+import { type PrintToRecord, recordPrint } from "./print-record"
 
 /** `sameAs`: the mark of an earlier print. A paper that would now say something else is refused. */
 export type PrintMoment = { readonly now: Date; readonly locale: Locale; readonly sameAs?: string }
@@ -33,6 +34,8 @@ type Given = {
   readonly version?: number
   /** The name under which `madePapers` finds a paper that bears a signature, once it is printed without a draft mark. */
   readonly madeAs?: string
+  /** Lists the paper among the prints of the event. */
+  readonly print?: PrintToRecord
   /** Called when the file is there, before its audit row renews the findings. */
   readonly onceMade?: () => Promise<unknown>
 }
@@ -59,7 +62,7 @@ const fileOf = async (report: PrintedReport, format: "pdf" | "docx"): Promise<Bu
 export async function handOutReport(
   actor: Actor,
   event: Pick<EventHead, "id" | "zone">,
-  { report, format = "pdf", people, version, madeAs, onceMade }: Given,
+  { report, format = "pdf", people, version, madeAs, onceMade, print }: Given,
   { now, locale, sameAs }: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
@@ -100,13 +103,15 @@ export async function handOutReport(
         )
   await onceMade?.()
   const subject = { kind: "document", id: event.id, title }
-  await recordHandOut(actor, {
+  const handedOut: HandedOut = {
     eventId: event.id,
     action: "document.print",
     subject,
     people,
     version: version ?? null,
     facts: { format, ...made },
-  })
+  }
+  if (print && actor.kind === "user") await recordPrint(actor, print, handOutRecord(handedOut), now)
+  else await recordHandOut(actor, handedOut)
   return accept({ bytes, fileName: `${title}.${format}`, contentType: CONTENT_TYPES[format], ...(mark && { mark }) })
 }

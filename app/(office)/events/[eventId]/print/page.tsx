@@ -66,6 +66,16 @@ export default async function PrintPage({ params, searchParams }: Props) {
             </p>
           </Callout>
         ) : null}
+        {sheet?.isMealInRows ? <Callout tone="amber">{t("desk.mealInRows")}</Callout> : null}
+        {pageData.staleCatering.map(({ meetingId, title, version: source }) => (
+          <Callout key={meetingId} tone="amber" title={t("catering.outdated", { title })}>
+            {pageData.offersCateringList ? (
+              <ul className="m-0 list-none p-0">
+                <CateringRow eventId={eventId} meeting={meetingId} version={source} />
+              </ul>
+            ) : null}
+          </Callout>
+        ))}
         <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} />
         {sheet ? (
           <>
@@ -102,7 +112,14 @@ export default async function PrintPage({ params, searchParams }: Props) {
           </Panel>
         )}
         {sheet ? (
-          <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} small={small}>
+          <WholeEvent
+            eventId={eventId}
+            version={whole}
+            address={env().HUIWU_URL}
+            small={small}
+            offersAgenda={pageData.offersAgenda}
+            offersBadges={pageData.offersBadges}
+          >
             <SchedulePictures actor={actor} eventId={eventId} />
           </WholeEvent>
         ) : null}

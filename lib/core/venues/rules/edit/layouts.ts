@@ -1,6 +1,8 @@
+import type { RoomLayout } from "@/lib/core/venues/schema"
 import type { HallRow, HallSection } from "../../schema"
 import type { HallLayout } from "../../schema/hall-parts"
 import { defaultHallNames } from "../default-names"
+import { roundTables } from "../usual-hall"
 import type { MakeKey } from "./parts"
 import { keepRows } from "./rows"
 
@@ -34,9 +36,9 @@ const usualLayout = (kind: LayoutKind): HallLayout | undefined => {
 
 /**
  * Changes the layout of a section. Rows are kept between layouts with rows. Sides of a table and round tables are
- * different, so these start with default rows and new ids.
+ * different, so these start with default rows and new ids. Round tables follow the capacity of `room`.
  */
-export function withLayout(section: HallSection, kind: LayoutKind, makeKey: MakeKey): HallSection {
+export function withLayout(section: HallSection, kind: LayoutKind, makeKey: MakeKey, room?: RoomLayout): HallSection {
   if (layoutKind(section.layout) === kind) return section
   const usual = usualRows()[kind]
   const wasTables = usualRows()[layoutKind(section.layout)] !== undefined
@@ -46,6 +48,13 @@ export function withLayout(section: HallSection, kind: LayoutKind, makeKey: Make
     ...rest,
     ...(rowNumbering && !usual ? { rowNumbering } : {}),
     ...(layout ? { layout } : {}),
+  }
+  if (kind === "round" && room && room.capacity > 0) {
+    const { rows: tables, ...arrangement } = roundTables(room)
+    return keepRows(
+      { ...furnished, ...arrangement },
+      tables.map(({ label, blocks }) => ({ label, blocks, key: makeKey() })),
+    )
   }
   if (!usual && !wasTables) return furnished
   const rows: HallRow[] = usual

@@ -3,7 +3,7 @@ import { usesLetterPaper } from "@/lib/kernel/paper-size"
 import type { DocumentInput } from "../../schema"
 import type { CardFact, CardSheet, NameCard, NameCardsDocument } from "../../schema/cards"
 import { ems, fitCard, POINTS_PER_MM } from "../fit"
-import { headOf, meetingOf, type Paper } from "../paper"
+import { assemblyOn, headOf, meetingOf, type Paper } from "../paper"
 import { cardFacts } from "./facts"
 
 /**
@@ -101,7 +101,7 @@ export function nameCardsDocument(
     edge: t("cards.spare", { number: index + 1 }),
   })
   return {
-    head: headOf(paper, t("title.nameCards", { meeting: meeting.title }), ""),
+    head: headOf(paper, t("title.nameCards", { meeting: meeting.title, ...assemblyOn(paper) }), ""),
     sheet,
     ground: GROUNDS[input.ground],
     cards: [...facts.map((fact) => nameCard(fact, sheet)), ...Array.from({ length: input.spares }, blank)],

@@ -83,3 +83,17 @@ export function areasToDraw(
     left: [...names].filter(([area]) => !isDrawn(area)).map(([, name]) => name),
   }
 }
+
+/** Leaves out round tables at which nobody sits, unless all are empty. */
+export function withoutEmptyTables(geometry: HallGeometry, used: ReadonlySet<string>): HallGeometry {
+  const inUse = new Set(geometry.seats.filter(({ id }) => used.has(id)).map(({ table }) => table))
+  const empty = new Set(
+    geometry.tables.filter(({ id, shape }) => shape === "round" && !inUse.has(id)).map(({ id }) => id),
+  )
+  if (empty.size === geometry.tables.length) return geometry
+  return {
+    ...geometry,
+    tables: geometry.tables.filter(({ id }) => !empty.has(id)),
+    seats: geometry.seats.filter(({ table }) => !empty.has(table ?? "")),
+  }
+}

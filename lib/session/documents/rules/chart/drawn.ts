@@ -1,10 +1,11 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { inView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
-import { meetingOf, type Paper } from "../paper"
-import { areasToDraw, cropTo } from "./crop"
+import { assemblyOn, meetingOf, type Paper } from "../paper"
+import { areasToDraw, cropTo, withoutEmptyTables } from "./crop"
 import { foldEmptyRows } from "./fold-rows"
 import { enlargeTableSeats, type TableSeat } from "./table-seats"
 
@@ -39,7 +40,11 @@ export function drawnHall(paper: Paper, meetingId: string, { view, section }: Ch
   const used = new Set([...seating.seats.map((seat) => seat.seatId), ...companions])
   const areas = areasToDraw(whole.seats, used, section)
   if (!areas || whole.seats.length === 0) return null
-  const { geometry: folded, folded: rows } = foldEmptyRows(cropTo(whole, areas.drawn), used)
+  const cropped = cropTo(whole, areas.drawn)
+  const shown = ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules
+    ? cropped
+    : withoutEmptyTables(cropped, used)
+  const { geometry: folded, folded: rows } = foldEmptyRows(shown, used)
   const { seats, size } = enlargeTableSeats(folded)
   const geometry = inView(cropTo({ ...folded, seats }, areas.drawn, size), view)
   const drawn = new Set(geometry.seats.map((seat) => seat.id))

@@ -10,7 +10,7 @@ export type PrintHistory = { key: string; latest: PrintedRecord; earlier: readon
 
 const choicesOf = ({ contents }: PrintedRecord): Record<string, string> => ({
   ...(contents?.kind === "seats" && contents.section !== "" ? { section: contents.section } : {}),
-  ...contents?.choices,
+  ...Object.fromEntries(Object.entries(contents?.choices ?? {}).filter(([name]) => name !== "digest")),
 })
 
 /** Groups prints of the same document: kind, meeting and choices. `records`: newest first. */

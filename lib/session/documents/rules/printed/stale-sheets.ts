@@ -17,7 +17,7 @@ export function staleSheets(
   const ordered = [...records].sort((a, b) => b.createdAt.getTime() - a.createdAt.getTime())
   for (const print of ordered) {
     const { contents } = print
-    if (contents?.kind !== "seats") continue
+    if (contents?.kind !== "seats" || "digest" in contents.choices) continue
     const key = `${print.kind} ${contents.section} ${JSON.stringify(Object.entries(contents.choices).sort())}`
     const known = newest.get(key)
     if (known) known.earlier++

@@ -1,0 +1,52 @@
+import { listedPeople } from "@/lib/core/people/queries/participants"
+import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
+import type { Actor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { cateringList } from "../rules/catering"
+import { printedFormat } from "../schema/printed"
+import { type PlanToPrint, planToPrint } from "./plan"
+
+type People = Awaited<ReturnType<typeof listedPeople>>
+
+/** One hash of the whole list, whatever language it is printed in. Null when the plan has no such meeting. */
+export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {
+  const words = wordsFor("en", "people")
+  const needs = new Map(people.map((person) => [person.id, describeNeeds(person, words)]))
+  const list = cateringList(
+    { plan, version: null, now: new Date(0), locale: "en", t: wordsFor("en", "documents") },
+    meetingId,
+    needs,
+  )
+  const rows = list?.report.blocks.flatMap((block) =>
+    block.kind === "table" ? block.rows.map((row) => JSON.stringify(row)) : [],
+  )
+  return rows ? fingerprint(rows.sort().join()) : null
+}
+
+export type StaleCatering = { meetingId: string; title: string; version: "latest" | "draft" }
+
+/** Meetings whose needs, seats or head counts have changed since their caterer's list was last printed. */
+export async function staleCateringLists(actor: Actor, eventId: string): Promise<StaleCatering[]> {
+  const prints = await db().printRecord.findMany({
+    where: { eventId, kind: "catering" },
+    orderBy: [{ createdAt: "desc" }, { id: "desc" }],
+    distinct: ["meetingId"],
+  })
+  if (prints.length === 0) return []
+  const people = await listedPeople(eventId)
+  const stale: StaleCatering[] = []
+  for (const version of ["latest", "draft"] as const) {
+    const printed = prints.filter(({ versionNumber }) => (versionNumber === null) === (version === "draft"))
+    const found = printed.length > 0 ? await planToPrint(actor, eventId, version) : null
+    if (!found?.ok) continue
+    const { plan } = found.value
+    for (const { id, title, cancelled } of plan.meetings) {
+      const contents = printed.find(({ meetingId }) => meetingId === id)?.contents
+      if (contents && !cancelled && printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, people))
+        stale.push({ meetingId: id, title, version })
+    }
+  }
+  return stale
+}
