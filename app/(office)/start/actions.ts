@@ -1,11 +1,10 @@
 "use server"
 
-import { newEventInput } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 import { recogniseFile } from "@/lib/workflows/start/queries/files"
-import { fileInput } from "@/lib/workflows/start/schema"
+import { fileInput, sessionInput } from "@/lib/workflows/start/schema"
 import { createSession } from "@/lib/workflows/start/store/session"
 
 const recognise = runAside("lib/workflows/start/queries/files", { recogniseFile })
@@ -15,4 +14,4 @@ export const recogniseFileAction = timedAction("start.recognise", fileInput, (ac
   importUpload(file, (sent) => recognise(actor, sent, now)),
 )
 
-export const createSessionAction = formAction("start.create", newEventInput, createSession)
+export const createSessionAction = formAction("start.create", sessionInput, createSession)

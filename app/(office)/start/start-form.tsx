@@ -4,6 +4,7 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { type FormEvent, useState } from "react"
 import { Button } from "@/components/ui/button"
+import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
@@ -11,7 +12,8 @@ import { FilesDrop } from "@/components/workflows/start/files-drop"
 import { handOver } from "@/components/workflows/start/hand-over"
 import { type DroppedFile, useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
 import type { EventDetails } from "@/lib/core/events/schema"
-import { officeZone } from "@/lib/kernel/office-profile"
+import { isCongressOffice, officeZone } from "@/lib/kernel/office-profile"
+import { venueIn } from "@/lib/workflows/start/rules/imports"
 import { fullestTitle } from "@/lib/workflows/start/rules/title"
 import { EventFields, readEventFields } from "../events/(list)/event-fields"
 import { createSessionAction, recogniseFileAction } from "./actions"
@@ -36,6 +38,8 @@ export function StartForm() {
   const router = useRouter()
   const dropped = useDroppedFiles(recogniseFileAction)
   const [created, setCreated] = useState(false)
+  const [venueText, setVenueText] = useState("")
+  const venue = venueIn(venueText)
   // Further files renew the proposal only until the user types.
   const [typedInto, setTypedInto] = useState<string | null>(null)
   const proposal = proposalOf(dropped.files)
@@ -44,13 +48,13 @@ export function StartForm() {
     quiet: true,
     onDone: ({ eventId }) => {
       setCreated(true)
-      handOver(eventId, dropped.files)
+      handOver(eventId, { files: dropped.files, venue: venue?.name })
       router.push(`/events/${eventId}/start`)
     },
   })
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    void run(readEventFields(new FormData(event.currentTarget)))
+    void run({ ...readEventFields(new FormData(event.currentTarget)), venue })
   }
   return (
     <div className="flex flex-col gap-4">
@@ -61,6 +65,15 @@ export function StartForm() {
         <Panel title={t("event.title")} aside={t("event.lead")} padded>
           <form method="post" onSubmit={submit} onInput={() => setTypedInto(shown)} className="grid gap-4">
             <EventFields key={shown} event={proposal} isNew />
+            {isCongressOffice() ? null : (
+              <TextField
+                label={t("event.venue")}
+                hint={t("event.venueHint")}
+                maxLength={180}
+                value={venueText}
+                onChange={({ target }) => setVenueText(target.value)}
+              />
+            )}
             {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
             <div>
               <Button type="submit" tone="primary" busy={busy || created || dropped.reading !== null}>

@@ -63,7 +63,7 @@ export function RoomForm({
         >
           {venues.map((venue) => (
             <option key={venue.id} value={venue.id}>
-              {venue.name}
+              {venue.name || t("venue.unnamed")}
             </option>
           ))}
         </SelectField>

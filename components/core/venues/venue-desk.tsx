@@ -45,7 +45,7 @@ export function VenueDesk({
       {venues.map((venue) => (
         <Panel
           key={venue.id}
-          title={venue.name}
+          title={venue.name || t("venue.unnamed")}
           aside={t("venue.aside", { address: venue.address || t("venue.noAddress"), rooms: venue.rooms.length })}
           actions={
             editable ? (
@@ -64,7 +64,7 @@ export function VenueDesk({
             <EmptyState title={t("room.none")} />
           ) : (
             <RoomTable
-              venueName={venue.name}
+              venueName={venue.name || t("venue.unnamed")}
               rooms={venue.rooms}
               editable={editable}
               actions={actions}

@@ -22,7 +22,7 @@ import { hallDescription } from "./schema"
 
 export const venueTables = {
   Venue: planTable(
-    { id, name: label(named), address: label(), position: whole },
+    { id, name: label(), address: label(), position: whole },
     { belongsTo: "office", unique: [["name"]] },
   ),
   TravelTime: planTable(

@@ -1,10 +1,11 @@
 import { z } from "zod"
 import { createAccountInput } from "@/lib/core/accounts/schema"
 import { createBodyInput } from "@/lib/core/directory/schema/inputs"
-import { eventSettings, idInput, oneEventInput } from "@/lib/core/events/schema"
+import { eventSettings, idInput, newEventInput, oneEventInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { officeSettings } from "@/lib/core/office/schema"
 import { participantInput } from "@/lib/core/people/schema"
+import { venueInput } from "@/lib/core/venues/schema"
 
 /** What a file or a sheet can hold, in the order of importing: halls need their rooms, and a schedule names rooms and people. */
 export const LIST_KINDS = ["rooms", "hall", "people", "schedule"] as const
@@ -72,3 +73,6 @@ export type CheckerInput = z.output<typeof checkerInput>
 /** `again`: a meeting whose seats are arranged anew. Without it, all meetings are seated in which nobody has a seat yet. */
 export const seatsInput = oneEventInput.extend({ again: idInput.optional() })
 export type SeatsInput = z.output<typeof seatsInput>
+
+export const sessionInput = newEventInput.extend({ venue: venueInput.omit({ id: true }).optional() })
+export type SessionInput = z.output<typeof sessionInput>

@@ -6,22 +6,27 @@ import { GivenImport } from "@/components/core/imports/given-import"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
+import type { Answers, Counts, Preview } from "@/lib/core/imports/schema/preview"
 import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import { HallQuestion } from "./hall-question"
 import type { ImportResult, Imports, Job } from "./use-imports"
 
 /** What `GivenImport` takes of the list at hand. */
-export type Given = { file: File; answers: Answers; onDone: (counts: Counts) => void }
+export type Given = {
+  file: File
+  answers: Answers
+  onDone: (counts: Counts) => void
+  confirmsIf?: (preview: Preview) => boolean
+}
 
 /** `children`: the import of a list of people or of a schedule. */
-type Props = { imports: Imports; job: Job; children: (given: Given) => ReactNode }
+type Props = Pick<Given, "confirmsIf"> & { imports: Imports; job: Job; children: (given: Given) => ReactNode }
 
 /** The list that is being imported, with its preview. */
-export function Importing({ imports: { waiting, results, settle }, job, children }: Props) {
+export function Importing({ imports: { waiting, results, settle }, job, confirmsIf, children }: Props) {
   const t = useTranslations("start")
   const about = { name: job.file.name, kind: t(`kinds.${job.kind}`), waiting }
-  const given: Given = { file: job.file, answers: job.answers, onDone: ({ error }) => settle(error) }
+  const given: Given = { file: job.file, answers: job.answers, confirmsIf, onDone: ({ error }) => settle(error) }
   return (
     <div className="flex flex-col gap-4">
       <Results results={results} />

@@ -30,7 +30,9 @@ export async function updateEvent(
     const { title, shortTitle, startsOn, endsOn, zone } = draft.value.event
     const timed = zone === details.zone ? 0 : await tx.meeting.count({ where: { eventId, startsAt: { not: null } } })
     if (timed > 0) return refuse({ code: "zone_held_by_meetings" })
-    const after = { ...details, shortTitle: details.shortTitle || details.title.slice(0, 40) }
+    // A short name that was never typed follows the full name.
+    const isDerived = shortTitle.trim() === title.slice(0, 40).trim() && details.shortTitle.trim() === shortTitle.trim()
+    const after = { ...details, shortTitle: (isDerived ? "" : details.shortTitle) || details.title.slice(0, 40) }
     await tx.event.update({ where: { id: eventId }, data: after })
     await recountLeadTimes(tx, { ...after, id: eventId })
     await writeAudit(tx, actor, {

@@ -47,6 +47,8 @@ export type RowPlace = { readonly sheet: number; readonly row: number; readonly 
 
 /** The keys of the answers that nobody is asked for. */
 export const KEYS = {
+  /** The name of the venue for new rooms that name none. */
+  defaultVenue: "default_venue",
   /** READ or SKIP */
   sheet: (index: number): string => `sheet:${index}`,
   /** The number of the row in which the headings begin, or 0 for none. */

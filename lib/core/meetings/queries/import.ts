@@ -1,9 +1,10 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Ask } from "@/lib/core/imports/rules/judge"
-import type { Preview } from "@/lib/core/imports/schema/preview"
+import { KEYS, type Preview } from "@/lib/core/imports/schema/preview"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
@@ -12,8 +13,10 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { db, type Tx } from "@/lib/platform/db"
 import { programmeImporter } from "../rules/exchange/judge"
+import { UNNAMED_VENUE } from "../rules/exchange/match-rooms"
 import type { ProgrammePlan } from "../rules/exchange/plan-programme"
 import { isProgramme, readProgramme } from "../rules/exchange/read-programme"
+import { assumedCapacity } from "../rules/import/ask-room"
 import { findRoom } from "../rules/import/find-room"
 import { judgeSchedule, type ScheduleWrites } from "../rules/import/judge"
 import { SCHEDULE } from "../rules/import/list"
@@ -43,7 +46,15 @@ export async function plannedSchedule(
   const kindNames = kindNamesWith((await officeSettingsOf(tx)).kindNames)
   const mayAddRooms = await canEditVenues(actor, tx)
   const venues = mayAddRooms ? await tx.venue.findMany({ select: { id: true, name: true }, orderBy: VENUE_ORDER }) : []
-  const situation = { existing, rooms, venues, imported: await importedBefore(tx, event.id) }
+  const usedRooms = new Set(existing.map(({ roomId }) => roomId))
+  const [usedVenue, otherVenue] = new Set(rooms.filter(({ id }) => usedRooms.has(id)).map((room) => room.venueId))
+  const givenVenue = venues.find(({ name }) => name === input.answers?.[KEYS.defaultVenue])
+  const venueId = givenVenue?.id ?? (usedVenue && !otherVenue ? usedVenue : UNNAMED_VENUE)
+  const assumed =
+    mayAddRooms && eventTraits(event).hasQuickImports
+      ? { venueId, capacity: assumedCapacity(roster.participants.length) }
+      : undefined
+  const situation = { existing, rooms, venues, assumed, imported: await importedBefore(tx, event.id) }
   const sheets = { when: whenReader(), isRoom: (name: string): boolean => findRoom(name, rooms).roomId !== null }
   if (isProgramme(file)) {
     const days = eventDays(event)

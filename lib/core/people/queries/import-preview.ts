@@ -1,6 +1,6 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Judged } from "@/lib/core/imports/rules/judge"
@@ -14,7 +14,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import type { PersonRow } from "../rules/import/columns"
 import { entriesOf } from "../rules/import/entry"
 import { type EventWrites, planEventPeople } from "../rules/import/event-plan"
-import { EVENT_PEOPLE } from "../rules/import/list"
+import { EVENT_PEOPLE, ORDINARY_PEOPLE } from "../rules/import/list"
 import { REGROUPED_SINGLY } from "../schema/regrouping"
 import { groupsOf } from "./participants"
 import { situationOf } from "./situation"
@@ -48,6 +48,7 @@ export async function plannedImport(
 ): Promise<Outcome<Planned<EventWrites>>> {
   const groups = await groupsOf(event.id, tx)
   const assembly = assemblyOf(event)
+  const list = eventTraits(event).followsCongressRules ? EVENT_PEOPLE : ORDINARY_PEOPLE
   const words = assembly === "congress" ? EVENT_PEOPLE.words : "people.outsideCongress"
   async function judge(rows: readonly PersonRow[]): Promise<Judged<EventWrites>> {
     const entries = entriesOf(rows, { category: "DEPUTY", isStated: true, assembly })
@@ -55,11 +56,7 @@ export async function plannedImport(
     const judged = planEventPeople(entries, { ...(await situationOf(tx, actor, event, names)), groups, words })
     return { ...judged, notes: [...judged.notes, ...(await regroupedBy(tx, judged.writes, event))] }
   }
-  return planImport(
-    tx,
-    { list: { ...EVENT_PEOPLE, words }, context: { groups, hasGroups: true, assembly }, judge },
-    input,
-  )
+  return planImport(tx, { list: { ...list, words }, context: { groups, hasGroups: true, assembly }, judge }, input)
 }
 
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `planImport`. */

@@ -1,5 +1,5 @@
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
-import type { Preview } from "@/lib/core/imports/schema/preview"
+import { KEYS, type Preview } from "@/lib/core/imports/schema/preview"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -12,8 +12,10 @@ import { keptOfRooms, plainRooms, plainTravel } from "./rooms"
 /** Compares a file with the venues as stored in `tx`. Refusals: not_allowed, and as `planImport`. */
 export async function plannedVenues(tx: Tx, actor: Actor, input: ImportInput): Promise<Outcome<Planned<VenueWrites>>> {
   if (!(await canEditVenues(actor, tx))) return refuse({ code: "not_allowed" })
+  const venues = await tx.venue.findMany()
   const known = {
-    venues: await tx.venue.findMany(),
+    venues,
+    defaultVenue: venues.find(({ name }) => name === input.answers?.[KEYS.defaultVenue])?.name,
     rooms: await plainRooms(tx),
     travel: await plainTravel(tx),
     kept: await keptOfRooms(actor, tx),

@@ -7,6 +7,8 @@ import type { EventHead } from "@/lib/core/events/schema"
 import type { CheckerChoice } from "@/lib/core/events/schema/checker"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
+import { keptInEvent } from "@/lib/core/people/queries/kept-columns"
+import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
@@ -16,13 +18,14 @@ import { blocksPublishing } from "@/lib/kernel/severity"
 import { db } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import { unseatedMeetings } from "@/lib/seating/queries/unseated"
-import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
+import { LONGEST_TOP_TABLE, seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
 import { KEY_TASK_AREAS } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { type Delegation, delegationsOf, needsSeats, peopleToRank } from "../rules/gaps"
+import { proposeTopTable } from "../rules/top-table"
 
 /** What is known of an event in the making, and what is missing. */
 export type Guide = {
@@ -113,13 +116,24 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   }
 }
 
+async function proposedTopTable(eventId: string): Promise<string[]> {
+  const kept = await keptInEvent(db(), eventId)
+  const people = (await groupedPeople(eventId, db()))
+    .filter(({ category }) => category !== "STAFF")
+    .sort((a, b) => (a.listNumber ?? 0) - (b.listNumber ?? 0))
+  return proposeTopTable(people.map((person) => ({ ...person, kept: kept.get(person.personId) ?? [] }))).slice(
+    0,
+    LONGEST_TOP_TABLE,
+  )
+}
+
 export type RankLine = { id: string; name: string; searchKey: string; about: string; rank: number | null }
 
 /** The page on which ranks are entered: who has or needs one, and everybody else. Null when the actor may not see it. */
 export async function rankListFor(
   actor: UserActor,
   eventId: string,
-): Promise<{ listed: RankLine[]; others: RankLine[]; mayEdit: boolean } | null> {
+): Promise<{ listed: RankLine[]; others: RankLine[]; mayEdit: boolean; proposed: string[] } | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadFindings(actor)) return null
   const { snapshot, findings } = await findingStream(access.event)
@@ -135,5 +149,8 @@ export async function rankListFor(
   const listed = new Set(peopleToRank(participants, findings))
   const mayEdit = mayEditArea(actor, access.membership, "people")
   const others = mayEdit ? participants.filter((person) => !listed.has(person)) : []
-  return { listed: [...listed].map(lineOf), others: others.map(lineOf), mayEdit }
+  const isProposing =
+    mayEdit && seatsByGivenRank(access.event.settings) && participants.every(({ rank }) => rank === null)
+  const proposed = isProposing ? await proposedTopTable(eventId) : []
+  return { proposed, listed: [...listed].map(lineOf), others: others.map(lineOf), mayEdit }
 }

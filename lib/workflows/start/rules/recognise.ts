@@ -61,6 +61,22 @@ const NOTES_SHEET = /^(?:read ?me|notes?|instructions|about|info(?:rmation)?|cov
 const FEWEST_SEATS = 8
 const ROW_LABEL = /^第?[\d一二三四五六七八九十]{1,3}排$/u
 
+const TASK_HEADINGS = [
+  /事项|任务|工作内容|^(?:tasks?|actions?|to[ -]?do)\b/iu,
+  /负责|责任|承办|^(?:owner|assignee|assigned|responsible|who)\b/iu,
+  /完成时|完成日|截止|时限|期限|^(?:due|deadline|by when)\b/iu,
+]
+
+/** A sheet of tasks has names and days too. */
+const listsTasks = ({ rows }: Table): boolean =>
+  rows
+    .slice(0, 6)
+    .some((row) =>
+      TASK_HEADINGS.every((heading) =>
+        row.some((cell) => textOf(cell).length <= 20 && heading.test(textOf(cell).trim())),
+      ),
+    )
+
 /** Any cell can be read as a seat, so a drawing must also name its stage, a door or its rows. */
 function isDrawing(table: Table): boolean {
   const read = readSketch([table], "")
@@ -89,6 +105,7 @@ function kindOf(table: Table, schedule: AsSchedule, alone: boolean): ListKind | 
     ["schedule", ofMeetings.hasMain && hasTimes, ofMeetings],
   ]
   const [best] = lists.filter(([, fits]) => fits).sort(([, , a], [, , b]) => b.known - a.known)
+  if (!ofPeople.hasMain && listsTasks(table)) return null
   if (best) return best[0]
   // Beside other sheets, a single time is a remark: 请于8:30前入场.
   if (times > (alone ? 0 : 1)) return "schedule"

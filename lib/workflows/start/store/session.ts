@@ -1,11 +1,12 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { sessionIn, usualSettings } from "@/lib/core/events/rules/next-session"
-import type { EventSettings, NewEventInput } from "@/lib/core/events/schema"
+import type { EventSettings } from "@/lib/core/events/schema"
 import { createEvent } from "@/lib/core/events/store/create"
 import { updateSettings } from "@/lib/core/events/store/update"
+import { saveVenue } from "@/lib/core/venues/store/venue"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { OrdinalInput } from "../schema"
+import type { OrdinalInput, SessionInput } from "../schema"
 
 type Ordinal = Pick<EventSettings, "term" | "sessionOfTerm">
 
@@ -16,13 +17,16 @@ const withOrdinal = (settings: EventSettings, { term, sessionOfTerm }: Ordinal):
   sessionsInTerm: Math.max(settings.sessionsInTerm, sessionOfTerm),
 })
 
-/** Creates an event whose term and ordinal are read from its name. Refusals: those of createEvent. */
-export function createSession(
+/** Creates an event whose term and ordinal are read from its name, and its venue if that is new. Refusals: those of createEvent. */
+export async function createSession(
   actor: Actor,
-  { eventType, ...details }: NewEventInput,
+  { eventType, venue, ...details }: SessionInput,
 ): Promise<Outcome<{ eventId: string }>> {
   const usual = usualSettings(details.title, eventType)
-  return createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
+  const created = await createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
+  // A venue of that name that exists already stays as it is.
+  if (created.ok && venue) await saveVenue(actor, venue)
+  return created
 }
 
 /** Changes the term and the ordinal, and no other setting. Refusals: those of updateSettings. */

@@ -40,6 +40,7 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
       <PageHead title={t("guide.title")} lead={t("guide.lead", { title: guide.event.title })} />
       <FilesStep
         eventId={eventId}
+        isQuick={eventTraits(guide.event).hasQuickImports}
         complete={hasMeetings && guide.people.length > 0}
         understood={<Understood guide={guide} />}
       >

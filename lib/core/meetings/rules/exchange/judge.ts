@@ -2,7 +2,7 @@ import type { Importer, Judged } from "@/lib/core/imports/rules/judge"
 import type { Reshaped } from "@/lib/core/imports/schema/list"
 import { enumerated } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
-import { askRoom } from "../import/ask-room"
+import { askRoom, assumedRoomsNote } from "../import/ask-room"
 import type { SCHEDULE_COLUMNS, SheetContext } from "../import/fields"
 import type { Situation } from "../import/judge"
 import { SCHEDULE } from "../import/list"
@@ -84,7 +84,10 @@ export function programmeImporter(
       row.settle(action === "skip" ? "skipped" : action === "error" ? "waiting" : action, changes.map(changeOf))
     }
     const notes = programme.notes.slice(0, NOTES).map(({ code, ...data }) => ({ code: `exchange.notes.${code}`, data }))
-    return { writes: plan, notes: [...notes, ...titlesNote("schedule_not_in_file", plan.notInFile)] }
+    return {
+      writes: plan,
+      notes: [...assumedRoomsNote(plan.unknownRooms), ...notes, ...titlesNote("schedule_not_in_file", plan.notInFile)],
+    }
   }
   return { list: { ...SCHEDULE, most: 2 * MAX_MEETINGS, reshape: () => reshaped }, context: sheets, judge }
 }

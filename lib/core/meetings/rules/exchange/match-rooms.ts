@@ -6,7 +6,7 @@ import { findRoom } from "../import/find-room"
 type RoomChoice =
   | { kind: "room"; roomId: string }
   | { kind: "none" }
-  | { kind: "new"; venueId: string; capacity: number }
+  | { kind: "new"; venueId: string; capacity: number; isAssumed?: true }
 
 /**
  * A room named in the file but unknown here, with the number of its meetings. `key` identifies it among the choices.
@@ -34,8 +34,9 @@ export type RoomMatch =
 export function readRoomChoice(text: string | undefined, rooms: readonly RoomDto[]): RoomChoice | null {
   if (text === undefined) return null
   if (text === "none") return { kind: "none" }
-  const made = /^new:([^:]{1,40}):([1-9]\d{0,5})$/.exec(text)
-  if (made) return { kind: "new", venueId: made[1] ?? "", capacity: Number(made[2]) }
+  const made = /^new:([^:]{1,40}):([1-9]\d{0,5})(:assumed)?$/.exec(text)
+  if (made)
+    return { kind: "new", venueId: made[1] ?? "", capacity: Number(made[2]), ...(made[3] ? { isAssumed: true } : {}) }
   return rooms.some(({ id }) => id === text) ? { kind: "room", roomId: text } : null
 }
 
@@ -77,3 +78,6 @@ export function matchedRoomTitle(meant: RoomMatch, rooms: readonly RoomDto[]): s
   const room = rooms.find(({ id }) => id === meant.roomId)
   return room ? roomTitle(room) : ""
 }
+
+/** Stands for the id of the venue without a name, which is created with its first room. */
+export const UNNAMED_VENUE = "unnamed"

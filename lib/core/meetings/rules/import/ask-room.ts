@@ -3,10 +3,14 @@ import type { Ask } from "@/lib/core/imports/rules/judge"
 import { TYPED } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import { findRoom } from "./find-room"
+import type { FileNote } from "@/lib/kernel/file-note"
+import type { UnknownRoom } from "../exchange/match-rooms"
+import { findRoom, resemblesRoom } from "./find-room"
 
 /** `venues`: those in which the user may add a room. */
 export type House = {
+  /** With it, rooms that resemble no known one are created without a question. */
+  readonly assumed?: { readonly venueId: string; readonly capacity: number }
   readonly rooms: readonly RoomDto[]
   readonly venues: readonly { readonly id: string; readonly name: string }[]
 }
@@ -14,6 +18,22 @@ export type House = {
 /** Of more rooms, only those with the nearest names are offered. Any other can be typed. */
 const ALL_OFFERED = 8
 const SEATS = ["20", "50", "100", "300"]
+
+const NO_ROOM =
+  /^(?:tb[acd]|to be \w+|n\/?a|none|online|virtual|zoom|teams|various|all rooms|https?:.*|\p{P}+)$|待定|另行|另定|线上|^[各见]|^无$/iu
+
+/** Seats for everybody on the list and for late additions. An empty list counts as 200 people. */
+export const assumedCapacity = (people: number): number =>
+  Math.max(50, 10 * Math.ceil(((people || 200) * 1.25 + 20) / 10))
+
+/** Says which rooms are created with an assumed capacity. */
+export function assumedRoomsNote(rooms: readonly UnknownRoom[]): FileNote[] {
+  const assumed = rooms.flatMap(({ name, choice }) =>
+    choice?.kind === "new" && choice.isAssumed ? [{ name, seats: choice.capacity }] : [],
+  )
+  const list = assumed.map(({ name }) => name).slice(0, 50)
+  return assumed[0] ? [{ code: "rooms_assumed", data: { seats: assumed[0].seats, rooms: { list } } }] : []
+}
 
 function newRoom(ask: Ask, name: string, venues: House["venues"]): string | undefined {
   const asked = { data: { name }, lasting: [] }
@@ -38,16 +58,18 @@ function newRoom(ask: Ask, name: string, venues: House["venues"]): string | unde
 export function askRoom(
   ask: Ask,
   { name, nearest }: { name: string; nearest: readonly string[] },
-  { rooms, venues }: House,
+  { rooms, venues, assumed }: House,
   mayStay = false,
 ): string | undefined {
+  const created = assumed && `new:${assumed.venueId}:${assumed.capacity}:assumed`
+  if (created && !mayStay && !NO_ROOM.test(name) && !resemblesRoom(name, rooms)) return created
   const place = (room: RoomDto): number => [...nearest, roomTitle(room)].indexOf(roomTitle(room))
   const offered = rooms
     .filter((room) => rooms.length <= ALL_OFFERED || place(room) < nearest.length)
     .sort((a, b) => place(a) - place(b))
   const options = [
     ...offered.map((room) => ({ id: room.id, label: roomTitle(room) })),
-    ...plainOptions("noRoom", ...(venues.length > 0 ? ["newRoom"] : []), ...(mayStay ? ["sameRoom"] : [])),
+    ...plainOptions("noRoom", ...(created || venues.length > 0 ? ["newRoom"] : []), ...(mayStay ? ["sameRoom"] : [])),
   ]
   const answer = ask({
     key: `room:${name}`,
@@ -58,12 +80,16 @@ export function askRoom(
     ...(offered.length < rooms.length && { typed: true }),
     ...(mayStay && { assumed: "sameRoom" }),
   })
-  if (answer === "newRoom") return newRoom(ask, name, venues)
+  if (answer === "newRoom") return created ?? newRoom(ask, name, venues)
   if (!answer?.startsWith(TYPED)) return answer === "noRoom" ? "none" : answer === "sameRoom" ? "" : answer
   const typed = answer.slice(TYPED.length)
   const found = findRoom(typed, rooms)
   return (
     found.roomId ??
-    askRoom((doubt) => ask({ ...doubt, key: `${doubt.key}?` }), { name, nearest: found.nearest }, { rooms, venues })
+    askRoom(
+      (doubt) => ask({ ...doubt, key: `${doubt.key}?` }),
+      { name, nearest: found.nearest },
+      { rooms, venues, assumed },
+    )
   )
 }

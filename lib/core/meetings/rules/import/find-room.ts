@@ -97,3 +97,11 @@ const mostAlike = (wanted: string, rooms: readonly RoomDto[]): string[] =>
     .sort((a, b) => b.score - a.score)
     .slice(0, 3)
     .map(({ room }) => roomTitle(room))
+
+/** Whether a name may be another spelling of one of these rooms. */
+export function resemblesRoom(name: string, rooms: readonly RoomDto[]): boolean {
+  const wanted = coreKey(name)
+  return rooms
+    .map((room) => coreKey(room.name))
+    .some((key) => key.includes(wanted) || wanted.includes(key) || likeness(wanted, key) >= 0.55)
+}

@@ -8,9 +8,11 @@ import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { leadingDatePart } from "@/lib/kernel/when/date-order"
 import type { MeetingPlan } from "../../schema"
+import { assumedAttendees, everybodyText, withAttendees } from "../attendees"
 import { readRoomChoice, type UnknownRoom } from "../exchange/match-rooms"
-import { askRoom, type House } from "./ask-room"
+import { askRoom, assumedRoomsNote, type House } from "./ask-room"
 import type { ImportedMeeting } from "./by-hand"
+import { roomKey } from "./find-room"
 import { planImport, type ScheduleImport } from "./plan-import"
 import type { Asks, ScheduleContext } from "./read-row"
 import { readSchedule } from "./read-schedule"
@@ -87,8 +89,8 @@ function asksOf({ rowAt }: ScheduleSheets, house: House, ask: Ask, newRooms: Map
       const answer = askRoom((doubt) => rowAt(place)?.ask("room", doubt), { name, nearest }, house)
       const choice = readRoomChoice(answer, house.rooms)
       if (choice?.kind !== "new") return choice?.kind === "room" ? choice.roomId : null
-      const key = `new:${name}`
-      newRooms.set(key, { key, name, nearest, count: 1, choice })
+      const key = `new:${choice.isAssumed ? roomKey(name) : name}`
+      if (!newRooms.has(key)) newRooms.set(key, { key, name, nearest, count: 1, choice })
       return key
     },
     repeated(place, day, time) {
@@ -118,6 +120,31 @@ function noteProblem(row: ScheduleRow, { field, code, severity, data }: Schedule
     row.note(field, code, severity, data)
 }
 
+/** Says whose attendees were assumed, among the meetings that are written. */
+function attendeeNotes(
+  assumed: ReturnType<typeof assumedAttendees>,
+  items: ScheduleImport["items"],
+): ReturnType<typeof titlesNote> {
+  const written = new Set(
+    items.flatMap(({ action, entry }) => (action === "unchanged" ? [] : `${entry.title}|${entry.scopeText}`)),
+  )
+  const shown = [...assumed].filter(([{ title }, text]) => written.has(`${title}|${text ?? ""}`))
+  return [
+    ...titlesNote(
+      "schedule_signed_up",
+      shown.flatMap(([{ title }, text]) => (text && text !== everybodyText() ? `${title} ← ${text}` : [])),
+    ),
+    ...titlesNote(
+      "schedule_for_everybody",
+      shown.flatMap(([{ title }, text]) => (text === everybodyText() ? title : [])),
+    ),
+    ...titlesNote(
+      "schedule_sign_up_unclear",
+      shown.flatMap(([{ title }, text]) => (text === null ? title : [])),
+    ),
+  ]
+}
+
 /** Settles each row of a schedule against the plan. A row with several meetings is imported whole or not at all. */
 export function judgeSchedule(
   rows: readonly ScheduleRow[],
@@ -138,7 +165,12 @@ export function judgeSchedule(
         own.flatMap(({ times }) => times),
         context.zone,
       )
-  const plan = planImport(read, existing, rooms, context.zone, {
+  const assumed = assumedAttendees(read.entries, existing, context.roster)
+  const entries = read.entries.map((entry) => {
+    const text = assumed.get(entry)
+    return text ? withAttendees(entry, text, context.roster) : entry
+  })
+  const plan = planImport({ ...read, entries }, existing, rooms, context.zone, {
     imported,
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
     keptAt: (place) => rowAt(place)?.kept ?? [],
@@ -170,11 +202,14 @@ export function judgeSchedule(
   }
   const items = plan.items.filter(({ entry }) => !rowAt(entry)?.isStopped)
   const used = new Set(items.map(({ entry }) => entry.roomId))
+  const usedRooms = [...newRooms.values()].filter(({ key }) => used.has(key))
   const headings = items.filter(({ entry, action }) => entry.row === 0 && action === "create")
   return {
-    writes: { items, newRooms: [...newRooms.values()].filter(({ key }) => used.has(key)) },
+    writes: { items, newRooms: usedRooms },
     notes: [
       ...read.notes,
+      ...attendeeNotes(assumed, items),
+      ...assumedRoomsNote(usedRooms),
       ...titlesNote(
         "schedule_headings",
         headings.map(({ entry }) => `${entry.code} ${entry.title}`),

@@ -60,3 +60,25 @@ export const EVENT_PEOPLE: PeopleList = peopleList({
   without: ["officePhone", "fromDay", "untilDay"],
   further: IN_EVENTS,
 })
+
+/** The people of an event to which the rules of a congress do not apply. */
+export const ORDINARY_PEOPLE: PeopleList = peopleList({
+  name: EVENT_PEOPLE.name,
+  words: EVENT_PEOPLE.words,
+  action: EVENT_PEOPLE.action,
+  without: ["officePhone", "fromDay", "untilDay", "presidiumDuty", "executiveGroup", "ethnicity"],
+  further: {
+    ...IN_EVENTS,
+    diet: {
+      headings: ["Diet", "Dietary", "Dietary needs", "Dietary requirements", "Dietary restrictions"]
+        .flatMap((diet) =>
+          ["/", "&", "and", "or"].flatMap((link) => [`${diet} ${link} allergies`, `Allergies ${link} ${diet}`]),
+        )
+        .join("|"),
+    },
+    groupName: {
+      fallback:
+        "讨论分组|讨论组|讨论小组|研讨分组|所在分组|所在小组|Breakout group|Breakout|Discussion group|Working group",
+    },
+  },
+})

@@ -184,6 +184,11 @@ function headingsOf({ rows }: Table): { fields: Set<string>; isOther: boolean } 
   return { fields, isOther: foreign > (hasSeats ? 1 : 0) }
 }
 
+/** Words that are no duration. They may have a number: "Rounds of 8". */
+const namesLayout = (cell: string): boolean =>
+  /\p{L}{2}/u.test(cell) &&
+  !/分钟|小时|刻钟|[半一]天|[无不]需|(?<![a-z])(?:min(?:ute)?|h(?:ou)?r|day|none)s?\b/iu.test(cell)
+
 /** Meeting rooms with their venues, and the travel times between venues on further sheets. */
 export const VENUES: List<unknown, typeof columns> = {
   name: "venues",
@@ -194,7 +199,7 @@ export const VENUES: List<unknown, typeof columns> = {
   // "Set-up" heads either the minutes that it takes or the layout.
   tell: (found) =>
     found.map(({ heading, sample }) =>
-      /^set[ -]?up$/i.test(heading) && sample.length > 0 && !sample.some((cell) => /\d/.test(tidy(cell)))
+      /^(?:(?:room )?set[ -]?up|(?:会场)?布置(?:方式)?|布场)$/i.test(heading) && sample.some(namesLayout)
         ? "layout"
         : undefined,
     ),

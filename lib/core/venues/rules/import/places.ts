@@ -2,11 +2,12 @@ import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { takesAbove } from "@/lib/core/imports/rules/row"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { FIRST_FLOOR, splitAddress, splitLocation } from "./address"
 import { tidy } from "./cells"
 
-/** The venue of rooms in the office's own building. */
-const OWN_VENUE = "机关"
+/** The venue of rooms in the office's own building. Outside a congress's office it has no name until the user gives one. */
+const ownVenue = (): string => (isCongressOffice() ? "机关" : "")
 
 /** Words of titles, and of the names that programs give to sheets and files. */
 const TITLE_WORD = new RegExp(
@@ -63,7 +64,7 @@ function venuesAtAddresses(
   const siteOf = ({ address }: { address?: string }): string => splitAddress(tidy(address)).site
   const bySite = groupedBy(rows, ({ values }) => siteOf(values))
   bySite.delete("")
-  const own = known.find(({ venueName, address }) => venueName === OWN_VENUE && address !== "")
+  const own = known.find(({ venueName, address }) => venueName === ownVenue() && address !== "")
   const isAlone = new Set([...bySite.keys(), ...(own ? [siteOf(own)] : [])]).size < 2
   const venues = new Map<Row, string>()
   for (const [site, there] of bySite) {
@@ -85,6 +86,7 @@ function venuesAtAddresses(
 export function venuesOf(
   rows: readonly Row[],
   known: readonly KnownRoom[],
+  defaultVenue: string = ownVenue(),
 ): { venues: Map<object, string>; notes: FileNote[] } {
   const namesakes = groupedBy(known, ({ name }) => tidy(name))
   const having = ({ values }: Row): string[] =>
@@ -96,7 +98,7 @@ export function venuesOf(
   const votesFor = (venue: string): number => votes.get(venue)?.length ?? 0
   const likeliest = (row: Row): string | undefined => {
     const all = having(row)
-    if (all.length === 0 || all.includes(OWN_VENUE)) return atAddress.get(row) || OWN_VENUE
+    if (all.length === 0 || all.includes(defaultVenue)) return atAddress.get(row) || defaultVenue
     const most = Math.max(...all.map(votesFor))
     const best = all.filter((venue) => votesFor(venue) === most)
     if (best.length === 1) return best[0]
@@ -114,7 +116,7 @@ export function venuesOf(
     venues.set(row, venue)
     if (!row.hasColumn("venue")) row.show("venue", [venue])
   }
-  const assumed = unplaced.filter((row) => venues.has(row))
+  const assumed = unplaced.filter((row) => venues.get(row))
   const notes = [...groupedBy(assumed, (row) => venues.get(row) ?? "")].map(([venue, own]) => {
     const list = [...new Set(own.map(({ values }) => values.name ?? ""))].slice(0, NAMED)
     return { code: "venue_assumed", data: { venue, rooms: { list } } }

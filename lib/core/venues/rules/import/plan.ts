@@ -15,6 +15,7 @@ type KnownVenue = { readonly id: string; readonly name: string; readonly address
 
 /** `kept`: by the id of the room. */
 export type KnownVenues = {
+  readonly defaultVenue?: string
   readonly venues: readonly KnownVenue[]
   readonly rooms: readonly RoomDto[]
   readonly travel: TravelMinutes
@@ -76,7 +77,7 @@ function planTravel(
 
 /** Venues and rooms are matched by name, whatever the width of its signs, and nothing is deleted. A venue has the file's first address. */
 export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judged<VenueWrites> {
-  const read = readVenueRows(rows, known.rooms)
+  const read = readVenueRows(rows, known.rooms, known.defaultVenue)
   const stored = new Map(known.venues.map((venue) => [tidy(venue.name), venue]))
   const venues = new Map<string, { id?: string; name: string }>(stored)
   const knownRooms = new Map(known.rooms.map((room) => [`${tidy(room.venueName)}\n${tidy(room.name)}`, room]))
@@ -118,7 +119,9 @@ export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judge
     row.settle(!before ? "create" : changes.length > 0 ? "update" : "unchanged", changes)
     return !before || own.length + ofKept.length > 0 ? { venue: venue.name, values, keptColumns: kept } : []
   })
-  const list = [...changedVenues.values()].flatMap(({ name, before }) => (before ? [] : name)).slice(0, 50)
+  const list = [...changedVenues.values()]
+    .flatMap(({ name, before }) => (before || name === "" ? [] : name))
+    .slice(0, 50)
   return {
     writes: { venues: [...changedVenues.values()], rooms, travel: planTravel(read.travel, venues, known.travel) },
     notes: [...read.notes, ...(list.length > 0 ? [{ code: "venues_new", data: { venues: { list } } }] : [])],

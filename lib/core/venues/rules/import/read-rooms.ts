@@ -150,10 +150,11 @@ function variouslyAddressed(
 export function readVenueRows(
   rows: readonly VenueRow[],
   known: readonly KnownRoom[],
+  defaultVenue?: string,
 ): { rooms: FileRoom[]; travel: FileTravel[]; notes: FileNote[] } {
   const isTravel = (row: VenueRow): boolean => !row.hasColumn("name")
   const named = rows.filter((row) => !isTravel(row) && row.need("name") !== undefined)
-  const { venues, notes } = venuesOf(named, known)
+  const { venues, notes } = venuesOf(named, known, defaultVenue)
   const various = variouslyAddressed(venues, named, known)
   const rooms = new Map<string, FileRoom>()
   for (const row of named) {

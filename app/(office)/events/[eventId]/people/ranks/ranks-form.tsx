@@ -6,26 +6,43 @@ import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { useAssembly } from "@/components/core/events/assembly"
 import { ActionForm } from "@/components/ui/action-form"
-import { TextField } from "@/components/ui/field"
+import { TextAreaField, TextField } from "@/components/ui/field"
+import { Callout } from "@/components/ui/panel"
+import { useList } from "@/components/ui/use-list"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { RankLine } from "@/lib/workflows/start/queries/guide"
+import { peopleInOrder } from "@/lib/workflows/start/rules/top-table"
 import { saveRanksAction } from "./actions"
 
 type Props = {
   eventId: string
   listed: readonly RankLine[]
   others: readonly RankLine[]
+  /** Ids, in order. */
+  proposed: readonly string[]
   mayEdit: boolean
   /** The page to which saving leads back. */
   afterwards: string | null
 }
 
+const numbered = (ids: readonly string[]): [string, string][] => ids.map((id, index) => [id, String(index + 1)])
+
 /** A field for the rank of everybody who has or needs one, and a way to add anybody else. Only changed ranks are sent. */
-export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Props) {
+export function RanksForm({ eventId, listed, others, proposed, mayEdit, afterwards }: Props) {
   const t = useTranslations("start.ranks")
   const assembly = useAssembly()
   const router = useRouter()
-  const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map())
+  const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map(numbered(proposed)))
+  const list = useList()
+  const [unclear, setUnclear] = useState<string[]>([])
+  const typeNames = (field: HTMLTextAreaElement): void => {
+    const found = peopleInOrder(field.value, [...listed, ...others])
+    const cleared = listed.map(({ id }): [string, string] => [id, ""])
+    setTyped(new Map(field.value.trim() === "" ? numbered(proposed) : [...cleared, ...numbered(found.ids)]))
+    setUnclear(found.unclear)
+    field.setCustomValidity(found.unclear.length > 0 ? t("unclear", { names: list(found.unclear) }) : "")
+  }
   const type = (id: string, text: string): void => setTyped(new Map(typed).set(id, text))
   const added = [...typed.keys()].flatMap((id) => others.find((person) => person.id === id) ?? [])
   const lines = [...listed, ...added].map((line) => {
@@ -68,6 +85,15 @@ export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Prop
       done={t("saved")}
       onDone={() => (afterwards ? router.push(afterwards) : setTyped(new Map()))}
     >
+      {proposed.length > 0 ? <Callout title={t("proposal")} /> : null}
+      {ASSEMBLIES[assembly].followsCongressRules ? null : (
+        <TextAreaField
+          label={t("names")}
+          hint={t("namesHint")}
+          error={unclear.length > 0 ? t("unclear", { names: list(unclear) }) : undefined}
+          onChange={({ currentTarget }) => typeNames(currentTarget)}
+        />
+      )}
       {lines.length > 0 ? fields : <p className="m-0 text-ink-2">{t("nobody", { assembly })}</p>}
       <Picker
         className="max-w-sm"

@@ -1,13 +1,14 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type ReactNode, useEffect } from "react"
+import { type ReactNode, useEffect, useState } from "react"
 import { GivenImport } from "@/components/core/imports/given-import"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { FilesDrop } from "@/components/workflows/start/files-drop"
 import { takeOver } from "@/components/workflows/start/hand-over"
 import { useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
+import { importJobs, raisesNoDoubt } from "@/lib/workflows/start/rules/imports"
 import { Importing, Results } from "../../../../start/_imports/importing"
 import { useImports } from "../../../../start/_imports/use-imports"
 import { recogniseFileAction } from "../../../../start/actions"
@@ -19,25 +20,29 @@ type Props = {
   eventId: string
   /** Whether the event has people and meetings. */
   complete: boolean
+  /** Files that raise no doubt are imported without confirmation. */
+  isQuick: boolean
   understood: ReactNode
   /** The further steps. They give way while files are imported. */
   children: ReactNode
 }
 
 /** What the files have brought, with room for more; and while they are imported, the preview that needs the user. */
-export function FilesStep({ eventId, complete, understood, children }: Props) {
+export function FilesStep({ eventId, complete, isQuick, understood, children }: Props) {
   const t = useTranslations("start")
   const dropped = useDroppedFiles(recogniseFileAction)
+  const [venue, setVenue] = useState<string>()
   const imports = useImports()
   const { job, results, begin } = imports
   // biome-ignore lint/correctness/useExhaustiveDependencies: the files are handed over once, when the page opens
   useEffect(() => {
-    const files = takeOver(eventId)
-    if (files.length > 0) begin(files)
+    const { files, venue: given } = takeOver(eventId)
+    if (given) setVenue(given)
+    if (files.length > 0) begin(files, importJobs(files, given))
   }, [eventId])
   if (job)
     return (
-      <Importing imports={imports} job={job}>
+      <Importing imports={imports} job={job} confirmsIf={isQuick ? raisesNoDoubt : undefined}>
         {(given) =>
           job.kind === "people" ? (
             <GivenImport {...given} to={{ eventId }} preview={previewImportAction} confirm={confirmImportAction} />
@@ -48,7 +53,7 @@ export function FilesStep({ eventId, complete, understood, children }: Props) {
       </Importing>
     )
   const importAll = (): void => {
-    begin(dropped.files)
+    begin(dropped.files, importJobs(dropped.files, venue))
     dropped.clear()
   }
   return (
