@@ -5,4 +5,3 @@
 import "@fontsource-variable/noto-sans-sc"
 import "@fontsource-variable/noto-serif-sc"
 import "./rare.css"
-import "./quotes.css"

@@ -55,7 +55,7 @@ export function GapLink({
         router.push(newHref(room.id, slotAt(gap, gap.from + part * (gap.to - gap.from), dayFrom), zone))
       }}
     >
-      <span aria-hidden="true">＋</span>
+      <span aria-hidden="true">+</span>
     </Link>
   )
 }

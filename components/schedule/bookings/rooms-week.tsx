@@ -46,7 +46,7 @@ export function RoomsWeek({
               aria-label={t("board.bookOn", { room: room.name, day: day.label })}
               className="block rounded-md px-2 text-center text-[13px] text-ink-2 leading-5 no-underline hover:bg-pine-soft hover:text-pine focus-visible:bg-pine-soft focus-visible:text-pine"
             >
-              <span aria-hidden="true">＋</span>
+              <span aria-hidden="true">+</span>
             </Link>
           ) : null}
         </div>

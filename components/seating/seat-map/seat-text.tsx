@@ -1,3 +1,4 @@
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import type { Seat } from "@/lib/core/venues/schema"
 import type { Detail } from "./detail"
 import { nameLines, visualLength } from "./name-lines"
@@ -5,6 +6,8 @@ import { NUMBER_FONT, px, py, SEAT_FONT, SEAT_WIDTH } from "./scale"
 import type { SeatLook } from "./seat-look"
 
 const SURNAME_FONT = 14
+/** Names in letters are longer than Chinese ones, so they are set smaller instead of being squeezed. */
+const ALPHABETIC_FONT = 6.4
 const SMALL = 5.4
 /** Red that can be read on the colour of every delegation. */
 const PROBLEM = "#8f1e18"
@@ -33,6 +36,12 @@ export function SeatText({
   const fill = look.emphasis === "problem" ? PROBLEM : ink
   if (detail === "surname")
     return <Line x={x} y={y + SURNAME_FONT * 0.36} size={SURNAME_FONT} fill={fill} text={[...name][0] ?? ""} />
+  if (isAlphabetic(name) && name.includes(" "))
+    return nameLines(name).map((text, line) => {
+      const size = Math.min(ALPHABETIC_FONT, (SEAT_WIDTH - 2) / visualLength(text.trim()))
+      const baseline = y + ALPHABETIC_FONT * (line * 1.1 - 0.2)
+      return <Line key={baseline} x={x} y={baseline} size={size} fill={fill} text={text.trim()} />
+    })
   if (detail === "name") {
     const [first = "", second] = nameLines(name)
     if (second === undefined) return <Line x={x} y={y + SEAT_FONT * 0.36} size={SEAT_FONT} fill={fill} text={first} />

@@ -68,7 +68,7 @@ export const groupInput = z.object({
   kind: z.enum(GROUP_KINDS),
   name: z.string().trim().max(NAME_LIMIT).min(1),
   /** "" = derived from the name. */
-  shortName: z.string().trim().max(12),
+  shortName: z.string().trim().max(60),
 })
 export type GroupInput = z.output<typeof groupInput>
 

@@ -11,6 +11,7 @@ import { hallIndex, partsOf } from "./constraints/hall-index"
 import { countsInBlock } from "./constraints/placed"
 import { isDue } from "./rotation/cut"
 import { turnOf } from "./rotation/turn"
+import { seatsByGivenRank } from "./top-table"
 
 /** So many of those who sit apart are named. */
 const NAMED = 8
@@ -71,6 +72,8 @@ function findingsOf(seated: SeatedDelegation, geometry: HallGeometry): SeatingFi
     const who = { names: { list: away.slice(0, NAMED).map(({ person }) => person.name) }, apart: away.length }
     findings.push({ ...about("delegation_split", "warning", away), delegation, parts: parts.length, ...who })
   }
+  // The order within a group is a custom of congresses.
+  if (seatsByGivenRank(customs)) return findings
   const firstRow = Math.min(...own.map(({ seat }) => seat.rowIndex))
   const behind = own.filter(({ person, seat }) => isHead(person) && seat.rowIndex > firstRow)
   if (settings.headsInFront && behind.length > 0) {

@@ -33,6 +33,7 @@ afterAll(() => vi.unstubAllEnvs())
 test("it has delegations, nested meetings, owned tasks, a late change and one conflict, and is loaded once", async () => {
   expect((await loadAssembly()).delegateLink).toBe(link)
   expect(await db().group.count()).toBe(4)
+  expect(await db().group.count({ where: { name: "North delegation", shortName: "North" } })).toBe(1)
   expect(await db().meeting.count({ where: { parentId: { not: null } } })).toBe(4)
   expect(await db().seatingPlan.count()).toBe(3)
   expect(await db().task.count({ where: { ownerId: { not: null } } })).toBe(4)
@@ -40,6 +41,8 @@ test("it has delegations, nested meetings, owned tasks, a late change and one co
   expect(await db().lateChange.count()).toBe(1)
   const { findings } = await findingStream(await readEvent())
   expect(findings.filter(blocksPublishing).map(({ code }) => code)).toEqual(["room_taken"])
+  // The open workshop may fill its room, so the small committee moves.
+  expect(findings[0].cures()[0].path).toContain((await meeting("Finance committee")).id)
   expect(findings.map(({ code }) => code)).not.toContain("leaders_in_audience")
 })
 

@@ -77,7 +77,9 @@ async function sendSubstitute(organiser: UserActor, event: EventHead): Promise<v
 /** Plans and publishes the assembly, then adds a committee in a room that is taken, so that there is a conflict to resolve. */
 async function planAssembly(organiser: UserActor): Promise<void> {
   const today = dayOf(clock.now(), PROFILE.zone)
-  const startsOn = dayAfter(today, 21 + SATURDAY - weekdayOf(today))
+  const saturday = dayAfter(today, 21 + SATURDAY - weekdayOf(today))
+  const isAtChristmas = saturday.slice(5) > "12-19" || saturday.slice(5) < "01-04"
+  const startsOn = isAtChristmas ? dayAfter(saturday, 21) : saturday
   const title = `General Assembly ${startsOn.slice(0, 4)}`
   const details = { title, shortTitle: "", startsOn, endsOn: dayAfter(startsOn, 1), zone: PROFILE.zone }
   const settings = { ...initialSettings(), contactName: organiser.name, contactPhone: "020 7946 0000" }

@@ -1,14 +1,19 @@
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import type { GroupKind } from "../schema"
 
 /** Normalises a group name, so that "城关镇 代表团" equals "城关镇代表团". */
 export const groupKey = (name: string): string => name.normalize("NFKC").replace(/\s+/g, "")
 
+/** A group's name as it is stored. Only names in an alphabet keep their spaces. */
+export const tidyGroupName = (name: string): string =>
+  isAlphabetic(name) ? name.normalize("NFKC").replace(/\s+/g, " ").trim() : groupKey(name)
+
 /** 城关镇代表团 → 城关, 解放军和武警代表团 → 解放军, 城北街道代表团 → 城北. Work groups keep their name. */
 export function shortNameOf(name: string, kind: GroupKind): string {
-  const bare = groupKey(name)
+  const bare = tidyGroupName(name)
   if (kind === "WORKGROUP") return bare
   if (/解放军|武警|部队/.test(bare)) return "解放军"
-  const place = bare.replace(/(?:代表)?(?:小组|团)$/, "")
+  const place = bare.replace(/(?:代表)?(?:小组|团)$| delegation$/i, "")
   const short = place.replace(/(?:街道办事处|街道|镇|乡|县|市|区|苏木|农场|林场)$/, "")
   return [...short].length >= 2 ? short : place || bare
 }
@@ -18,7 +23,7 @@ export function shortNamesOf(names: readonly string[], kind: GroupKind): string[
   const short = names.map((name) => shortNameOf(name, kind))
   return short.map((text, index) => {
     const alone = short.every((other, at) => at === index || other !== text)
-    return alone ? text : groupKey(names[index] ?? "").replace(/(?:代表)?(?:小组|团)$/, "")
+    return alone ? text : tidyGroupName(names[index] ?? "").replace(/(?:代表)?(?:小组|团)$/, "")
   })
 }
 

@@ -3,7 +3,7 @@ import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { groupKey, shortNameOf } from "../rules/groups"
+import { shortNameOf, tidyGroupName } from "../rules/groups"
 import type { GroupInput } from "../schema"
 
 export type GroupRefusal =
@@ -16,7 +16,7 @@ const ENTERED = { kind: true, name: true, shortName: true } as const satisfies R
 
 const cleaned = ({ kind, name, shortName }: GroupInput): Required<GroupInput> => ({
   kind,
-  name: groupKey(name),
+  name: tidyGroupName(name),
   shortName: shortName === "" ? shortNameOf(name, kind) : shortName,
 })
 

@@ -4,7 +4,7 @@ import { oncePer, Recent } from "@/lib/kernel/recent"
 import type { Finding } from "../schema"
 import { isCrowd } from "./crowds"
 import { type Finder, finderFor } from "./finder/finder"
-import { inputOfMeeting } from "./finder/input"
+import { estimateOpenAudience, inputOfMeeting } from "./finder/input"
 import { momentOf } from "./finder/moment"
 import type { AgainstReason, RoomFit } from "./finder/reasons"
 import { roomFits } from "./finder/room-fits"
@@ -52,7 +52,9 @@ function movable(finding: Finding, prepared: Prepared): string[] {
   const real = ids.filter((id): id is string => id !== null && prepared.meetings.get(id)?.from != null)
   const firstOnly = finding.kind === "travel_too_short" || finding.kind === "order_broken"
   if (firstOnly || finding.kind.startsWith("child_")) return real.slice(0, 1)
-  return real.sort((x, y) => prepared.peopleOf(x).length - prepared.peopleOf(y).length)
+  const sizeOf = (id: string): number =>
+    prepared.peopleOf(id).length + estimateOpenAudience(prepared.meetings.get(id), prepared)
+  return real.sort((x, y) => sizeOf(x) - sizeOf(y))
 }
 
 const amount = <C extends AgainstReason["code"]>(fit: RoomFit, code: C): Extract<AgainstReason, { code: C }> | null =>

@@ -1,7 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type GroupKind, type GroupRow, groupKindOf } from "../../schema"
-import { closeNames, groupKey, shortNameOf, shortNamesOf } from "../groups"
+import { closeNames, groupKey, shortNameOf, shortNamesOf, tidyGroupName } from "../groups"
 import type { Entry } from "./entry"
 
 export type NewGroup = { kind: GroupKind; name: string; shortName: string }
@@ -27,16 +27,16 @@ export function checkGroups(rows: readonly Entry[], groups: readonly GroupRow[])
 }
 
 function checkKind(entries: readonly Entry[], existing: readonly string[], kind: GroupKind): NewGroup[] {
-  const byKey = groupedBy(entries, ({ values }) => groupKey(values.groupName))
+  const byKey = groupedBy(entries, ({ values }) => tidyGroupName(values.groupName))
   const known = new Map(existing.map((name) => [groupKey(name), name]))
   const frequent = [...byKey].filter(([, same]) => same.length >= ENOUGH_ROWS).map(([key]) => key)
   const plausible = [
     ...existing,
-    ...frequent.filter((key) => !known.has(key) && !uniqueByShortName(key, existing, kind)),
+    ...frequent.filter((key) => !known.has(groupKey(key)) && !uniqueByShortName(key, existing, kind)),
   ]
   const added = new Set<string>()
   for (const [key, same] of byKey) {
-    const own = known.get(key) ?? uniqueByShortName(key, existing, kind)
+    const own = known.get(groupKey(key)) ?? uniqueByShortName(key, existing, kind)
     const isFew = own === null && same.length < ENOUGH_ROWS
     const nearest = isFew ? closeNames(key, plausible, kind) : []
     const options = [...nearest.map((id) => ({ id, label: id })), ...plainOptions("newGroup")]

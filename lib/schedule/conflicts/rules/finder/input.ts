@@ -4,6 +4,7 @@ import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import { expectedPeople } from "../fit"
 import { MEAL, mealRole } from "../meals/windows"
+import { isOpenIn } from "../open"
 import type { Prepared } from "../prepare"
 
 /** What a room and a time are wanted for. People are sorted roster numbers; nobody is in both lists. */
@@ -62,7 +63,7 @@ export function inputOfMeeting(meeting: MeetingPlan, prepared: Prepared, hours: 
   return {
     meetingId: meeting.id,
     ...splitPeople(meeting.scopes, prepared.roster),
-    expected: expectedPeople(meeting, prepared).length,
+    expected: Math.max(expectedPeople(meeting, prepared).length, estimateOpenAudience(meeting, prepared)),
     layout: meeting.layout,
     equipment: meeting.equipment ?? [],
     minutes: placed ? to - from : (meeting.minutes ?? USUAL_MINUTES),
@@ -105,4 +106,10 @@ export function adHocInput(
     hours: asked.hours ?? SESSION_HOURS,
     meal: false,
   }
+}
+
+/** Nobody is assigned to an open session, so it is assumed to fill the room that the organiser chose. Zero for any other meeting. */
+export function estimateOpenAudience(meeting: MeetingPlan | undefined, { plan, rooms }: Prepared): number {
+  if (!meeting || !isOpenIn(plan, meeting)) return 0
+  return Math.min(plan.participants.length, rooms.get(meeting.roomId ?? "")?.layouts[0]?.capacity ?? 0)
 }

@@ -12,7 +12,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { CHASE_STEPS, SHORT_KINDS } from "@/lib/core/events/schema/notices"
 import { audienceChoices } from "@/lib/core/notices/queries/audience-choices"
-import { LOCALES, languageOf } from "@/lib/kernel/locale"
+import { LOCALES, type Locale, languageOf } from "@/lib/kernel/locale"
+import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
@@ -20,6 +21,12 @@ import { chooseChannelsAction, inviteEverybodyAction, noticeSettingsAction } fro
 import type { NoticePageProps } from "../notice-tabs"
 import { NoticeTabPage, titleOfTab } from "../notice-tabs"
 export const generateMetadata = titleOfTab("settings")
+
+/** Outside China, the texts of another language are shown only once somebody has changed them. */
+const editedLanguages = (kind: string, texts: Readonly<Record<string, string>>, reader: Locale): Locale[] =>
+  LOCALES.filter(
+    (language) => isInChina() || [reader, officeLocale()].includes(language) || `${kind} ${language}` in texts,
+  )
 
 export default async function NoticeSettingsPage({ params }: NoticePageProps) {
   const [actor, { eventId }, t, locale] = await Promise.all([
@@ -121,7 +128,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
           <Panel padded title={t("shortTexts")} aside={t("shortLead")}>
             <FieldGroup least={420}>
               {SHORT_KINDS.flatMap((kind) =>
-                LOCALES.map((language) => {
+                editedLanguages(kind, shortTexts, locale).map((language) => {
                   const key = `${kind} ${language}`
                   return (
                     <TextField

@@ -78,7 +78,7 @@ export function GroupDialog({
           label={t("groups.shortName")}
           hint={t("groups.shortHint", { assembly })}
           value={shortName}
-          maxLength={12}
+          maxLength={60}
           onChange={(event) => setShortName(event.target.value)}
         />
       </form>
