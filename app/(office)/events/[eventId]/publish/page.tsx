@@ -154,7 +154,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
           <ComparisonPanel comparison={next} zone={zone} />
         )}
         {published ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
-        <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />
+        {publishesDirectly(event) ? null : <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />}
         <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
       </div>
     </>

@@ -2,7 +2,7 @@ import { peopleOfItem } from "@/lib/core/meetings/rules/resolve"
 import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import { expectedPeople } from "../fit"
+import { expectedPeople, seatsOf } from "../fit"
 import { MEAL, mealRole } from "../meals/windows"
 import { isOpenIn } from "../open"
 import type { Prepared } from "../prepare"
@@ -110,6 +110,7 @@ export function adHocInput(
 
 /** Nobody is assigned to an open session, so it is assumed to fill the room that the organiser chose. Zero for any other meeting. */
 export function estimateOpenAudience(meeting: MeetingPlan | undefined, { plan, rooms }: Prepared): number {
-  if (!meeting || !isOpenIn(plan, meeting)) return 0
-  return Math.min(plan.participants.length, rooms.get(meeting.roomId ?? "")?.layouts[0]?.capacity ?? 0)
+  const room = rooms.get(meeting?.roomId ?? "")
+  if (!meeting || !room || !isOpenIn(plan, meeting)) return 0
+  return Math.min(plan.participants.length, seatsOf(room, meeting.layout).capacity)
 }
