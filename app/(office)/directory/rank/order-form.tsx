@@ -6,6 +6,7 @@ import { flushSync } from "react-dom"
 import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
+import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { type Leader, MOST_LEADERS, type ShownLeaderOrder } from "@/lib/core/rank/schema"
 import { confirmLeaderOrderAction } from "./actions"
 
@@ -54,7 +55,9 @@ export function OrderForm({ order }: { order: ShownLeaderOrder }) {
       submit={t(isAsShown ? "confirm" : "save")}
       done={t("saved")}
     >
-      <p className="m-0 text-ink-2 text-sm">{t(leaders.length > 0 ? "keys" : "nobody")}</p>
+      <p className="m-0 text-ink-2 text-sm">
+        {leaders.length > 0 ? t("keys") : t("nobody", { assembly: usualEventType() })}
+      </p>
       <ol ref={list} tabIndex={-1} aria-label={t("title")} className="m-0 list-none p-0">
         {leaders.map((leader, at) => (
           <li key={leader.personId} className="flex flex-wrap items-center gap-2 border-line-2 border-b py-1.5">

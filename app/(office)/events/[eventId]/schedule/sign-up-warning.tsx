@@ -1,8 +1,9 @@
-import { getFormatter, getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Callout } from "@/components/ui/panel"
 import { signUpChangesFor } from "@/lib/core/meetings/queries/sign-ups"
+import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { applySignUpsAction } from "./actions"
 
@@ -11,7 +12,7 @@ export async function SignUpWarning({ eventId }: { eventId: string }): Promise<R
   const changes = await signUpChangesFor(await requireActor(), eventId)
   if (!changes || changes.updated.length + changes.unclear.length === 0) return null
   const t = await getTranslations("meetings.signUps")
-  const format = await getFormatter()
+  const locale = await getLocale()
   return (
     <div className="mb-3 flex flex-col gap-2">
       {changes.updated.length > 0 ? (
@@ -19,11 +20,16 @@ export async function SignUpWarning({ eventId }: { eventId: string }): Promise<R
           tone="amber"
           action={<ActionButton label={t("apply")} action={applySignUpsAction} input={{ eventId }} />}
         >
-          {t("differ", { titles: format.list(changes.updated.map(({ title }) => title)) })}
+          {t("differ", {
+            titles: listed(
+              changes.updated.map(({ title }) => title),
+              locale,
+            ),
+          })}
         </Callout>
       ) : null}
       {changes.unclear.length > 0 ? (
-        <Callout tone="amber">{t("unclear", { titles: format.list(changes.unclear) })}</Callout>
+        <Callout tone="amber">{t("unclear", { titles: listed(changes.unclear, locale) })}</Callout>
       ) : null}
     </div>
   )

@@ -199,7 +199,8 @@ export const VENUES: List<unknown, typeof columns> = {
   // "Set-up" heads either the minutes that it takes or the layout.
   tell: (found) =>
     found.map(({ heading, sample }) =>
-      /^(?:(?:room )?set[ -]?up|(?:会场)?布置(?:方式)?|布场)$/i.test(heading) && sample.some(namesLayout)
+      /^(?:(?:room )?set[ -]?up|(?:会场)?布置(?:方式)?|布场)$/i.test(heading) &&
+      sample.some((cell) => typeof cell === "string" && namesLayout(cell))
         ? "layout"
         : undefined,
     ),
