@@ -3,7 +3,6 @@ import { officeProfile, setOfficeProfile } from "@/lib/kernel/office-profile"
 
 export const LONDON = { language: "en", country: "GB", zone: "Europe/London", organisation: "other" } as const
 export const NEW_YORK = { ...LONDON, country: "US", zone: "America/New_York" } as const
-export const SYDNEY = { ...LONDON, country: "AU", zone: "Australia/Sydney" } as const
 export const CHINESE_COMPANY = {
   language: "zh-CN",
   country: "CN",
