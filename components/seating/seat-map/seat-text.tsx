@@ -40,7 +40,7 @@ export function SeatText({
     return nameLines(name).map((text, line) => {
       const size = Math.min(ALPHABETIC_FONT, (SEAT_WIDTH - 2) / visualLength(text.trim()))
       const baseline = y + ALPHABETIC_FONT * (line * 1.1 - 0.2)
-      return <Line key={baseline} x={x} y={baseline} size={size} fill={fill} text={text.trim()} />
+      return <Line key={baseline} x={x} y={baseline} size={size} fill={fill} text={text} />
     })
   if (detail === "name") {
     const [first = "", second] = nameLines(name)

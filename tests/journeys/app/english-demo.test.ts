@@ -102,6 +102,7 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await page.getByRole("button", { name: "Publish and notify" }).press("Enter")
   await seeText(page, "Everything is published.")
 
+  await page.reload()
   await page.getByRole("link", { name: "Seating", exact: true }).click()
   await page.getByRole("link", { name: "Opening plenary" }).first().click()
   await page.getByRole("heading", { level: 1, name: "Opening plenary" }).waitFor()

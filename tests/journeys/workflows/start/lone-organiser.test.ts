@@ -49,6 +49,7 @@ async function createAccount(page) {
 
 async function importFiles(page) {
   await page.getByRole("link", { name: "Plan an event" }).first().click()
+  await page.getByRole("heading", { level: 1, name: "Plan an event" }).waitFor()
   const chooser = page.waitForEvent("filechooser")
   await page.getByText("Choose files", { exact: true }).click()
   await (await chooser).setFiles(FILES)
