@@ -60,6 +60,8 @@ async function importFiles(page) {
   await page.getByLabel("Full name").fill("Growers' Annual Meeting")
   await lookAt(page, "lone-files")
   await pressButton(page, "Create and import")
+  await seeText(page, /These rooms will be created.*Hudson Hall/)
+  await pressButton(page, "Import 2 rows")
 }
 
 test("an organiser in New York publishes a seated two-day event alone, in at most 40 clicks and fields", async () => {
