@@ -11,9 +11,10 @@ import { useList } from "@/components/ui/use-list"
 import { spokenLead } from "@/lib/session/tasks/rules/lead"
 import { type LineChoices, type LinePart, readTaskLine } from "@/lib/session/tasks/rules/line"
 import { dueText } from "@/lib/session/tasks/rules/task"
+import { AddColleague } from "./add-colleague"
 import type { TaskScene } from "./types"
 
-type Scene = Pick<TaskScene, "eventId" | "zone" | "staff" | "meetings" | "now" | "leadGround"> & {
+type Scene = Pick<TaskScene, "eventId" | "assembly" | "zone" | "staff" | "meetings" | "now" | "leadGround"> & {
   actions: Pick<TaskScene["actions"], "create">
 }
 
@@ -22,7 +23,7 @@ export function QuickAdd({ scene }: { scene: Scene }) {
   const t = useTranslations("tasks")
   const locale = useLocale()
   const list = useList()
-  const { eventId, zone, staff, meetings, actions } = scene
+  const { eventId, assembly, zone, staff, meetings, actions } = scene
   const [line, setLine] = useState("")
   const [chosen, setChosen] = useState<LineChoices>({})
   const form = useRef<HTMLFormElement>(null)
@@ -63,7 +64,7 @@ export function QuickAdd({ scene }: { scene: Scene }) {
       <div className="flex items-end gap-2">
         <TextField
           label={t("line.label")}
-          placeholder={t("line.example")}
+          placeholder={t("line.example", { assembly })}
           value={line}
           maxLength={200}
           autoComplete="off"
@@ -97,6 +98,7 @@ export function QuickAdd({ scene }: { scene: Scene }) {
         ) : null}
         <Provisional years={read.provisionalYears} />
       </output>
+      {line !== "" && !task.ownerId ? <AddColleague scene={scene} /> : null}
       <HowCounted steps={read.dueSteps} />
       {unreadTimes.length > 0 ? (
         <fieldset aria-label={t("line.keepUnread")} className="m-0 border-0 p-0">

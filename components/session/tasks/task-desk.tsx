@@ -18,6 +18,7 @@ import { useList } from "@/components/ui/use-list"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { TaskDto } from "@/lib/session/tasks/schema"
+import { UNLISTED_SELF } from "@/lib/session/tasks/schema/choices"
 import { CalledOff } from "./called-off"
 import { filteredTasks, SHOWS, type Show, type TaskFilter } from "./filter"
 import { QuickAdd } from "./quick-add"
@@ -76,7 +77,8 @@ function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { sc
 /** All tasks of an event, in five views. */
 export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undoable | null }) {
   const t = useTranslations("tasks")
-  const { eventId, tasks, staff, missing, editable, actions, now } = scene
+  const { eventId, tasks, missing, editable, actions, now } = scene
+  const staff = scene.staff.filter(({ id }) => id !== UNLISTED_SELF)
   const [filter, setFilter] = useTaskFilter()
   const [view, setView] = useAddressChoice<keyof typeof VIEWS>("view", "table", VIEW_NAMES)
   const [form, setForm] = useState<TaskDto | "new" | null>(null)
@@ -93,7 +95,7 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
   const buttons = editable && (
     <>
       <UndoButtons history={history} />
-      <HandOver scene={scene} />
+      <HandOver scene={{ ...scene, staff }} />
       <Button tone="primary" onClick={() => setForm("new")}>
         {t("new")}
       </Button>
@@ -156,7 +158,7 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
           <View scene={scene} shown={shown} onEdit={setForm} />
         ) : (
           <EmptyState title={t(tasks.length === 0 ? "none" : "noneShown")}>
-            {tasks.length === 0 ? t("noneBody") : null}
+            {tasks.length === 0 ? t("noneBody", { assembly: scene.assembly }) : null}
           </EmptyState>
         )}
       </Panel>

@@ -16,6 +16,7 @@ import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
 import { blankTask } from "@/lib/session/tasks/rules/task"
 import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
 import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
+import { AddColleague } from "./add-colleague"
 import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
 import type { TaskScene } from "./types"
 
@@ -123,12 +124,13 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
           />
           <Picker
             name="leaderId"
-            label={t("fields.leader")}
+            label={t("fields.leader", { assembly: scene.assembly })}
             empty={t("nobody")}
             from={leaders}
             given={[given.leaderId]}
           />
         </FieldGroup>
+        <AddColleague scene={scene} />
         <DeadlineFields scene={scene} given={given} />
         <KindFields given={given} />
         <Folded title={t("fields.helpers")} count={given.helperIds.length}>

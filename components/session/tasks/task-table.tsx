@@ -22,7 +22,7 @@ const GROUPINGS = ["day", "area", "person"] as const
 const PAGE = 60
 
 function ChosenTasks({
-  scene: { eventId, staff, leaders, actions },
+  scene: { eventId, assembly, staff, leaders, actions },
   taskIds,
   onDone,
 }: {
@@ -46,7 +46,7 @@ function ChosenTasks({
       <FormDialog {...common} label={t("bulk.edit")} submit={t("save")} done={t("saved")} fixed={{ eventId, taskIds }}>
         <FieldGroup least={220}>
           <Picker name="backupId" label={t("fields.backup")} empty={t("bulk.same")} from={staff} />
-          <Picker name="leaderId" label={t("fields.leader")} empty={t("bulk.same")} from={leaders} />
+          <Picker name="leaderId" label={t("fields.leader", { assembly })} empty={t("bulk.same")} from={leaders} />
           <SelectField name="area" label={t("fields.area")}>
             {optionsFor(["", ...WORK_AREAS], (area) => (area ? t(`areas.${area}`) : t("bulk.same")))}
           </SelectField>

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import type { TurnAction } from "@/components/core/undo/use-history"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { LeadContext } from "@/lib/core/events/rules/lead-time"
 import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -39,6 +40,7 @@ type TaskActions = WorkActions & {
 /** What all parts of the page of tasks know. */
 export type TaskScene = Awaited<ReturnType<typeof taskPageData>> & {
   eventId: string
+  assembly: Assembly
   zone: string
   leadGround: LeadContext
   now: Date

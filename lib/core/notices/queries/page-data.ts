@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
@@ -8,10 +9,12 @@ import { db } from "@/lib/platform/db"
 import { receiptPage } from "../rules/receipt-page"
 import type { ReceiptView } from "../schema/receipt-view"
 import { receiptLines, receiptsFor } from "./receipts"
+import { replacedRecipients } from "./replaced"
 
 /** The receipts of a notice to count, and one page of them in full, with phones masked as the office has set. Null as for `receiptsFor`. */
 export async function receiptPageData(actor: Actor, eventId: string, view: ReceiptView) {
-  if (!mayReadPresence(actor) || !(await eventFor(actor, eventId))) return null
+  const access = await eventFor(actor, eventId)
+  if (!mayReadPresence(actor) || !access) return null
   // The plan, or the newest notice before one is published.
   const newest = await db().notice.findFirst({
     where: { eventId },
@@ -20,7 +23,14 @@ export async function receiptPageData(actor: Actor, eventId: string, view: Recei
   })
   const noticeId = view.notice || (newest?.kind === "EXPLICIT" ? newest.id : null)
   const receipts = await receiptLines(db(), eventId, noticeId)
-  const page = receiptPage(receipts, view, knownSearchKey)
+  const replaced = eventTraits(access.event).followsCongressRules ? [] : await replacedRecipients(eventId, noticeId)
+  const answering = receipts.filter(({ participationId }) => !replaced.includes(participationId))
+  const counted = receiptPage(answering, view, knownSearchKey)
+  // Somebody whose substitute answers for them is not counted, but can be found by name.
+  const page =
+    view.search && replaced.length > 0
+      ? { ...receiptPage(receipts, view, knownSearchKey), counts: counted.counts }
+      : counted
   const rows = await receiptsFor(
     actor,
     eventId,

@@ -1,5 +1,6 @@
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { accept } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveWords } from "../rules/leave-words"
@@ -11,17 +12,20 @@ const say = wordsOf("presence")
 /** The absent person is told that the office has entered their absence, and that it has taken it back. */
 const confirmation: Responder = {
   title: () => say((t) => t("onChange.title")),
-  async answer({ absence, before, event: { zone } }) {
+  async answer({ absence, before, event }) {
     if (!absence) return { lines: [] }
     const { person, substitute, scope, bar, isRequested } = absence
     const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title ?? ""
     const leave = partOf(scope)
     const words = (key: "line" | "told") =>
       say((t, locale) => {
-        const part = leave ? leaveWords(leave, title, wordsFor(locale, "notices"), zone, locale) : t("onChange.whole")
-        const values = { name: person.name, part, by: substitute?.name ?? "" }
+        const part = leave
+          ? leaveWords(leave, title, wordsFor(locale, "notices"), event.zone, locale)
+          : t("onChange.whole")
+        const values = { name: person.name, part, by: substitute?.name ?? "", assembly: assemblyOf(event) }
         if (bar) return t(`onChange.barred.${key}`, { ...values, bar: t(`bars.${bar}`) })
-        if (isRequested && key === "told") return t("onChange.approved", values)
+        const namesSubstitute = substitute && !eventTraits(event).followsCongressRules
+        if (isRequested && key === "told" && !namesSubstitute) return t("onChange.approved", values)
         return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
       })
     return {

@@ -1,10 +1,15 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { rosterOf } from "@/lib/core/meetings/queries/roster"
+import { signUpChanges } from "@/lib/core/meetings/rules/attendees"
+import { isSignedUp } from "@/lib/core/meetings/rules/sign-ups"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { cateringList } from "../rules/catering"
+import { cateringList, withLateGuests } from "../rules/catering"
 import { printedFormat } from "../schema/printed"
 import { type PlanToPrint, planToPrint } from "./plan"
 
@@ -25,6 +30,23 @@ export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, peo
   return rows ? fingerprint(rows.sort().join()) : null
 }
 
+/** The plan to cater for: a guest must not be left out because a change is unpublished or a sign-up is not applied yet. */
+export async function cateringPlan(
+  actor: Actor,
+  { access: { event }, plan }: PlanToPrint,
+): Promise<PlanToPrint["plan"]> {
+  if (eventTraits(event).followsCongressRules) return plan
+  const draft = await planToPrint(actor, event.id, "draft")
+  const { updated } = signUpChanges(await meetingPlansOf(event.id), await rosterOf(event))
+  const signedUp = new Map(
+    updated.map(({ id, scopes }) => [
+      id,
+      scopes.filter(isSignedUp).flatMap(({ participationId }) => participationId ?? []),
+    ]),
+  )
+  return withLateGuests(plan, draft.ok ? draft.value.plan : plan, signedUp)
+}
+
 export type StaleCatering = { meetingId: string; title: string; version: "latest" | "draft" }
 
 /** Meetings whose needs, seats or head counts have changed since their caterer's list was last printed. */
@@ -41,7 +63,7 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
     const printed = prints.filter(({ versionNumber }) => (versionNumber === null) === (version === "draft"))
     const found = printed.length > 0 ? await planToPrint(actor, eventId, version) : null
     if (!found?.ok) continue
-    const { plan } = found.value
+    const plan = await cateringPlan(actor, found.value)
     for (const { id, title, cancelled } of plan.meetings) {
       const contents = printed.find(({ meetingId }) => meetingId === id)?.contents
       if (contents && !cancelled && printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, people))

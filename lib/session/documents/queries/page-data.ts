@@ -8,6 +8,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
+import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
 import type { DocumentInput } from "../schema"
@@ -32,6 +33,7 @@ export type PrintPageData = {
   stale: readonly StalePrints[]
   staleWhole: StaleWhole
   staleCatering: readonly StaleCatering[]
+  hasUnpublishedChanges: boolean
   offersAgenda: boolean
   offersBadges: boolean
   offersCateringList: boolean
@@ -54,14 +56,16 @@ export async function printPageData(
   const published = await db().planVersion.findMany({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },
-    select: { number: true, publishedAt: true },
+    select: { id: true, number: true, publishedAt: true, draftRevision: true },
   })
   const versions = published.flatMap(({ number, publishedAt }) => (number === null ? [] : [{ number, publishedAt }]))
   const usual = versions.length === 0 ? "draft" : "latest"
   const whole = wanted === "latest" || typeof wanted === "object" ? usual : wanted
   const found = await planToPrint(actor, eventId, whole)
   if (!found.ok) return null
-  const meetings = meetingsOf(found.value.plan)
+  const { followsCongressRules } = eventTraits(access.event)
+  const since = published[0] && !followsCongressRules ? await draftSince(access.event, published[0]) : null
+  const meetings = meetingsOf(found.value.plan, followsCongressRules)
   const chosen =
     meetings.find((meeting) => meeting.id === meetingId) ??
     meetings.find((meeting) => meeting.seated > 0) ??
@@ -77,15 +81,16 @@ export async function printPageData(
     sheet: chosen ? await printSheet(of, chosen, records, locale) : null,
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
-    offersCateringList: !eventTraits(access.event).followsCongressRules && maySeePersonalData(actor, access.membership),
+    offersCateringList: !followsCongressRules && maySeePersonalData(actor, access.membership),
     staleCatering: await staleCateringLists(actor, eventId),
+    hasUnpublishedChanges: (since?.changes ?? 0) > 0,
     offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
     offersBadges: eventTraits(access.event).hasShortMenu && mayIssueLinks(actor, access.membership),
     prints: records,
   }
 }
 
-function meetingsOf(plan: PlanSnapshot): PrintMeeting[] {
+function meetingsOf(plan: PlanSnapshot, countsAbsent: boolean): PrintMeeting[] {
   const seated = new Map(plan.seating.map((seating) => [seating.meetingId, seating.seats.length]))
   return plan.meetings
     .filter((meeting) => !meeting.cancelled && meeting.startsAt !== null)
@@ -94,7 +99,9 @@ function meetingsOf(plan: PlanSnapshot): PrintMeeting[] {
       title: meeting.title,
       startsAt: meeting.startsAt,
       seated: seated.get(meeting.id) ?? 0,
-      expected: seatedPeople(meeting).size,
+      expected: [...seatedPeople(meeting)].filter(
+        (id) => countsAbsent || !meeting.away?.some(({ participationId }) => participationId === id),
+      ).length,
     }))
     .sort((a, b) => ((a.startsAt ?? "") < (b.startsAt ?? "") ? -1 : 1))
 }

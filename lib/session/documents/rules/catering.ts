@@ -87,3 +87,25 @@ export function cateringList(
     people: named.map(({ id }) => id),
   }
 }
+
+/** The plan with everybody added to a meeting whom the draft has there or who has signed up. Seats stay the plan's. */
+export function withLateGuests(
+  plan: Paper["plan"],
+  draft: Paper["plan"],
+  signedUp: ReadonlyMap<string, readonly string[]>,
+): Paper["plan"] {
+  const known = new Set(plan.people.map(({ id }) => id))
+  const meetings = plan.meetings.map((meeting) => {
+    const current = draft.meetings.find(({ id }) => id === meeting.id) ?? meeting
+    const guests = seatedPeople(current)
+    return {
+      ...meeting,
+      attend: [...new Set([...meeting.attend, ...guests, ...(signedUp.get(meeting.id) ?? [])])],
+      away: [
+        ...(meeting.away ?? []).filter(({ participationId }) => !guests.has(participationId)),
+        ...(current.away ?? []),
+      ],
+    }
+  })
+  return { ...plan, meetings, people: [...plan.people, ...draft.people.filter(({ id }) => !known.has(id))] }
+}

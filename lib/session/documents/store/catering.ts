@@ -6,7 +6,7 @@ import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
-import { cateringDigest } from "../queries/catering"
+import { cateringDigest, cateringPlan } from "../queries/catering"
 import { planToPrint } from "../queries/plan"
 import { cateringList } from "../rules/catering"
 import { isFinal } from "../rules/paper"
@@ -16,7 +16,7 @@ import type { PrintToRecord } from "./print-record"
 import { handOutReport, type PrintMoment } from "./report"
 
 /**
- * The caterer's list. Seats are those of the chosen version, and needs are today's, because no version stores them. Refusals:
+ * The caterer's list. Seats are those of the chosen version, while needs and added guests are today's. Refusals:
  * needs_hidden, nothing_to_print, and those of `planToPrint` and `handOutReport`.
  */
 export async function printCateringList(
@@ -26,8 +26,9 @@ export async function printCateringList(
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await planToPrint(actor, eventId, wanted, meeting)
   if (!found.ok) return found
-  const { access, plan, version, release } = found.value
+  const { access, version, release } = found.value
   if (!maySeePersonalData(actor, access.membership)) return refuse({ code: "needs_hidden" })
+  const plan = await cateringPlan(actor, found.value)
   const { now, locale } = when
   const t = wordsFor(locale, "documents")
   const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }

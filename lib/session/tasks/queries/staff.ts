@@ -1,4 +1,5 @@
-import { eventFor } from "@/lib/core/events/queries/access"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -9,12 +10,13 @@ import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
-import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
+import { UNLISTED_SELF } from "../schema/choices"
 
 /** `unit` is the work group or delegation, and `post` the duty in it. */
-type StaffChoice = Candidate & { readonly unit: string; readonly post: string }
+type StaffChoice = Candidate & { readonly unit: string; readonly post: string; readonly isSelf?: boolean }
 
 /** False when anybody on the event's list may own a task. */
 export async function hasSecretariat(eventId: string, tx: Tx = db()): Promise<boolean> {
@@ -76,4 +78,28 @@ export async function eventOfHelper(
     eventId === OFFICE_ID ? servingOffice() : { OR: [{ category: "STAFF" as const }, { shifts: { some: {} } }] }
   const works = await tx.participation.count({ where: { id, ...working } })
   return works > 0 ? ((await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null) : null
+}
+
+/** The user's own place, or that of their only namesake while neither is linked. "" without one. */
+export async function ownerPlaceOf(actor: UserActor, eventId: string, tx: Tx = db()): Promise<string> {
+  const { personId } = await tx.user.findUniqueOrThrow({ where: { id: actor.id }, select: { personId: true } })
+  const [place, another] = await tx.participation.findMany({
+    where: { eventId, ...(personId ? { personId } : { person: { name: actor.name, users: { none: {} } } }) },
+    select: { id: true },
+  })
+  return place && !another ? place.id : ""
+}
+
+/** `staff` with the user marked, or added if they may list themselves. A secretariat's staff stays as it is. */
+export async function ownerChoices(
+  actor: Actor,
+  { event, membership }: EventAccess,
+  staff: StaffChoice[],
+): Promise<StaffChoice[]> {
+  if (actor.kind !== "user" || eventTraits(event).hasSecretariat) return staff
+  const ownId = await ownerPlaceOf(actor, event.id)
+  if (ownId || !mayEditArea(actor, membership, "people"))
+    return staff.map((person) => (person.id === ownId ? { ...person, isSelf: true } : person))
+  const { name } = actor
+  return [{ id: UNLISTED_SELF, name, unit: "", post: "", searchKey: knownSearchKey(name), isSelf: true }, ...staff]
 }

@@ -11,7 +11,7 @@ import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } fro
 type Ground = {
   readonly now: Date
   readonly leadGround: LeadContext
-  readonly staff: readonly { readonly id: string; readonly name: string }[]
+  readonly staff: readonly { readonly id: string; readonly name: string; readonly isSelf?: boolean }[]
   readonly meetings: readonly {
     readonly id: string
     readonly title: string
@@ -95,6 +95,15 @@ function takeHelpers(line: string, context: Ground): { line: string; ids: string
   return ids.length === 0 ? { line, ids } : { line: `${line.slice(0, end)} ${rest.replace(TOGETHER, "")}`, ids }
 }
 
+const FIRST_PERSON = /^\s*(I['’]ll|I|me)(?=[\s:,])|^\s*(我)(?![们的方司局校院处部国省市县区])/i
+
+/** The staff, and the writer once more under the pronoun that opens the line. */
+function staffWithPronoun(line: string, { staff }: Ground): Ground["staff"] {
+  const name = FIRST_PERSON.exec(line)?.[0].trim()
+  const writer = staff.find(({ isSelf }) => isSelf)
+  return name && writer ? [...staff, { id: writer.id, name }] : staff
+}
+
 /** Stands where a time was taken out: it parts names from other words, and leaves no gap in the title. */
 const CUT = "\n"
 
@@ -169,9 +178,10 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
   for (const { at, end } of [...cut].sort((a, b) => b.at - a.at)) line = line.slice(0, at) + CUT + line.slice(end)
 
   const choose: ChooseOwner = (ids) => settle("owner", ids)
+  const staff = staffWithPronoun(line, context)
   const { title, ownerId, helperIds } = isChinese
-    ? readChinesePeople(line, context, choose)
-    : readEnglishPeople(line, context.staff, choose)
+    ? readChinesePeople(line, { ...context, staff }, choose)
+    : readEnglishPeople(line, staff, choose)
   return {
     questions,
     unknown: [...unknown, ...unreadTimes],

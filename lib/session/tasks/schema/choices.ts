@@ -11,3 +11,5 @@ export const MOST_LEAD_MINUTES = 366 * 24 * 60
 export const TASK_FILE_LIMITS = { limitMb: 8, most: 5, linkMb: 60 } as const
 /** What `pictureType` knows, as a file field asks for it. */
 export const PICTURE_TYPES = "image/jpeg,image/png,image/webp"
+/** Stands for the participation id of a user who is not on the event's list yet. */
+export const UNLISTED_SELF = "self"

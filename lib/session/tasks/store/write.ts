@@ -16,6 +16,7 @@ import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask, workersOf } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
+import { withSelfListed } from "./own-place"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
 export type TaskChange = {
@@ -162,6 +163,8 @@ export const planTasks = <Told extends object = object>(
     if (!open.ok) return open
     const change = await decide(open.value)
     if (!change.ok) return change
-    const written = await writeTasks(open.value, actor, action, change.value)
+    const put = await withSelfListed(tx, actor, eventId, change.value.put ?? [])
+    if (!put.ok) return put
+    const written = await writeTasks(open.value, actor, action, { ...change.value, put: put.value })
     return written.ok ? accept({ ...(change.value.told as Told), tasks: written.value }) : written
   })

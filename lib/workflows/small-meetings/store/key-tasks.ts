@@ -1,4 +1,3 @@
-import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { worksFor } from "@/lib/core/events/rules/lead-time"
@@ -15,18 +14,12 @@ import { newId } from "@/lib/platform/new-id"
 import { LEAD_MINUTES } from "@/lib/session/tasks/rules/key-tasks"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
+import { tieAccount } from "@/lib/session/tasks/store/own-place"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
 import { accountQuestion } from "../queries/owner-questions"
 import { possibleOwners } from "../queries/start"
 import type { MeetingForm } from "../schema"
 import { enterPerson } from "./write-people"
-
-/** Ties an account that has no record to one. */
-async function tieAccount(tx: Tx, actor: UserActor, userId: string, personId: string): Promise<void> {
-  const { loginName } = await tx.user.update({ where: { id: userId }, data: { personId } })
-  const subject = { kind: "account", id: userId, title: loginName }
-  await writeAudit(tx, actor, { action: "account.update", subject, before: { personId: null }, after: { personId } })
-}
 
 /**
  * The place of an account on the meeting's list. An account without a record is tied to the namesake whom the form's answer names, or

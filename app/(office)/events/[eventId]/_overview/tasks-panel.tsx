@@ -4,6 +4,7 @@ import { QuickAdd } from "@/components/session/tasks/quick-add"
 import { WorkList } from "@/components/session/tasks/task-parts"
 import { Panel } from "@/components/ui/panel"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { clock } from "@/lib/platform/clock"
 import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 import { acceptTaskAction, createTaskAction, finishTaskAction, reopenTaskAction } from "../tasks/actions"
@@ -26,7 +27,7 @@ export async function TasksPanel({
   return (
     <Panel title={t("next")}>
       <div className="border-line-2 border-b px-4 py-3">
-        <QuickAdd scene={{ ...shared, ...taskChoices, eventId: event.id, leadGround }} />
+        <QuickAdd scene={{ ...shared, ...taskChoices, eventId: event.id, leadGround, assembly: assemblyOf(event) }} />
       </div>
       <WorkList {...shared} tasks={due} />
     </Panel>

@@ -7,6 +7,7 @@ import { PrintRecords } from "@/components/session/documents/print-records"
 import { StaleEvent } from "@/components/session/documents/stale-event"
 import { StalePanel } from "@/components/session/documents/stale-panel"
 import { WholeEvent } from "@/components/session/documents/whole-event"
+import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { isSmallMeeting } from "@/lib/core/events/schema"
@@ -55,6 +56,14 @@ export default async function PrintPage({ params, searchParams }: Props) {
           />
         )}
         {version === "draft" && !small ? <Callout tone="amber">{t("desk.draftNotice")}</Callout> : null}
+        {pageData.hasUnpublishedChanges && version !== "draft" && !small ? (
+          <Callout
+            tone="amber"
+            action={<LinkButton href={`/events/${eventId}/publish`}>{t("desk.publish")}</LinkButton>}
+          >
+            {t("desk.unpublishedNotice")}
+          </Callout>
+        ) : null}
         {sheet?.release && !sheet.release.approved ? (
           <Callout tone="amber">{t("desk.unapprovedNotice")}</Callout>
         ) : null}

@@ -8,11 +8,13 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Provisional } from "@/components/ui/provisional"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
+import { ownerChoices } from "@/lib/session/tasks/queries/staff"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { undoOrRedoAction } from "../history/actions"
@@ -87,6 +89,8 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
       <TaskDesk
         scene={{
           ...pageData,
+          staff: await ownerChoices(actor, { event, membership }, pageData.staff),
+          assembly: assemblyOf(event),
           eventId,
           zone: event.zone,
           leadGround,
