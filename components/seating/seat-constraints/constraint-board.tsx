@@ -3,10 +3,12 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useId, useMemo, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Menu } from "@/components/ui/menu"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { openedConstraints, type SentConstraints } from "@/lib/seating/rules/sent-plan"
 import type { Constraint, ConstraintKind } from "@/lib/seating/schema/constraint"
 import { ConstraintDialog } from "./constraint-dialog"
@@ -14,6 +16,8 @@ import { ConstraintRow } from "./constraint-row"
 import { InfeasibleNote } from "./infeasible-note"
 import { OFFERED, TEMPLATES } from "./templates"
 import type { SaveConstraints } from "./types"
+
+const OF_CONGRESS: readonly string[] = ["headsInFront", "votingSeats", "tellers"]
 
 type Open = { constraint: Constraint; number: number | null } | null
 
@@ -50,6 +54,8 @@ export function ConstraintBoard({
   save: SaveConstraints
 }) {
   const t = useTranslations("constraints")
+  const assembly = useAssembly()
+  const offered = OFFERED.filter((kind) => ASSEMBLIES[assembly].followsCongressRules || !OF_CONGRESS.includes(kind))
   const plan = useMemo(() => openedConstraints(sent), [sent])
   const [open, setOpen] = useState<Open>(null)
   const newId = useId()
@@ -66,7 +72,7 @@ export function ConstraintBoard({
   const add = (
     <Menu
       label={t("add")}
-      entries={OFFERED.map((kind) => ({ label: t(`kinds.${kind}`), onSelect: () => begin(kind) }))}
+      entries={offered.map((kind) => ({ label: t(`kinds.${kind}`, { assembly }), onSelect: () => begin(kind) }))}
     />
   )
   const addUsual = (

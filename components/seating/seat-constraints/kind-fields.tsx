@@ -14,7 +14,7 @@ type Props = { plan: ConstraintsDto; value: Constraint; onChange: (value: Constr
 
 /** The fields for one kind of requirement. */
 export function KindFields({ plan, value, onChange }: Props) {
-  const { t } = useConstraintWords(plan)
+  const { t, assembly } = useConstraintWords(plan)
   const figure = (label: string, now: number, least: number, most: number, set: (figure: number) => void) => (
     <TextField
       label={label}
@@ -102,14 +102,14 @@ export function KindFields({ plan, value, onChange }: Props) {
   return (
     <>
       <TickList
-        legend={t("form.groups")}
-        hint={t("form.groupsHint")}
+        legend={t("form.groups", { assembly })}
+        hint={t("form.groupsHint", { assembly })}
         options={plan.groups.map((group) => ({ value: group.id, label: group.shortName }))}
         value={value.groups}
         onChange={(groups) => onChange({ ...value, groups })}
       />
       {value.kind === "reserve"
-        ? figure(t("form.seatsEach"), value.seats, 1, 50, (seats) => onChange({ ...value, seats }))
+        ? figure(t("form.seatsEach", { assembly }), value.seats, 1, 50, (seats) => onChange({ ...value, seats }))
         : null}
     </>
   )

@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
 import type { Constraint, Where, Who } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
@@ -22,6 +23,7 @@ function lazily<T>(make: () => T): () => T {
 /** Formats requirements, results and proofs as sentences. */
 export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups" | "seats" | "tables">) {
   const t = useTranslations("constraints")
+  const assembly = useAssembly()
   const venues = useTranslations("venues")
   const { category: categories } = useSeatingWords()
   const personOf = lazily(() => new Map(plan.people.map((person) => [person.id, person])))
@@ -38,7 +40,7 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
   const people = (ids: readonly string[]): string =>
     ids.length === 0 ? t("nobody") : listed(ids.map(name), "andMorePeople")
   const groups = (ids: readonly string[]): string =>
-    ids.length === 0 ? t("everyDelegation") : listed(ids.map((id) => groupOf().get(id) ?? t("gone")))
+    ids.length === 0 ? t("everyDelegation", { assembly }) : listed(ids.map((id) => groupOf().get(id) ?? t("gone")))
   const who = (meant: Who): string => {
     const all = [
       ...meant.categories.map((category) => t("all", { what: categories(category) })),
@@ -83,7 +85,7 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
       case "apart":
         return t("sentences.apart", { people: people(constraint.people), distance: constraint.distance })
       case "reserve":
-        return t("sentences.reserve", { groups: groups(constraint.groups), seats: constraint.seats })
+        return t("sentences.reserve", { groups: groups(constraint.groups), seats: constraint.seats, assembly })
       case "contiguous":
       case "headsInFront":
         return t(`sentences.${constraint.kind}`, { groups: groups(constraint.groups) })
@@ -103,5 +105,5 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
     const named = proof.code === "block_too_small" ? groups(ids) : ids.length > 0 ? people(ids) : "none"
     return t(`facts.${proof.code}`, { people: 0, seats: 0, steps: 0, ...figures, names: named })
   }
-  return { t, name, people, who, where, seat, sentence, fact, listed }
+  return { t, assembly, name, people, who, where, seat, sentence, fact, listed }
 }

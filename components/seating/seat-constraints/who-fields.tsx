@@ -1,6 +1,7 @@
 "use client"
 
 import { Picker } from "@/components/core/directory/picker"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { possibleCategories } from "@/lib/core/people/rules/categories"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import { TRAITS, type Who } from "@/lib/seating/schema/constraint"
@@ -19,7 +20,10 @@ export function WhoFields({
   value: Who
   onChange: (who: Who) => void
 }) {
-  const { t } = useConstraintWords(plan)
+  const { t, assembly } = useConstraintWords(plan)
+  const traits = TRAITS.filter(
+    (trait) => ASSEMBLIES[assembly].followsCongressRules || (trait !== "head" && trait !== "deputyHead"),
+  )
   const { category } = useSeatingWords()
   return (
     <fieldset className="m-0 grid min-w-0 gap-3 border-0 p-0">
@@ -38,14 +42,14 @@ export function WhoFields({
         onChange={(categories) => onChange({ ...value, categories })}
       />
       <TickList
-        legend={t("form.groups")}
+        legend={t("form.groups", { assembly })}
         options={plan.groups.map((group) => ({ value: group.id, label: group.shortName }))}
         value={value.groups}
         onChange={(groups) => onChange({ ...value, groups })}
       />
       <TickList
         legend={t("form.traits")}
-        options={TRAITS.map((trait) => ({ value: trait, label: t(`traits.${trait}`) }))}
+        options={traits.map((trait) => ({ value: trait, label: t(`traits.${trait}`) }))}
         value={value.traits}
         onChange={(traits) => onChange({ ...value, traits })}
       />

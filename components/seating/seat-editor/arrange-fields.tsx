@@ -66,17 +66,21 @@ export function ArrangeFields({
       {ofCongress || value.rotateMembers || value.delegationOrder === "rotated" ? (
         <RotationFields value={value} onChange={set} />
       ) : null}
-      <CheckField
-        label={t("fields.headsInFront", { assembly })}
-        checked={value.headsInFront}
-        onChange={(event) => set({ headsInFront: event.target.checked })}
-      />
-      <CheckField
-        label={t("fields.deputyHeadsNext", { assembly })}
-        checked={value.deputyHeadsNext}
-        disabled={!value.headsInFront}
-        onChange={(event) => set({ deputyHeadsNext: event.target.checked })}
-      />
+      {ASSEMBLIES[assembly].followsCongressRules ? (
+        <>
+          <CheckField
+            label={t("fields.headsInFront", { assembly })}
+            checked={value.headsInFront}
+            onChange={(event) => set({ headsInFront: event.target.checked })}
+          />
+          <CheckField
+            label={t("fields.deputyHeadsNext", { assembly })}
+            checked={value.deputyHeadsNext}
+            disabled={!value.headsInFront}
+            onChange={(event) => set({ deputyHeadsNext: event.target.checked })}
+          />
+        </>
+      ) : null}
       <TextField
         label={t("fields.deputyRows.label", { assembly })}
         hint={t("fields.deputyRows.hint")}

@@ -5,6 +5,7 @@ import { severitiesOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { chosenFindings } from "../checks"
+import { sessionsToFillIn } from "../rules/change/fill-in"
 import type { RostrumAlarm } from "../rules/release/difference"
 import type { SeatingSituation } from "../rules/situation"
 import { type SeatingState, statesOf } from "../rules/states"
@@ -34,6 +35,8 @@ export type SeatingOverview = {
   alarms: ReadonlyMap<string, RostrumAlarm>
   /** In an ordinary event, the meetings that can still be seated. */
   unseated: UnseatedMeeting[]
+  /** How many seated sessions have a free seat for somebody who lacks one. */
+  incomplete: number
   mayEdit: boolean
 }
 
@@ -51,5 +54,12 @@ export async function seatingOverviewFor(actor: Actor, eventId: string): Promise
     plan: plan && { ...plan, findings: reads ? chosenFindings(plan.findings, chosen) : [] },
   }))
   const unseated = seatsByGivenRank(event.settings) ? await unseatedMeetings(eventId) : []
-  return { event, states, unseated, alarms: reads ? await rostrumAlarms(event, situations) : new Map(), mayEdit }
+  return {
+    event,
+    states,
+    unseated,
+    incomplete: sessionsToFillIn(situations, event.settings).length,
+    alarms: reads ? await rostrumAlarms(event, situations) : new Map(),
+    mayEdit,
+  }
 }

@@ -37,6 +37,9 @@ export function checkDelegations(
   asked: Asked | null,
 ): SeatingFinding[] {
   const { geometry, settings, customs } = plan
+  // An ordinary event needs unbroken blocks only if a requirement says so.
+  if (seatsByGivenRank(customs) && !plan.constraints?.some(({ kind, active }) => active && kind === "contiguous"))
+    return []
   const deputies = sitting.filter(
     ({ person, seat }) => person.category === "DEPUTY" && person.groupId && seat.area !== "stage",
   )

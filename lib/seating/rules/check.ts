@@ -13,6 +13,7 @@ import { askedOf } from "./constraints/asked"
 import { hallIndex } from "./constraints/hall-index"
 import { checkBlocks } from "./rotation/check-blocks"
 import { checkHistory } from "./rotation/check-history"
+import { seatsByGivenRank } from "./top-table"
 import { checkRanks } from "./unranked"
 
 /**
@@ -90,7 +91,8 @@ function atTables(plan: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingF
 /** Empty seats between people in the first row, on the stage and in front of it; and an empty first row of a stage in use. */
 function emptyFront(plan: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingFinding[] {
   const heldSeats = new Set([...plan.holds, ...(plan.reserves ?? [])].map((hold) => hold.seatId))
-  return ["stage", "0"].flatMap((area): SeatingFinding[] => {
+  const areas = seatsByGivenRank(plan.customs) ? ["stage"] : ["stage", "0"]
+  return areas.flatMap((area): SeatingFinding[] => {
     const front = sitting.filter(({ seat }) => seat.area === area && seat.rowIndex === 0)
     const xs = front.map(({ seat }) => seat.x)
     const deserted = area === "stage" && front.length === 0 && sitting.some(({ seat }) => seat.area === area)

@@ -21,6 +21,7 @@ import { type StageResult, seatStage } from "./seat-stage"
 import { seatZones } from "./seat-zones"
 import { stagePeople } from "./stage-people"
 import { seatTables } from "./tables/seat-tables"
+import { seatsByGivenRank } from "./top-table"
 import { zoneOrder } from "./zone-order"
 
 const NOBODY_ON_STAGE: StageResult = { given: [], left: [], notes: [] }
@@ -102,6 +103,7 @@ function withoutEscort(people: readonly Participant[], holds: readonly SeatHold[
 /** A note when the order of some people is uncertain. */
 function unsureOfOrder({ customs }: SeatHallInput, people: readonly Participant[]): SeatingNote[] {
   const deputies = people.filter((person) => person.category === "DEPUTY")
+  if (customs.strokeRule === "published" && seatsByGivenRank(customs)) return []
   if (customs.strokeRule === "published")
     return withoutListNumber(deputies, customs).map(({ name }) => ({ code: "without_list_number", name }))
   return deputies.flatMap((person) => {

@@ -7,6 +7,7 @@ import { unitRegions } from "./constraints/regions"
 import type { SeatRule } from "./constraints/seat-rules"
 import type { HallLayout } from "./layout"
 import { layoutRegions } from "./layout-regions"
+import { seatsByGivenRank } from "./top-table"
 
 export type ZonesInput = {
   input: SeatHallInput
@@ -34,6 +35,8 @@ export function seatZones(fields: ZonesInput): HallLayout {
   const wheelchairs = people.filter((person) => person.wheelchair)
   if (wheelchairs.length === 0) return layout(people)
   const { seats } = input.geometry
+  // Where an ordinary event's room marks no accessible seats, the layout gives them the seats nearest to an exit.
+  if (seatsByGivenRank(input.customs) && !seats.some((seat) => seat.accessible)) return layout(people)
   const accessible = seats.filter((seat) => seat.accessible && seat.area !== "stage" && isFree(seat))
   const { at } = hallIndex(input.geometry)
   const hard = fields.rules.filter(({ constraint }) => constraint.weight === "hard")

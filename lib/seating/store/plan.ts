@@ -51,7 +51,7 @@ export async function writePlan(
       meetingId: input.meetingId,
       hallId: situation.roomHallId,
       settings,
-      constraints: usualConstraints(situation),
+      constraints: usualConstraints(opened.value.event, situation),
     },
   })
   await writeAudit(tx, actor, {
@@ -80,10 +80,10 @@ function usualSettings(event: EventHead, { participants, meeting, hall }: Seatin
 }
 
 /** 常用要求: the initial requirements of a new plan. The office may change them. */
-function usualConstraints({ hall, participants, meeting }: SeatingSituation): Constraint[] {
+function usualConstraints(event: EventHead, { hall, participants, meeting }: SeatingSituation): Constraint[] {
   if (!hall) return []
   const speakerIds = [...resolveScope(meeting.scopes, participants, ["SPEAK"])]
-  return defaultConstraints({ geometry: hall.geometry, speakerIds })
+  return defaultConstraints({ geometry: hall.geometry, speakerIds, customs: event.settings })
 }
 
 /** Creates a plan and arranges it with the usual settings in one step. */

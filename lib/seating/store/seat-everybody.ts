@@ -4,14 +4,18 @@ import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import { assignEverybody } from "@/lib/core/meetings/store/attendees"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { seatingSituations } from "../queries/situation"
 import { unseatedMeetings } from "../queries/unseated"
+import { fillInMoves, sessionsToFillIn } from "../rules/change/fill-in"
 import type { SeatingRefusal } from "../schema/refusals"
+import { applyMoves } from "./move"
 import { createAndArrangePlan } from "./plan"
 
 /**
- * Seats every meeting that everybody attends and that has no plan. Each is a change of its own, which can be undone. Returns how many
- * were seated. With `meetingId`, assigns everybody to that open session and seats it alone. Refusals: those of createPlan
- * and assignEverybody.
+ * Seats every meeting that everybody attends and that has no plan, and gives free seats to people who lack one in a seated
+ * session. Each is a change of its own, which can be undone. Returns how many
+ * were seated. With `meetingId`, assigns everybody to that open session and seats it alone. Refusals: those of createPlan,
+ * applyMoves and assignEverybody.
  */
 export async function seatEverybody(
   actor: Actor,
@@ -27,9 +31,19 @@ export async function seatEverybody(
   const wanted = (await unseatedMeetings(eventId)).filter(({ meeting, isForEverybody }) =>
     meetingId ? meeting.id === meetingId : isForEverybody,
   )
+  const { settings } = access.event
+  const incomplete = sessionsToFillIn(await seatingSituations(eventId, meetingId), settings)
+  for (const { meeting } of incomplete) {
+    // Read again, because a shared hall has followed the sessions before it.
+    const [situation] = await seatingSituations(eventId, meeting.id)
+    const moves = situation ? fillInMoves(situation, settings) : []
+    if (!situation?.plan || moves.length === 0) continue
+    const moved = await applyMoves(actor, { eventId, planId: situation.plan.id, moves })
+    if (!moved.ok) return moved
+  }
   for (const { meeting } of wanted) {
     const arranged = await createAndArrangePlan(actor, eventId, meeting.id)
     if (!arranged.ok) return arranged
   }
-  return accept({ meetings: wanted.length })
+  return accept({ meetings: wanted.length + incomplete.length })
 }

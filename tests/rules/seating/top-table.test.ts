@@ -6,6 +6,7 @@ import { wayTo } from "@/lib/core/venues/rules/seat-name"
 import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 import { proposeChange } from "@/lib/seating/rules/change/propose"
 import { checkSeating } from "@/lib/seating/rules/check"
+import { defaultConstraints } from "@/lib/seating/rules/constraints/defaults"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { topTableSeats } from "@/lib/seating/rules/top-table"
 import { seatingSettings } from "@/lib/seating/schema"
@@ -143,4 +144,58 @@ test("the editor's round tables follow the room", () => {
   const { sections } = usualHall("Room", "Floor", { ...room, layout: "Theatre" })
   const rows = sections.flatMap((section) => withLayout(section, "round", () => `k${keys++}`, room).rows)
   expect(rows.flatMap(({ blocks }) => blocks)).toEqual(Array(8).fill(8))
+})
+
+/** Sixty people in six groups, listed against the order of their names. The first three have a rank. */
+function company(layout: string) {
+  const geometry = hallGeometry(usualHall("Room", "Floor", { layout, capacity: layout === "Banquet" ? 150 : 80 }))
+  const participants = Array.from({ length: 60 }, (_, at) =>
+    person(`p${at}`, `${"魏黄赵林陈李刘田王丁"[Math.floor(at / 6)]}明`, {
+      rank: at < 3 ? at + 1 : null,
+      listNumber: at + 1,
+      groupId: `g${at % 6}`,
+      groupPosition: at % 6,
+      wheelchair: at === 59,
+    }),
+  )
+  const base = { ...arrange(layout, 1, 0).plan, geometry, participants, attendIds: participants.map(({ id }) => id) }
+  const input = { ...base, constraints: defaultConstraints(base) }
+  const { assignments, notes } = seatHall(input)
+  const seatOf = (id: string) =>
+    geometry.seats.find((seat) =>
+      assignments.some(({ seatId, participationId }) => seatId === seat.id && participationId === id),
+    )
+  return { plan: { ...input, seats: assignments }, notes, seatOf }
+}
+
+test.each(["Theatre", "Classroom", "Banquet", "Boardroom"])(
+  "%s: nobody moves for a guest who leaves or joins",
+  (layout) => {
+    const { plan } = company(layout)
+    const recommended = (input: typeof plan, change: object) =>
+      proposeChange(input, lateChange.parse(change), ["recommended"]).proposals[0]
+    for (const id of plan.attendIds.slice(3, 15))
+      expect(recommended(plan, { absent: [id] })).toMatchObject({ counts: { moved: 0, removed: 1 }, findings: [] })
+    expect(recommended(plan, { absent: ["p0"] })).toMatchObject({ errors: 0, unseated: [] })
+    const participants = [...plan.participants, person("new", "丁一", { rank: null, groupId: "g2" })]
+    expect(
+      recommended({ ...plan, participants, attendIds: [...plan.attendIds, "new"] }, { added: ["new"] }),
+    ).toMatchObject({ counts: { moved: 0, made: 1 }, findings: [] })
+  },
+)
+
+test("a Chinese company sits in the order of its list, with no note about accessible seats", () => {
+  pretendProfile(CHINESE_COMPANY)
+  const { plan, notes } = company("Theatre")
+  expect(plan.seats.find(({ participationId }) => participationId === "p3")?.reason).toMatchObject({
+    code: "list_position",
+    position: 1,
+  })
+  expect(notes).toEqual([])
+})
+
+test("a dinner uses consecutive tables", () => {
+  const { plan, seatOf } = company("Banquet")
+  const used = new Set(plan.attendIds.map((id) => seatOf(id)?.table))
+  expect(used).toEqual(new Set(plan.geometry.tables.slice(0, used.size).map(({ id }) => id)))
 })

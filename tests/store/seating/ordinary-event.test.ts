@@ -69,6 +69,13 @@ test("an event in New York is seated in one step and printed in English on Lette
   expect(must("again", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 0 })
   expect(await db().seatAssignment.count({ where: { seatId: { startsWith: "stage/" } } })).toBe(7)
 
+  await db().seatAssignment.deleteMany({ where: { participation: { person: { name: "Mia D’Souza" } } } })
+  const others = await db().seatAssignment.findMany()
+  expect(must("newcomer", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 3 })
+  const filled = await db().seatAssignment.findMany()
+  expect(filled).toHaveLength(others.length + 3)
+  expect(filled).toEqual(expect.arrayContaining(others))
+
   const ids = Object.fromEntries((await db().meeting.findMany()).map(({ title, id }) => [title, id]))
   const when = { now: new Date("2027-03-01T15:00:00Z"), locale: "en" } as const
   const read = async (printed: ReturnType<typeof printDocument>): Promise<string> => {

@@ -1,4 +1,4 @@
-import { isCongressOffice, isInChina } from "@/lib/kernel/office-profile"
+import { isCongressOffice, isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import { type EventHead, type EventSettings, type EventType, eventSettings, isSmallMeeting } from "../schema"
 
 /**
@@ -92,5 +92,14 @@ export const isOfCongress = (event: Held): boolean => eventTraits(event).hasPres
 /** The type of a new event, unless its organiser chooses another. */
 export const usualEventType = (): EventType => (isCongressOffice() ? "congress" : "ordinary")
 
+/** Outside a congress, a Chinese list begins with the most senior people, so its order is kept. */
+const initialNameOrder = (eventType: EventType): Partial<EventSettings> =>
+  !ASSEMBLIES[eventType].followsCongressRules && officeLocale() === "zh-CN" ? { strokeRule: "published" } : {}
+
 export const initialSettings = (eventType: EventType = usualEventType()): EventSettings =>
-  eventSettings.parse({ ...INITIAL_SETTINGS[eventType], ...(isInChina() ? {} : { arriveEarlyMinutes: 0 }), eventType })
+  eventSettings.parse({
+    ...INITIAL_SETTINGS[eventType],
+    ...initialNameOrder(eventType),
+    ...(isInChina() ? {} : { arriveEarlyMinutes: 0 }),
+    eventType,
+  })

@@ -3,6 +3,9 @@ import { seatsByGivenRank, topTableSeats } from "../top-table"
 import { slotMap } from "./slots"
 import { type SortedOut, sitsByTable } from "./sort-out"
 
+/** A neighbour sits closer than this, in seats. Having one is worth sitting that much further from the group. */
+const BESIDE = 1.5
+
 /**
  * Seats newcomers for whom their block has no room: on the free hall seat nearest to their own people, or else on the first
  * one. Seats for wheelchairs and seats kept for others stay free. At an ordinary event the head table is the last resort for
@@ -10,14 +13,17 @@ import { type SortedOut, sitsByTable } from "./sort-out"
  */
 export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
   const byTable = sitsByTable(plan.input)
-  const without = [...plan.waiting, ...(byTable ? plan.at.keys() : [])].filter((id) => !at.has(id) && !plan.out.has(id))
+  const byGivenRank = seatsByGivenRank(plan.input.customs)
+  const without = [...plan.waiting, ...(byGivenRank ? plan.at.keys() : [])].filter(
+    (id) => !at.has(id) && !plan.out.has(id),
+  )
   if (without.length === 0) return
   const { participants, geometry } = plan.input
   const { placeOf } = slotMap(geometry)
   const person = new Map(participants.map((participant) => [participant.id, participant]))
   const taken = new Set([...at.values(), ...[...plan.holds, ...plan.reserves].map((kept) => kept.seatId)])
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
-  const top = seatsByGivenRank(plan.input.customs) ? topTableSeats(geometry) : new Set<string>()
+  const top = byGivenRank ? topTableSeats(geometry) : new Set<string>()
   for (const id of without) {
     const own = person.get(id)
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
@@ -39,8 +45,14 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
       if (!byTable || ownTables.has(seat.table)) return 1
       return usedTables.has(seat.table) ? 2 : 3
     }
+    const occupied = new Set(at.values())
+    const isAlone = (seat: Seat): boolean =>
+      !placeOf
+        .get(seat.id)
+        ?.rowSeats.some(({ seat: other }) => occupied.has(other.id) && Math.abs(other.x - seat.x) < BESIDE)
+    const detour = (seat: Seat): number => (byGivenRank && !seat.table && isAlone(seat) ? BESIDE : 0)
     const [best] = free
-      .map((seat) => ({ seat, order: preference(seat), far: distance(seat) }))
+      .map((seat) => ({ seat, order: preference(seat), far: distance(seat) + detour(seat) }))
       .sort((a, b) => a.order - b.order || a.far - b.far)
     if (!best) return
     at.set(id, best.seat.id)

@@ -4,6 +4,7 @@ import type { SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../../sch
 import { checkSeating } from "../check"
 import { asRequired, checkConstraints } from "../check-constraints"
 import { type Asked, askedOf } from "../constraints/asked"
+import { seatsByGivenRank } from "../top-table"
 import type { ChangeInput, SortedOut } from "./sort-out"
 
 /** Findings that are new or worse after a change. */
@@ -83,7 +84,8 @@ function findings(
   const constraints = whole.constraints ?? []
   const looked = new Set(part.participants.map(({ id }) => id))
   const own = seats.filter((seat) => looked.has(seat.participationId))
-  const found = checkSeating({ ...part, constraints: [], seats: own, holds, reserves })
+  const ofBlocks = seatsByGivenRank(whole.customs) ? constraints.filter(({ kind }) => kind === "contiguous") : []
+  const found = checkSeating({ ...part, constraints: ofBlocks, seats: own, holds, reserves })
   if (constraints.length === 0) return found
   const plan = { ...whole, seats, holds, reserves }
   return [...asRequired(found, constraints, plan), ...checkConstraints(plan, constraints, asked)]

@@ -16,6 +16,7 @@ import {
 import { tableRoom } from "../around/sides"
 import { askedOf } from "../constraints/asked"
 import { seatHall } from "../seat-hall"
+import { seatsByGivenRank } from "../top-table"
 import { seatAnywhere } from "./anywhere"
 import { bestMix, type Mix, type Solvable, type Solved } from "./best-mix"
 import { type Judge, type Judgement, judgeOf } from "./judge"
@@ -69,6 +70,13 @@ export function proposeChange(
   // Around tables the order runs through all sides: whoever leaves a gap or closes up a single side breaks it.
   const around = !isRoundHall(input.geometry) && tableRoom(input.geometry, (seat) => !seat.blocked) !== null
   const proposals = methods.map((method) => {
+    if (method === "recommended" && seatsByGivenRank(input.customs)) {
+      // Only the top table has an order to keep. Everybody else stays, and newcomers take free seats.
+      const onStage = solvable.filter(({ line }) => line.rostrum)
+      const gentle = byLines(plan, onStage, method, concerned, judge)
+      if (!around || onlyHandsOverSeats(change, plan) || !gentle.findingCodes.includes("rostrum_order")) return gentle
+      return { ...wholeReseat(withSidesLocked(plan), lines, judge), method }
+    }
     const recommendedAround = method === "recommended" && around
     if (recommendedAround && onlyHandsOverSeats(change, plan))
       return { ...byLines(plan, solvable, "leaveGap", concerned, judge), method }
@@ -86,6 +94,18 @@ const onlyHandsOverSeats = (
 ): boolean =>
   (substitutes.length > 0 || (regrouped !== undefined && out.size === 0)) &&
   absent.length + ranks.length + broken.length + waiting.length === 0
+
+/** Around a table, locks the people without a rank who do not sit on its head side. */
+function withSidesLocked(plan: SortedOut): SortedOut {
+  const { geometry, participants, chairIds, locked } = plan.input
+  const head = new Set(tableRoom(geometry, (seat) => !seat.blocked)?.head.seats.map(({ seat }) => seat.id))
+  const staying = new Set(participants.flatMap(({ id, rank }) => (rank === null && !chairIds?.includes(id) ? id : [])))
+  for (const { participationId } of locked) staying.delete(participationId)
+  const sides = seatsOf(plan.at).filter(
+    ({ participationId, seatId }) => staying.has(participationId) && !head.has(seatId) && !plan.broken.has(seatId),
+  )
+  return { ...plan, input: { ...plan.input, locked: [...locked, ...sides] } }
+}
 
 function byLines(
   plan: SortedOut,

@@ -6,7 +6,9 @@ import type { SeatGiven, SeatHallInput, SeatTaken } from "../../schema"
 import { type TableSettings, tableSettings } from "../../schema/table"
 import { companyOf, peopleIn } from "../constraints/who-where"
 import { byRank } from "../stage-people"
+import { seatsByGivenRank } from "../top-table"
 import { compileTables } from "./compile"
+import { atConsecutiveTables } from "./consecutive"
 import { layTables } from "./lay"
 import { buildTables } from "./problem"
 import { advanceSearch, startSearch } from "./search"
@@ -64,7 +66,8 @@ export function seatTables(
   const steps = Math.min(MOST_STEPS, STEPS_PER_GUEST * built.guests.length)
   const found = advanceSearch(compileTables(built.problem), start, steps)
   const own = new Set(people.map((person) => person.id))
-  const given = layTables(built, seats, found.best).flatMap(({ seatId, participationId, reason }): SeatGiven[] =>
+  const best = seatsByGivenRank(input.customs) ? atConsecutiveTables(built, found.best) : found.best
+  const given = layTables(built, seats, best).flatMap(({ seatId, participationId, reason }): SeatGiven[] =>
     own.has(participationId) && reason ? [{ seatId, participationId, reason }] : [],
   )
   const seated = new Set(given.map((assignment) => assignment.participationId))

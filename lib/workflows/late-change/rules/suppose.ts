@@ -1,4 +1,5 @@
 import type { EventState } from "@/lib/core/contracts/change"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { GroupRow, Participant } from "@/lib/core/people/schema"
@@ -51,7 +52,10 @@ export function suppose(
   if (happened.what === "joins") {
     const { name, post, category, groupId, rank } = happened
     const fellow = participants.find((participant) => participant.groupId === groupId)
-    const subject = newcomer(NEWCOMER, { name, post, category }, groupId === "" ? undefined : fellow)
+    const last = participants.reduce((highest, person) => Math.max(highest, person.listNumber), 0)
+    // The numbers of a congress are those of its published list.
+    const listNumber = eventTraits(before.event).followsCongressRules ? 0 : Math.min(last + 1, 99_999)
+    const subject = { ...newcomer(NEWCOMER, { name, post, category }, groupId === "" ? undefined : fellow), listNumber }
     const people = withPerson(participants, subject)
     const ranks = rank === null ? [] : [{ participationId: NEWCOMER, rank }]
     // The ranks are stored before the newcomer is seated, so the seats are worked out on them too.

@@ -18,6 +18,7 @@ import { blocksPublishing } from "@/lib/kernel/severity"
 import { db } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import { unseatedMeetings } from "@/lib/seating/queries/unseated"
+import { sessionsToFillIn } from "@/lib/seating/rules/change/fill-in"
 import { LONGEST_TOP_TABLE, seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
@@ -111,7 +112,9 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
         ({ mendedAt, meetingIds }) => mendedAt === "seating" && meetingIds[0] === situation.meeting.id,
       ),
     })),
-    unseated: unseated.filter(({ isForEverybody }) => isForEverybody).length,
+    unseated:
+      unseated.filter(({ isForEverybody }) => isForEverybody).length +
+      sessionsToFillIn(situations, event.settings).length,
     checkers: { choices: await checkerChoices(actor, eventId), mayCreate: mayManageAccounts(actor) },
   }
 }

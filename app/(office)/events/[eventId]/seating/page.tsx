@@ -55,7 +55,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
       plan: null,
     }))
   const open = new Set(found.unseated.flatMap(({ meeting, isOpen }) => (isOpen ? meeting.id : [])))
-  const count = found.unseated.filter(({ isForEverybody }) => isForEverybody).length
+  const count = found.unseated.filter(({ isForEverybody }) => isForEverybody).length + found.incomplete
   const states = [...found.states, ...undrawn].sort(
     (a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE),
   )

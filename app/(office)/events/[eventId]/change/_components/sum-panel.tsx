@@ -56,6 +56,9 @@ export function SumPanel({
   ].filter(({ count }) => count > 0)
   const total = areas.reduce((sum, { count }) => sum + count, 0)
   const open = answers.flatMap((part) => part.lines).filter(({ tone }) => tone === "open")
+  const lacksSeats = halls.some(({ unseated }) => unseated > 0)
+  const hasMoreToDo =
+    !unchecked || lacksSeats || open.length > 0 || (published && (told.count > mailed || waiting !== null))
   return (
     <aside aria-label={t("sum")} className="rounded-lg border border-line bg-white lg:sticky lg:top-4">
       <div className="border-line-2 border-b px-4 py-3">
@@ -70,14 +73,14 @@ export function SumPanel({
           ))}
         </dl>
       </div>
-      <div className="border-line-2 border-b px-4 py-3 text-[14px]">
+      <div hidden={!hasMoreToDo} className="border-line-2 border-b px-4 py-3 text-[14px]">
         <h2 className="m-0 mb-1 font-semibold text-[14px]">{t("later")}</h2>
         <ul className="m-0 list-none p-0 text-ink-2">
           {published && !unchecked ? (
             <li>{checkers.length > 0 ? t("laterCheck", { names: list(checkers) }) : t("noChecker")}</li>
           ) : null}
           {published && told.count > mailed ? <li>{t("laterCall", { count: told.count - mailed })}</li> : null}
-          {halls.some(({ unseated }) => unseated > 0) ? <li className="text-amber">▲ {t("laterSeats")}</li> : null}
+          {lacksSeats ? <li className="text-amber">▲ {t("laterSeats")}</li> : null}
           {open.map(({ key, words }) => (
             <li key={key} className="text-amber">
               ▲ {textIn(words, locale)}
