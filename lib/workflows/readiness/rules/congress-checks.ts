@@ -5,6 +5,7 @@ export const CONGRESS_CHECKS: ReadonlySet<string> = new Set([
   "group_without_head",
   "halal_not_apart",
   "head_not_in_front",
+  "holes_in_block",
   "last_rows_again",
   "leave_against_rules",
   "letter_late",
