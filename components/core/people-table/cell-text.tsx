@@ -5,6 +5,7 @@ import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { RosterRow } from "@/lib/core/people/schema"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 /** The messages of people. Passed down, because creating a translator per cell is slow. */
 type Words = Translator<"people">
@@ -12,7 +13,11 @@ type Words = Translator<"people">
 /** A short text for the needs of a person. */
 export function needsText(row: RosterRow, t: Words): ReactNode {
   const words = Object.values(describeNeeds(row, t)).filter(Boolean)
-  return <span title={row.remark || undefined}>{words.length > 0 ? words.join(" · ") : row.remark}</span>
+  return (
+    <span title={row.remark || undefined}>
+      {words.length > 0 || !isCongressOffice() ? words.join(" · ") : row.remark}
+    </span>
+  )
 }
 
 function CategoryText({ row, t }: { row: RosterRow; t: Words }): ReactNode {

@@ -4,7 +4,7 @@ import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
-import { type SignUp, signUpsIn } from "../rules/sign-ups"
+import { type SignUp, signUpsIn, unitSignUps } from "../rules/sign-ups"
 
 export type MeetingRoster = {
   groups: { name: string; shortName: string; kind?: string }[]
@@ -30,5 +30,9 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
     orderBy: [{ listNumber: "asc" }, { id: "asc" }],
   })
   const signUps = signUpsIn(rows.map((row) => ({ id: row.id, keptColumns: keptColumns.parse(row.keptColumns) })))
-  return { groups, participants, signUps }
+  return {
+    groups,
+    participants,
+    signUps: [...signUps, ...unitSignUps(participants.filter(({ standsForId }) => !standsForId))],
+  }
 }

@@ -3,13 +3,28 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { Actor } from "@/lib/kernel/actor"
 import { type SignUpChanges, signUpChanges } from "../rules/attendees"
+import { resolveScope } from "../rules/resolve"
+import type { MeetingPlan } from "../schema"
 import { readPlan } from "./known-plan"
 
+/** `unmatched`: sessions whose participants, or a part of them, name nobody on the list. */
+export type AttendeeGaps = SignUpChanges & { unmatched: MeetingPlan[] }
+
 /** Where the sessions differ from the sign-ups. Null when the event has none, or the actor may not edit its sessions. */
-export async function signUpChangesFor(actor: Actor, eventId: string): Promise<SignUpChanges | null> {
+export async function signUpChangesFor(actor: Actor, eventId: string): Promise<AttendeeGaps | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !eventTraits(access.event).hasOpenSessions || !mayEditArea(actor, access.membership, "meetings"))
     return null
   const plan = await readPlan(access.event)
-  return signUpChanges(plan.meetings, await plan.roster())
+  const roster = await plan.roster()
+  const changes = signUpChanges(plan.meetings, roster)
+  const namesNobody = ({ scopeText, scopes }: MeetingPlan): boolean =>
+    scopeText !== "" &&
+    (scopes.some(({ role, kind }) => role === "ATTEND" && kind === "TEXT") ||
+      resolveScope(scopes, roster.participants, ["ATTEND"]).size === 0)
+  const updated = new Set(changes.updated.map(({ id }) => id))
+  const others = plan.meetings.filter(
+    ({ id, from, cancelled, closed }) => from !== null && !cancelled && !closed && !updated.has(id),
+  )
+  return { ...changes, unmatched: roster.participants.length > 0 ? others.filter(namesNobody) : [] }
 }

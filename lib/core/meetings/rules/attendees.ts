@@ -4,7 +4,7 @@ import type { MeetingPlan, ScopeItem } from "../schema"
 import { isPlenary, kindRules } from "../schema/kinds"
 import { isOpenSession } from "./open-session"
 import { parseScope, type ScopeRoster } from "./scope"
-import { isSignedUp, signUpFits } from "./sign-ups"
+import { isSignedUp, refersToSignUps, signUpFits } from "./sign-ups"
 
 type Session = Pick<MeetingPlan, "title" | "kind" | "from" | "to" | "scopeText" | "scopes">
 
@@ -18,6 +18,12 @@ const MEAL_FOR_ALL =
 export const everybodyText = (): string => ({ "zh-CN": "全体人员", en: "Everyone" })[officeLocale()]
 
 const isOpen = (session: Session): boolean => isOpenSession(session, { hasOpenSessions: true })
+
+/** The session is open, or says no more than that it is for those who signed up. */
+const awaitsAttendees = (session: Session, signUps: ScopeRoster["signUps"]): boolean =>
+  isOpen(session) ||
+  (session.scopes.every(({ role, kind }) => role !== "ATTEND" || kind === "TEXT") &&
+    refersToSignUps(session.scopeText, signUps))
 
 function isForAll(session: Session, all: readonly Session[]): boolean {
   const head = (session.title.split(/[:：(（]| [-–—] /)[0] ?? "").trim()
@@ -50,6 +56,7 @@ function signUpTexts(sessions: readonly Session[], { signUps = [] }: ScopeRoster
     signUpFits(
       signUps,
       sessions.filter(({ from }) => from !== null),
+      (session) => awaitsAttendees(session, signUps) && !isForAll(session, []),
     ),
     ({ session }) => session,
   )
@@ -76,10 +83,11 @@ export function assumedAttendees(
   const titles = new Set(entries.map(({ title }) => title))
   const all = [...entries, ...existing.filter(({ title, cancelled }) => !cancelled && !titles.has(title))]
   const texts = signUpTexts(all, roster)
-  for (const entry of entries.filter(isOpen)) {
+  for (const entry of entries.filter((session) => awaitsAttendees(session, roster.signUps))) {
     const text = texts.get(entry)
     if (text !== undefined) assumed.set(entry, text)
-    else if (isForAll(entry, all)) assumed.set(entry, everybodyText())
+    else if ((isOpen(entry) || /regist|报名/i.test(entry.scopeText)) && isForAll(entry, all))
+      assumed.set(entry, everybodyText())
   }
   return assumed
 }
@@ -101,7 +109,8 @@ export function signUpChanges(meetings: readonly MeetingPlan[], roster: ScopeRos
   const used = new Set(current.flatMap(({ scopes }) => scopes.filter(isSignedUp).map(({ ref }) => ref)))
   const texts = signUpTexts(current, { ...roster, signUps: roster.signUps.filter(({ label }) => !used.has(label)) })
   for (const meeting of current.filter(({ closed }) => !closed)) {
-    const text = isOpen(meeting) || meeting.scopeText === everybodyText() ? texts.get(meeting) : undefined
+    const text =
+      awaitsAttendees(meeting, roster.signUps) || meeting.scopeText === everybodyText() ? texts.get(meeting) : undefined
     if (text === null) changes.unclear.push(meeting.title)
     const next = withAttendees(meeting, text ?? meeting.scopeText, roster)
     if (text || signedUpIn(next.scopes) !== signedUpIn(meeting.scopes)) changes.updated.push(next)

@@ -183,7 +183,12 @@ export function parseScope(text: string, roster: ScopeRoster, role: ScopeRole = 
     const list = TAKES_PART.test(label) ? names : written
     // "Clarke, Zoë" is one person, but "Guests, Staff" is a list.
     const turned = usualOrder(list)
-    const piece = turned !== list && !isKnown(turned) && list.split(",").some(isKnown) ? list : turned
+    const piece =
+      turned !== list &&
+      !isKnown(turned) &&
+      list.split(",").some((part) => isKnown(part) || signUpNamed(part, roster.signUps))
+        ? list
+        : turned
     const word = plainWord(piece)
     if (word === "" || known(word)) return
     const separator = SEPARATORS[level]

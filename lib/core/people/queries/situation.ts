@@ -68,13 +68,17 @@ export async function situationOf(
   const existing = await listedPeople(eventId, tx)
   const ownBody = { OR: [{ events: { some: { id: eventId } } }, { takenBy: { some: { eventId } } }] }
   const officePeople = await officePeopleNamed(tx, actor, names, existing, ownBody)
-  const rows = await tx.participation.findMany({ where: { eventId }, select: { id: true, imported: true } })
+  const rows = await tx.participation.findMany({
+    where: { eventId },
+    select: { id: true, imported: true, standsForId: true },
+  })
   const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
   return {
     ...(await officeReaders(tx, actor)),
     of: "event",
     existing,
     imported: new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)])),
+    substitutes: new Set(rows.filter(({ standsForId }) => standsForId !== null).map(({ id }) => id)),
     officePeople,
     units: hasOwnUnits(event) ? await officeUnits(tx) : new UnitNames(new Map()),
     readOnly: await keptElsewhere(tx, actor, eventId, personIds),

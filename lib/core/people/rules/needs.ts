@@ -46,7 +46,7 @@ export function needsFrom(remark: string): Needs {
 export const storedDiet = (text: string): string =>
   /^(?:halal|vegetarian|清真餐?|回民[灶餐]|素[食餐]|吃素)$/i.test(text) ? needsFrom(text).diet : text
 
-const ABOUT_FOOD =
+export const ABOUT_FOOD =
   /\b(?:allerg|intoleran|vegan|vegetarian|pescatarian|halal|kosher|gluten|dairy|lactose|co?eliac|pork|nuts?\b)/i
 
 /** The diet in a remark. An English remark about food is taken whole, so that the caterer misses no part of it. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { assumedAttendees, everybodyText } from "@/lib/core/meetings/rules/attendees"
-import { signUpsIn } from "@/lib/core/meetings/rules/sign-ups"
+import { parseScope } from "@/lib/core/meetings/rules/scope"
+import { signUpsIn, unitSignUps } from "@/lib/core/meetings/rules/sign-ups"
 
 const ALL = everybodyText()
 test.each([
@@ -8,6 +9,11 @@ test.each([
   ["Dinner", "Yes", ["Gala Dinner", "Welcome Dinner"], [null, null]],
   ["是否参加晚宴", "是", ["欢迎晚宴"], ["是否参加晚宴"]],
   ["Track", "Maps; Law", ["Maps", "Law"], ["Track: Maps", "Track: Law"]],
+  ["Track", "Maps", ["Workshop: Maps", "Roadmaps", "Keynote: Maps"], ["Track: Maps", undefined, undefined]],
+  ["Track", "Maps; Old maps", ["1: Maps", "2: Old maps"], ["Track: Maps", "Track: Old maps"]],
+  ["Workshop", "A", ["Workshop A: Law", "A walk"], ["Workshop: A", undefined]],
+  ["分论坛", "金融", ["分论坛一：金融创新"], ["分论坛: 金融"]],
+  ["City", "Leeds", ["A walk through Leeds"], [undefined]],
   ["Talk title", "Maps", ["Maps"], [undefined]],
   ["Board", "Yes", ["Meet the Board", "Board dinner"], [undefined, undefined]],
   ["Paid", "Yes", ["开幕式"], [ALL]],
@@ -20,4 +26,37 @@ test.each([
   const signUps = signUpsIn([{ id: "a", keptColumns: [{ heading, text }] }])
   const assumed = assumedAttendees(sessions, [], { groups: [], participants: [], signUps })
   expect(sessions.map((session) => assumed.get(session))).toEqual(expected)
+})
+
+test.each([
+  ["Maps", "Hour 1", "ac"],
+  ["Maps group", "Hour 1", "ac"],
+  ["Maps workshop", "Hour 1", "ac"],
+  ["Those registered for Law", "Hour 1", "bc"],
+  ["Maps, Law", "Hour 1", "abc"],
+  ["Dinner guests", "Hour 1", "b"],
+  ["财务部全体人员", "Hour 1", "a"],
+  ["Registered", "Workshop: Law", "bc"],
+  ["Workshop", "Workshop: Law", "bc"],
+  ["报名人员", "Law", "bc"],
+  ["Ticket holders", "Gala dinner", "b"],
+  ["Registered", "Hour 1", ""],
+  ["Trustees", "Law", ""],
+])("the participants %s of %s", (scopeText, title, expected) => {
+  const people = [
+    ["a", "Maps", "No", "财务部"],
+    ["b", "Law", "Yes", ""],
+    ["c", "Maps, Law", "No", ""],
+  ].map(([id, choice, dinner, unit]) => ({
+    id,
+    unit,
+    keptColumns: [
+      { heading: "Workshop", text: choice },
+      { heading: "Dinner", text: dinner },
+    ],
+  }))
+  const roster = { groups: [], participants: [], signUps: [...signUpsIn(people), ...unitSignUps(people)] }
+  const session = { title, kind: "OTHER", from: 60, to: 120, scopeText, scopes: parseScope(scopeText, roster).items }
+  const { items } = parseScope(assumedAttendees([session], [], roster).get(session) ?? scopeText, roster)
+  expect([...new Set(items.map(({ participationId }) => participationId))].sort().join("")).toBe(expected)
 })

@@ -2,13 +2,15 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
+import { type AttendeeGaps, signUpChangesFor } from "@/lib/core/meetings/queries/sign-ups"
 import { RANKS_PATH } from "@/lib/core/people/rules/ranks-path"
+import { listed } from "@/lib/kernel/listed"
+import { requireActor } from "@/lib/platform/auth"
 import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { moveIn } from "@/lib/workflows/start/rules/gaps"
-import { moveMeetingsAction } from "../schedule/actions"
-import { SignUpWarning } from "../schedule/sign-up-warning"
+import { applySignUpsAction, moveMeetingsAction } from "../schedule/actions"
 import { seatEverybodyAction } from "../seating/actions"
 import { JobLink, JobRow } from "./job-row"
 
@@ -30,7 +32,42 @@ function PeopleRow({ guide: { people, ranks }, base }: RowProps): ReactElement {
   )
 }
 
-function ScheduleRow({ guide: { event, meetings, blockers }, base }: RowProps): ReactElement {
+/** Sessions that would not reach their participants, with the way to correct them. */
+function AttendeesRow({ guide: { event }, base, gaps }: RowProps & { gaps: AttendeeGaps }): ReactElement {
+  const t = useTranslations("meetings.signUps")
+  const locale = useLocale()
+  const [first] = gaps.unmatched
+  const problems = [
+    ["differ", gaps.updated.map(({ title }) => title)],
+    ["unmatched", gaps.unmatched.map(({ title, scopeText }) => `${title} (${scopeText})`)],
+    ["unclear", gaps.unclear],
+  ] as const
+  const [summary = "", detail] = problems.flatMap(([key, titles]) =>
+    titles.length > 0 ? [t(key, { titles: listed(titles, locale) })] : [],
+  )
+  return (
+    <JobRow job="schedule" state="attention" summary={summary} detail={detail}>
+      <JobLink href={first ? `${base}/schedule?meeting=${first.id}` : `${base}/schedule`}>{t("correct")}</JobLink>
+      {gaps.updated.length > 0 ? (
+        <ActionButton label={t("apply")} action={applySignUpsAction} input={{ eventId: event.id }} />
+      ) : null}
+    </JobRow>
+  )
+}
+
+/** A conflict goes before gaps among the participants. */
+async function ScheduleRow(props: RowProps): Promise<ReactElement> {
+  const { event, blockers } = props.guide
+  const hasConflict = blockers.some(({ mendedAt }) => mendedAt !== "seating")
+  const gaps = hasConflict ? null : await signUpChangesFor(await requireActor(), event.id)
+  return gaps && Object.values(gaps).some(({ length }) => length > 0) ? (
+    <AttendeesRow {...props} gaps={gaps} />
+  ) : (
+    <SessionsRow {...props} />
+  )
+}
+
+function SessionsRow({ guide: { event, meetings, blockers }, base }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.schedule")
   const words = findingWords(useLocale(), event.zone)
   const [conflict] = blockers.filter(({ mendedAt }) => mendedAt !== "seating")
@@ -147,15 +184,12 @@ function NoticesRow({ guide, overview: { version, receipts, hasMeetings }, base 
 export function JobRows(props: Props): ReactElement {
   const row = { ...props, base: `/events/${props.guide.event.id}` }
   return (
-    <>
-      <SignUpWarning eventId={props.guide.event.id} />
-      <ul className="m-0 list-none p-0">
-        <PeopleRow {...row} />
-        <ScheduleRow {...row} />
-        <SeatingRow {...row} />
-        <TasksRow {...row} />
-        <NoticesRow {...row} />
-      </ul>
-    </>
+    <ul className="m-0 list-none p-0">
+      <PeopleRow {...row} />
+      <ScheduleRow {...row} />
+      <SeatingRow {...row} />
+      <TasksRow {...row} />
+      <NoticesRow {...row} />
+    </ul>
   )
 }

@@ -15,6 +15,7 @@ import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { undoOrRedoAction } from "../history/actions"
+import { SignUpWarning } from "../schedule/sign-up-warning"
 import { bulkUpdateAction, deleteParticipantsAction, editCellAction, revealPhoneAction } from "./actions"
 
 export async function generateMetadata() {
@@ -62,6 +63,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           </>
         }
       />
+      <SignUpWarning eventId={event.id} />
       {offers.length > 0 ? (
         <div className="mb-4">
           <Callout

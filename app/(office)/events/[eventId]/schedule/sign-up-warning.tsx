@@ -10,7 +10,7 @@ import { applySignUpsAction } from "./actions"
 /** Shown while the attendees of sessions differ from the sign-ups in the list of people. */
 export async function SignUpWarning({ eventId }: { eventId: string }): Promise<ReactElement | null> {
   const changes = await signUpChangesFor(await requireActor(), eventId)
-  if (!changes || changes.updated.length + changes.unclear.length === 0) return null
+  if (!changes || changes.updated.length + changes.unclear.length + changes.unmatched.length === 0) return null
   const t = await getTranslations("meetings.signUps")
   const locale = await getLocale()
   return (
@@ -30,6 +30,16 @@ export async function SignUpWarning({ eventId }: { eventId: string }): Promise<R
       ) : null}
       {changes.unclear.length > 0 ? (
         <Callout tone="amber">{t("unclear", { titles: listed(changes.unclear, locale) })}</Callout>
+      ) : null}
+      {changes.unmatched.length > 0 ? (
+        <Callout tone="amber">
+          {t("unmatched", {
+            titles: listed(
+              changes.unmatched.map(({ title }) => title),
+              locale,
+            ),
+          })}
+        </Callout>
       ) : null}
     </div>
   )

@@ -177,8 +177,16 @@ export function judgeSchedule(
     isMoved: (entry) => rowAt(entry)?.ask("title", MOVED, entry.title) === "sameRecord",
   })
   const itemsOf = groupedBy(plan.items, ({ entry }) => rowAt(entry))
+  const resolved = new Set(
+    read.entries
+      .filter(
+        (entry) => assumed.get(entry) && entry.scopes.every(({ role, kind }) => role === "ATTEND" || kind !== "TEXT"),
+      )
+      .map(rowAt),
+  )
   for (const problem of plan.problems) {
     const row = rowAt(problem)
+    if (problem.code === "scope_unknown" && resolved.has(row)) continue
     // One meeting of a row may be cancelled or declined while the others are held.
     if (row && ["cancelled_line", "end_declined"].includes(problem.code) && itemsOf.has(row))
       row.note(null, problem.code, "warning", problem.data)

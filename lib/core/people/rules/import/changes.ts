@@ -34,7 +34,7 @@ const isByHand = (person: ListedPerson, imported: Imported, field: FieldName): b
  */
 export function changesOf(
   person: ListedPerson,
-  { row, values, given }: Entry,
+  { row, values, given, namesDiet }: Entry,
   imported: Imported,
   isTaken: (change: FieldChange) => boolean,
 ): FieldChange[] {
@@ -43,7 +43,9 @@ export function changesOf(
       .map((field) => ({ field, from: asText(person[field]), to: asText(values[field]) }))
       .filter(({ field, from, to }) => from !== to && !((field === "sex" || field === "ethnicity") && to === ""))
       .filter((change) => !isByHand(person, imported, change.field) || isTaken(change))
-  const ofRemark = NEEDS.filter((field) => given.has(field) && !row.hasColumn(field))
+  const ofRemark = NEEDS.filter(
+    (field) => given.has(field) && !row.hasColumn(field) && !(namesDiet && field === "diet"),
+  )
   const changes = differing([...given].filter((field) => field !== "listNumber" && !ofRemark.includes(field)))
   return changes.some(({ field }) => field === "remark" || field === "accessNeeds")
     ? [...changes, ...differing(ofRemark)]

@@ -21,6 +21,7 @@ import {
   readBy,
 } from "./kinds"
 import { termEnd, termStart } from "./term"
+import { needsColumn } from "./written-needs"
 
 /** What a merged cell says of all its rows, and of none of them alone. */
 const OF_ALL = /[（(](?:共?\d{1,4}[人名][，,]?)?(?:(?:[按以]姓[氏名]笔[画划].{0,3})|排名不分先后)?[）)]$/u
@@ -52,8 +53,6 @@ const posts = perName(
   ),
   true,
 )
-
-const joinNeeds = (first: string, second: string): string => clauses([...new Set([first, second])], officeLocale())
 
 export const OFFICE_PHONE_HEADINGS =
   "办公电话|办电|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline|Work phone|Business phone|Direct line"
@@ -147,14 +146,14 @@ export const PEOPLE_COLUMNS = {
   diet: {
     headings:
       "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",
-    kind: { ...readBy("any text", readDiet), join: joinNeeds },
+    kind: needsColumn(readBy("any text", readDiet)),
     several: true,
   },
   accessNeeds: {
     headings:
       "无障碍需求|Access needs|Access requirements|Accessibility|Accessibility needs|Accessibility requirements|Mobility needs|Special assistance|Reasonable adjustments",
     fallback: "Access|Mobility|Special needs",
-    kind: { ...readBy("any text", readNeed), join: joinNeeds },
+    kind: needsColumn(readBy("any text", readNeed)),
     several: true,
   },
   wheelchair: { headings: "轮椅|是否需要轮椅|Wheelchair", kind: tick("needed") },

@@ -1,6 +1,7 @@
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import { KEEP } from "@/lib/core/imports/schema/preview"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
@@ -11,11 +12,21 @@ import { offeredCategories } from "../categories"
 import { isMasked } from "../masked-phone"
 import { dietInRemark, needsFrom } from "../needs"
 import { categoryIn } from "./category"
-import { type Complain, NO_NAME, type ReadName, readEthnicity, readName, readPresidiumDuty, wholeName } from "./cells"
+import {
+  type Complain,
+  NO_NAME,
+  type ReadName,
+  readEthnicity,
+  readName,
+  readNeed,
+  readPresidiumDuty,
+  wholeName,
+} from "./cells"
 import type { PersonRow } from "./columns"
 import { dutyBehind, dutyNamed } from "./duty"
 import { headingOf } from "./headings"
 import { kindOfWord } from "./words"
+import { joinNeeds, needsWrittenIn } from "./written-needs"
 
 /** One person of a file. A row that names several has an entry for each. */
 export type Entry = {
@@ -31,6 +42,8 @@ export type Entry = {
   readonly secondPost: string
   /** The file says that they do not come. */
   readonly isAway: boolean
+  /** A remark or an extra column gives their diet in words. */
+  readonly namesDiet?: boolean
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */
@@ -104,6 +117,20 @@ function dutiesOf(row: PersonRow, at: number, named: ReadName, category: Categor
   return { post, duty, marked, presidiumDuty: presidiumDuty ?? readPresidiumDuty(inPresidium.join(), complain) }
 }
 
+/** The needs that stand outside their own columns. Null under a congress's rules, where only codes are read from the remark. */
+function furtherNeeds(
+  { source: { columns }, line, values }: PersonRow,
+  { assembly = "congress" }: Usual,
+): ReturnType<typeof needsWrittenIn> | null {
+  if (ASSEMBLIES[assembly].followsCongressRules) return null
+  const cells = columns.flatMap(({ use, heading }, at) =>
+    use === KEEP || (use === "remark" && values.remark)
+      ? [{ heading, text: textOf(line.cells[at]), follows: columns[at - 1]?.use }]
+      : [],
+  )
+  return needsWrittenIn(cells)
+}
+
 /** `position`: among the people of its sheet. `awayAbove`: the word of a line above it, such as 请假. */
 function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awayAbove: string): Entry {
   const cells = row.values
@@ -120,7 +147,10 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const numbers = cells.phone?.[at] ?? []
   const phone = mainPhone(numbers) ?? ""
   const remark = cells.remark ?? ""
-  const accessNeeds = cells.accessNeeds ?? ""
+  const further = furtherNeeds(row, usual)
+  const allOf = (field: "diet" | "accessNeeds"): string =>
+    further?.[field] ? readNeed(joinNeeds(cells[field] ?? "", further[field]), complain) : (cells[field] ?? "")
+  const accessNeeds = allOf("accessNeeds")
   const needs = needsFrom(`${remark};${accessNeeds}`)
   const values: PersonValues = {
     post,
@@ -137,7 +167,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     listNumber: (cells.name?.names.length === 1 ? cells.listNumber : undefined) ?? position,
     rank: cells.rank?.[at] ?? null,
     executiveGroup: cells.executiveGroup ?? "",
-    diet: cells.diet || dietInRemark(remark),
+    diet: allOf("diet") || dietInRemark(remark),
     accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
     nearExit: cells.nearExit ?? (!row.hasColumn("nearExit") && needs.nearExit),
@@ -145,6 +175,8 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     remark,
   }
   const given = givenBy(row)
+  if (further?.diet) given.add("diet")
+  if (further?.accessNeeds) given.add("accessNeeds").add("wheelchair").add("nearExit")
   if (marked !== "" || (category === "STAFF" && given.has("post") && !isLine(row))) given.add("duty")
   const furtherPhones = [...new Set([...numbers, ...(cells.officePhone ?? [])])].filter((other) => other !== phone)
   const isAway = away !== "" || row.line.problems?.some(({ code }) => code === "marked_away") === true
@@ -158,7 +190,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const beside = phrases([isMarked ? annotation : "", ...overruled.map((text) => text || "")], "zh-CN")
   const kept = beside === "" ? [] : [{ heading: BESIDE_NAME, text: beside }]
   const secondPost = cells.post?.[at] === undefined ? "" : (cells.unitAndPost?.[at] ?? "")
-  return { row, values, given, furtherPhones, kept, secondPost, isAway }
+  return { row, values, given, furtherPhones, kept, secondPost, isAway, namesDiet: Boolean(further?.diet) }
 }
 
 function awayIn(text: string): string {

@@ -2,9 +2,15 @@ import type { List } from "@/lib/core/imports/schema/list"
 import { OFFICE_PHONE_HEADINGS, PEOPLE_COLUMNS, type PeopleColumn, ROLE_HEADINGS } from "./columns"
 import type { PeopleContext } from "./kinds"
 import { reshapePeople } from "./reshape"
+import { ACCESS_HEADING, DIET_HEADING } from "./written-needs"
 
 export type PeopleList = List<PeopleContext, typeof PEOPLE_COLUMNS>
-type Headings = { readonly headings?: string; readonly fallback?: string; readonly betrays?: (cell: string) => boolean }
+type Headings = {
+  readonly headings?: string
+  readonly fallback?: string
+  readonly betrays?: (cell: string) => boolean
+  readonly claims?: RegExp
+}
 
 /** `without`: the columns that it has no field for, and so keeps. `further`: headings, and telling cells, that only this list knows. */
 type Declaration = Pick<PeopleList, "name" | "words" | "action" | "derived"> & {
@@ -22,11 +28,12 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
   const fields = (Object.keys(PEOPLE_COLUMNS) as PeopleColumn[]).filter((field) => !without.includes(field))
   const columns = fields.map((field) => {
     const column: Headings = PEOPLE_COLUMNS[field]
-    const { headings, fallback, betrays } = further[field] ?? {}
+    const { headings, fallback, betrays, claims } = further[field] ?? {}
     return [
       field,
       {
         ...column,
+        ...(claims && { claims }),
         ...(betrays && { kind: { ...PEOPLE_COLUMNS[field].kind, betrays } }),
         headings: joined(column.headings, headings),
         fallback: joined(column.fallback, fallback) || undefined,
@@ -69,13 +76,9 @@ export const ORDINARY_PEOPLE: PeopleList = peopleList({
   without: ["officePhone", "fromDay", "untilDay", "presidiumDuty", "executiveGroup", "ethnicity"],
   further: {
     ...IN_EVENTS,
-    diet: {
-      headings: ["Diet", "Dietary", "Dietary needs", "Dietary requirements", "Dietary restrictions"]
-        .flatMap((diet) =>
-          ["/", "&", "and", "or"].flatMap((link) => [`${diet} ${link} allergies`, `Allergies ${link} ${diet}`]),
-        )
-        .join("|"),
-    },
+    diet: { claims: DIET_HEADING },
+    accessNeeds: { claims: ACCESS_HEADING },
+    unit: { headings: "部门/单位|单位/部门|部门或单位|单位或部门|单位及部门|公司/部门|部门/公司" },
     groupName: {
       fallback:
         "讨论分组|讨论组|讨论小组|研讨分组|所在分组|所在小组|Breakout group|Breakout|Discussion group|Working group",

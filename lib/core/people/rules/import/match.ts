@@ -1,3 +1,4 @@
+import { isTitle } from "@/lib/core/names/rules/latin-names"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { ListedPerson } from "../../schema"
 import { maskedPhone } from "../masked-phone"
@@ -24,6 +25,17 @@ function soleBearers(sound: readonly Entry[], members: readonly ListedPerson[]):
     const isOther = (field: "sex" | "groupName" | "unit" | "phone"): boolean =>
       differs(entry.values[field], member[field])
     return isOther("sex") || isOther("groupName") || (isOther("unit") && isOther("phone")) ? [] : [[entry, member]]
+  })
+}
+
+/** The rows that alone have the email and phone of one person. Colleagues may share both, so the first name must agree too. */
+function renamed(sound: readonly Entry[], existing: readonly ListedPerson[]): [Entry, ListedPerson][] {
+  const keyOf = ({ name, email, phone }: Entry["values"]): string =>
+    email && phone ? [name.split(" ").find((word) => !isTitle(word)), email, phone].join("\n").toLowerCase() : ""
+  const people = groupedBy(existing, keyOf)
+  return [...groupedBy(sound, ({ values }) => keyOf(values))].flatMap(([key, [entry, secondRow]]) => {
+    const [person, other] = people.get(key) ?? []
+    return key !== "" && entry && person && !secondRow && !other ? [[entry, person]] : []
   })
 }
 
@@ -71,6 +83,8 @@ export function matchListed(
       if (open.has(entry) && free.has(person.id)) settle(entry, person)
     }
 
+  for (const [entry, person] of renamed(sound, existing))
+    if (open.has(entry) && free.has(person.id)) settle(entry, person)
   const members = (isBody ? soleBearers(sound, existing) : []).filter(
     ([entry, { id }]) => open.has(entry) && free.has(id),
   )

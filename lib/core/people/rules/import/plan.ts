@@ -26,6 +26,8 @@ export type ImportSituation = {
   readonly existing: readonly ListedPerson[]
   /** What the newest imported list said, by the ids of `existing`. */
   readonly imported: ReadonlyMap<string, Imported>
+  /** The ids of substitutes, whom no file is expected to name. */
+  readonly substitutes?: ReadonlySet<string>
   readonly groups: readonly GroupRow[]
   /** People of the directory who are not on this list, and have a name of the file or a near one. Oldest first. */
   readonly officePeople: readonly OfficePerson[]
@@ -169,7 +171,11 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
     people,
     newGroups: newGroups.filter(({ name }) => used.has(name)),
     missing: existing.filter(
-      (person) => spoken.has(person.category) && !inFile.has(person) && !stopped.has(person.name),
+      (person) =>
+        spoken.has(person.category) &&
+        !inFile.has(person) &&
+        !stopped.has(person.name) &&
+        !situation.substitutes?.has(person.id),
     ),
   }
 }
