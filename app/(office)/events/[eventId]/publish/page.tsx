@@ -155,7 +155,9 @@ export default async function PublishPage({ params, searchParams }: Props) {
         )}
         {published ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
         {publishesDirectly(event) ? null : <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />}
-        <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
+        {isDirect && pageData.history.length === 0 ? null : (
+          <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
+        )}
       </div>
     </>
   )
