@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto"
-import { expect, test } from "vitest"
+import { beforeAll, expect, test } from "vitest"
 import { migrate } from "@/lib/platform/migrate"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, pressButton, seeText } from "@/tests/journeys/steps/look"
-import { openPage, useBrowser } from "@/tests/support/browser"
+import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { chineseIn } from "@/tests/support/chinese-text"
 import { countClicksAndFields } from "@/tests/support/clicks"
 import { makeDatabase } from "@/tests/support/clone"
@@ -64,10 +64,22 @@ async function importFiles(page) {
   await pressButton(page, "Import 2 rows")
 }
 
-test("an organiser in New York publishes a seated two-day event alone, in at most 40 clicks and fields", async () => {
+beforeAll(async () => {
   await rows(`insert into "ClaimToken" ("tokenHash", "expiresAt") values ($1, '2999-01-01')`, [
     createHash("sha256").update(TOKEN).digest("hex"),
   ])
+})
+
+test("the page of the first start can be switched to English", async () => {
+  const page = await openPage({ viewport: PHONE })
+  await page.goto(`/claim?token=${TOKEN}`)
+  await lookAt(page, "lone-claim-phone")
+  await pressButton(page, "English")
+  await seeText(page, "Set up the administrator account")
+  expect(await page.getByLabel("Working language").inputValue()).toBe("en")
+})
+
+test("an organiser in New York publishes a seated two-day event alone, in at most 40 clicks and fields", async () => {
   const page = await openPage({ locale: "en-US", timezoneId: "America/New_York" })
   await page.goto(`/claim?token=${TOKEN}`)
   const steps = await countClicksAndFields(page)
