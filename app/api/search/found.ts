@@ -66,7 +66,7 @@ export async function foundLinks(
       .filter((hit) => hit.kind === "person")
       .map(({ key, text, aside }) => ({
         key,
-        text: desk("record.title", { name: text, what: desk(`whats.${what}`, { assembly: assemblyOf(access.event) }) }),
+        text: desk("record.title", { name: text, what: desk(`whats.${what}`) }),
         aside,
         href: `${base}/change?${new URLSearchParams({ what, who: key })}`,
       }))

@@ -49,7 +49,7 @@ const filled = (capacity: number, length: number): HallRow[] =>
   }))
 
 /** "Rounds of 8", "8 per table", "8-tops", 每桌8人, 8人桌. */
-const TABLE_SIZE = /(?:(?:rounds?|tables?) (?:of|for) |每桌\s*)(\d+)|(\d+)\s*(?:per table|-?tops?\b|人[一/圆]?桌)/i
+const TABLE_SIZE = /(?:(?:rounds?|tables?) (?:of|for) |每桌\s*)(\d+)|\b(\d{1,3}) ?(?:per table|-?tops?\b|人[一/圆]?桌)/i
 
 /** Round tables for a room's capacity, of the size that the name of its layout gives. */
 export function roundTables({ layout, capacity }: RoomLayout): Furnished {

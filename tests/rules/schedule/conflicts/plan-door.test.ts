@@ -32,6 +32,7 @@ test("actions that change the plan go through the door that judges it", () => {
       .sort(),
   ).toEqual([
     "applyArrangement",
+    "applySignUps",
     "copyMeeting",
     "createMeeting",
     "moveMeetings",

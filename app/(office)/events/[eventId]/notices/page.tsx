@@ -110,6 +110,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const base = `/events/${eventId}/notices`
   const ofNotice = noticeId ? `?notice=${noticeId}` : ""
   const linksPath = `/api/events/${eventId}/documents/links?notice=${noticeId ?? ""}`
+  const links = mayIssueLinks(actor, access.membership) ? linksPath : null
   return (
     <>
       <PageHead
@@ -165,10 +166,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
             <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
           ) : (
             <>
-              <ReachLine
-                reached={tallyReach(receipts)}
-                links={mayIssueLinks(actor, access.membership) ? linksPath : null}
-              />
+              <ReachLine reached={tallyReach(receipts)} links={links} />
               <ReceiptBars
                 tallies={tallies}
                 names={groupNames}

@@ -10,7 +10,7 @@ const OTHER_SUBJECT =
   /workshop|session|track|title|topic|abstract|\bbio|interest|specialt|sector|industry|branch|department|address|论坛|工作坊|题目|主题|简介|专业|行业|部门|科室|[地住]址/i
 /** "Dinner (vegan option available)" asks who comes. */
 const SIGN_UP =
-  /(?:\w+ )?(?:dinner|lunch|banquet)\?? ?\((?!diet|allerg)|(?:will|are) you (?:be )?(?:attend|join|com)|您?是否(?:[用就]餐|参加)/
+  /(?:\w{1,20} )?(?:dinner|lunch|banquet)\?? ?\((?!diet|allerg)|(?:will|are) you (?:be )?(?:attend|join|com)|您?是否(?:[用就]餐|参加)/
 const needsHeading = ({ source }: RegExp): RegExp =>
   new RegExp(`^(?!${SIGN_UP.source}|(?!.*(?:\\byou|您)).*(?:${OTHER_SUBJECT.source})).*(?:${source})`, "i")
 
@@ -36,7 +36,8 @@ const CHINESE_DIETS = new Map([
 /** Two needs as one text. Beside other words a diet's code is not translated later, so it is written out. */
 export function joinNeeds(first: string, second: string): string {
   const locale = officeLocale()
-  const [a = "", b = ""] = [first, second].map((need) => (locale === "zh-CN" && CHINESE_DIETS.get(need)) || need)
+  const isChinese = /\p{sc=Han}/u.test(first + second)
+  const [a = "", b = ""] = [first, second].map((need) => (isChinese && CHINESE_DIETS.get(need)) || need)
   if (first === "") return second
   const delimited = (text: string): string => `;${text};`.toLowerCase().replace(/[;；] ?/g, ";")
   return b === "" || delimited(a).includes(delimited(b)) ? first : clauses([a, b], locale)
