@@ -139,7 +139,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /api/events/[eventId]/documents/links": { stranger: 401, params: { eventId }, search: "?who=all&format=xlsx" },
   "GET /api/events/[eventId]/documents/stale": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/agenda": { stranger: 401, params: { eventId } },
-  "GET /api/events/[eventId]/documents/catering": { stranger: 401, params: { eventId } },
+  "GET /api/events/[eventId]/documents/catering": { stranger: 401, params: { eventId }, search: "?meeting=x" },
   "GET /api/events/[eventId]/documents/attendance": { stranger: 401, params: { eventId }, search: "?paper=statistics" },
   "GET /api/events/[eventId]/documents/votes": { stranger: 401, params: { eventId }, search: "?paper=vote" },
   "GET /api/events/[eventId]/documents/absences": { stranger: 401, params: { eventId }, search: "?paper=statistics" },
