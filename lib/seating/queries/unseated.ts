@@ -8,9 +8,10 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { isStandingLayout } from "@/lib/core/venues/rules/usual-hall"
+import { overlaps } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 
-/** `isForEverybody`: all attend, or most have signed up. `isOpen`: nobody is assigned, so seating is free. */
+/** `isForEverybody`: all attend, or most have signed up and nothing else can be chosen. `isOpen`: nobody is assigned, so seating is free. */
 export type UnseatedMeeting = {
   meeting: MeetingPlan
   roomName: string
@@ -23,6 +24,19 @@ export type UnseatedMeeting = {
 const isBreak = ({ kind, from, to }: MeetingPlan): boolean =>
   kindRules(kind).meal === "isMeal" && from !== null && to !== null && to - from < 45
 
+/** People walk about at these, so they get seats only on request. */
+const WITHOUT_FIXED_SEATS = /\b(?:tour|site visit|excursion|buffet)\b|参观|观摩|自助/i
+
+/** One of several parallel sessions that people sign up for. */
+const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[]): boolean =>
+  all.some(
+    (other) =>
+      other.id !== id &&
+      !other.cancelled &&
+      other.scopes.some(isSignedUp) &&
+      overlaps({ from: from ?? 0, to: to ?? 0 }, { from: other.from ?? 0, to: other.to ?? 0 }),
+  )
+
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
   const participants = await participantsOf(eventId)
@@ -31,7 +45,8 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
   const planned = new Set(plans.map(({ meetingId }) => meetingId))
   // Guests, staff and the press need not be at a meeting for it to be everybody's.
   const attendees = participants.filter(({ category }) => category === "DEPUTY")
-  return (await meetingPlansOf(eventId)).flatMap((meeting) => {
+  const meetings = await meetingPlansOf(eventId)
+  return meetings.flatMap((meeting) => {
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
       return []
@@ -45,8 +60,10 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
       return []
     const expected = attendees.length > 0 ? attendees : participants
     const coming = expected.filter(({ id }) => invited.has(id)).length
-    const isForEverybody =
-      !isOpen && (meeting.scopes.some(isSignedUp) ? coming * 2 > expected.length : coming === expected.length)
+    const isCommon = meeting.scopes.some(isSignedUp)
+      ? coming * 2 > expected.length && !isOneChoice(meeting, meetings)
+      : coming === expected.length
+    const isForEverybody = !isOpen && isCommon && !WITHOUT_FIXED_SEATS.test(meeting.title)
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
   })
 }

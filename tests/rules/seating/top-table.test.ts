@@ -199,3 +199,14 @@ test("a dinner uses consecutive tables", () => {
   const used = new Set(plan.attendIds.map((id) => seatOf(id)?.table))
   expect(used).toEqual(new Set(plan.geometry.tables.slice(0, used.size).map(({ id }) => id)))
 })
+
+test.each([0, 3])("a dinner with %i ranked guests uses no more tables than it needs", (ranked) => {
+  const { plan } = company("Banquet")
+  const participants = plan.participants
+    .slice(0, 39 + ranked)
+    .map((guest, at) => ({ ...guest, rank: at < ranked ? at + 1 : null }))
+  const { assignments } = seatHall({ ...plan, participants, attendIds: participants.map(({ id }) => id) })
+  expect(assignments).toHaveLength(participants.length)
+  const tables = assignments.map(({ seatId }) => plan.geometry.seats.find(({ id }) => id === seatId)?.table)
+  expect(new Set(tables).size).toBe(ranked > 0 ? 5 : 4)
+})

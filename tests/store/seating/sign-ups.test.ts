@@ -55,3 +55,26 @@ test.each([true, false])("sign-ups decide who is seated (list first: %s)", async
   must("open session", await seatEverybody(actor, { eventId, meetingId }))
   expect(await seated("Outlook")).toBe(3)
 })
+
+test("parallel workshops and a tour are seated only on request", async () => {
+  await saveOfficeProfile(NEW_YORK)
+  const actor = await makeUser("planner", "ADMINISTRATOR")
+  const details = {
+    title: "Study day",
+    shortTitle: "",
+    startsOn: "2027-03-16",
+    endsOn: "2027-03-16",
+    zone: NEW_YORK.zone,
+  }
+  const { eventId } = must("event", await createSession(actor, details))
+  const list =
+    "Name,Email,Workshop\nIda Moss,i@example.org,Maps\nJon Bell,j@example.org,Maps\nKim Rowe,k@example.org,Coins"
+  must("list", await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+  const schedule = `Date,Start,End,Session,Room,Attendees
+2027-03-16,9:00,10:00,Opening,Atrium,Everyone
+2027-03-16,11:00,12:00,Maps,Atrium,
+2027-03-16,11:00,12:00,Coins,Studio,
+2027-03-16,14:00,15:00,Guided tour,Maritime Museum,Everyone`
+  must("schedule", await importScheduleFile(actor, eventId, Buffer.from(schedule), "agenda.csv"))
+  expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
+})

@@ -24,3 +24,18 @@ export function atConsecutiveTables({ rings, problem }: BuiltTables, at: readonl
   }
   return moved
 }
+
+/** Closes the tables that are not needed, so that the others are full. One seat is left for a latecomer. */
+export function withFewestTables(built: BuiltTables): BuiltTables {
+  const { rings, problem, main } = built
+  const blocked = new Set(problem.blocked)
+  let needed = problem.guests - main.size + 1
+  let next = 0
+  for (const { table, seats } of rings) {
+    const usable = seats.map(() => next++).filter((seat) => !blocked.has(seat))
+    if (table.main) continue
+    if (needed <= 0) for (const seat of usable) blocked.add(seat)
+    needed -= usable.length
+  }
+  return { ...built, problem: { ...problem, blocked: [...blocked] } }
+}

@@ -8,7 +8,7 @@ import { companyOf, peopleIn } from "../constraints/who-where"
 import { byRank } from "../stage-people"
 import { seatsByGivenRank } from "../top-table"
 import { compileTables } from "./compile"
-import { atConsecutiveTables } from "./consecutive"
+import { atConsecutiveTables, withFewestTables } from "./consecutive"
 import { layTables } from "./lay"
 import { buildTables } from "./problem"
 import { advanceSearch, startSearch } from "./search"
@@ -43,7 +43,11 @@ export function seatTables(
   const company = companyOf(input)
   const seats = locks.map((lock) => ({ ...lock, locked: true, reason: null }))
   const locked = locks.flatMap((lock) => company.personOf.get(lock.participationId) ?? [])
-  const built = buildTables({
+  const wishes = tableWishes(constraints, geometry, (who) =>
+    // There is no stage here, so the presidium is included.
+    peopleIn(who, company, true).map(({ id }) => id),
+  )
+  const allTables = buildTables({
     geometry,
     people: [...locked, ...people].sort(byRank).map((person) => ({
       id: person.id,
@@ -55,13 +59,13 @@ export function seatTables(
       diet: "" as const,
     })),
     settings: mainTableByRank([...locked, ...people], geometry),
-    wishes: tableWishes(constraints, geometry, (who) =>
-      // There is no stage here, so the presidium is included.
-      peopleIn(who, company, true).map(({ id }) => id),
-    ),
+    wishes,
     seats,
     knowsDiets: false,
   })
+  // A lock or a requirement may need any table.
+  const mayCloseTables = seatsByGivenRank(input.customs) && locks.length === 0 && wishes.length === 0
+  const built = mayCloseTables ? withFewestTables(allTables) : allTables
   const start = startSearch(built.problem, SEED)
   const steps = Math.min(MOST_STEPS, STEPS_PER_GUEST * built.guests.length)
   const found = advanceSearch(compileTables(built.problem), start, steps)

@@ -1,3 +1,4 @@
+import { mayManageAccounts } from "@/lib/core/accounts/policy"
 import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { TASKS_ONLY } from "@/lib/core/meetings/rules/roster-index"
@@ -46,6 +47,15 @@ async function listSelf(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<
   return accept(place.id)
 }
 
+/** An administrator who gives a task to their only namesake is that person. Other users may not link accounts. */
+async function linkToOwner(tx: Tx, actor: Actor, eventId: string, tasks: readonly TaskRecord[]): Promise<void> {
+  if (actor.kind !== "user" || !mayManageAccounts(actor) || (await hasSecretariat(eventId, tx))) return
+  const id = await ownerPlaceOf(actor, eventId, tx)
+  if (!tasks.some(({ ownerId }) => ownerId === id)) return
+  const unlinked = await tx.participation.findFirst({ where: { id, person: { users: { none: {} } } } })
+  if (unlinked) await tieAccount(tx, actor, actor.id, unlinked.personId)
+}
+
 /** The tasks with the user's participation id in the place of `UNLISTED_SELF`. */
 export async function withSelfListed(
   tx: Tx,
@@ -53,6 +63,7 @@ export async function withSelfListed(
   eventId: string,
   tasks: readonly TaskRecord[],
 ): Promise<Outcome<readonly TaskRecord[]>> {
+  await linkToOwner(tx, actor, eventId, tasks)
   if (!tasks.some((task) => peopleOfTask(task).includes(UNLISTED_SELF))) return accept(tasks)
   const place = await listSelf(tx, actor, eventId)
   if (!place.ok) return place

@@ -96,7 +96,10 @@ function scheduleLines(
     }),
   )
   const addresses = new Set(
-    shown.flatMap(({ venue, address }) => (address ? t("published.venueAddress", { venue, address }) : [])),
+    shown.flatMap(({ venue, address }) => {
+      if (address) return t("published.venueAddress", { venue, address })
+      return venue ? t("published.place", { place: venue }) : []
+    }),
   )
   const count = coming.length - shown.length
   return [

@@ -18,6 +18,7 @@ import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
+import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
 
@@ -80,4 +81,19 @@ test("an unlisted organiser owns tasks without attending, and a late guest is ca
   const everyone = resolveScope(parseScope("Everyone", { groups: [], participants: people }).items, people, ["ATTEND"])
   expect(everyone).toContain(guest.id)
   expect(everyone).not.toContain(tasks[0]?.ownerId)
+})
+
+test("only an administrator is linked to the namesake to whom they give a task", async () => {
+  const { eventId, organiser } = await smallSession("namesake")
+  await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
+  for (const [actor, count] of [
+    [organiser, 0],
+    [await makeUser("first", "ADMINISTRATOR"), 1],
+  ] as const) {
+    const person = await db().person.create({ data: { name: actor.name } })
+    const owner = await db().participation.create({ data: { eventId, personId: person.id, category: "DEPUTY" } })
+    const task = { kind: "OTHER", title: "Print", standard: "", meetingId: null, priority: 2, dueAt: null } as const
+    accepted(await createTask(actor, { ...task, eventId, ownerId: owner.id }))
+    expect((await myTasks(actor)).tasks).toHaveLength(count)
+  }
 })

@@ -119,7 +119,11 @@ function SeatingRow({
     blocker ?? overview.findings.find(({ code }) => code === "without_seat" || code === "leaders_in_audience")
   if (unseated > 0 && !blocker)
     return (
-      <JobRow job="seating" state="notStarted" summary={t("unseated", { count: unseated })}>
+      <JobRow
+        job="seating"
+        state={overview.preparation.seated > 0 ? "attention" : "notStarted"}
+        summary={t("unseated", { count: unseated })}
+      >
         <ActionButton label={t("seatAll")} action={seatEverybodyAction} input={{ eventId: event.id }} />
       </JobRow>
     )

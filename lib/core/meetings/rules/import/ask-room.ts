@@ -4,7 +4,7 @@ import { TYPED } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { FileNote } from "@/lib/kernel/file-note"
-import type { UnknownRoom } from "../exchange/match-rooms"
+import { UNNAMED_VENUE, type UnknownRoom } from "../exchange/match-rooms"
 import { findRoom, resemblesRoom } from "./find-room"
 
 /** `venues`: those in which the user may add a room. */
@@ -21,6 +21,10 @@ const SEATS = ["20", "50", "100", "300"]
 
 const NO_ROOM =
   /^(?:tb[acd]|to be \w+|n\/?a|none|online|virtual|zoom|teams|various|all rooms|https?:.*|\p{P}+)$|待定|另行|另定|线上|^[各见]|^无$/iu
+
+/** A site of its own, which is no room of the event's venue. */
+const OFF_SITE =
+  /(?:\b(?:museum|factory|farm|campus|stadium|hotel|hospital|university)|[厂园景校]区|工厂|车间|基地|博物馆|纪念馆|公园|酒店|饭店|宾馆|公司|机场)$|\boff.?site\b/i
 
 /** Seats for everybody on the list and for late additions. An empty list counts as 200 people. */
 export const assumedCapacity = (people: number): number =>
@@ -61,7 +65,7 @@ export function askRoom(
   { rooms, venues, assumed }: House,
   mayStay = false,
 ): string | undefined {
-  const created = assumed && `new:${assumed.venueId}:${assumed.capacity}:assumed`
+  const created = assumed && `new:${OFF_SITE.test(name) ? UNNAMED_VENUE : assumed.venueId}:${assumed.capacity}:assumed`
   if (created && !mayStay && !NO_ROOM.test(name) && !resemblesRoom(name, rooms)) return created
   const place = (room: RoomDto): number => [...nearest, roomTitle(room)].indexOf(roomTitle(room))
   const offered = rooms
