@@ -4,7 +4,8 @@ import { folded } from "./folded"
 const TITLE =
   /^(?:mr|mrs|ms|miss|mx|dr|prof|professor|sir|dame|lord|lady|baroness|the|rt|hon|revd?|reverend|fr|rabbi|cllr|councillor|senator|judge|capt|col|herr|frau|mme)\.?$/i
 /** Degrees and honours count only in their usual capitals, because Ma and Obe are surnames. */
-const SUFFIX = /^(?:[JS]n?r|II|III|IV|Esq|PhD|DPhil|MD|MBA|[BM]Sc|[OMCKD]BE|[KQ]C|MP|MEP|JP|FRS|FR?SA|CPA)$/
+const SUFFIX =
+  /^(?:[JS]n?r|II|III|IV|Esq|PhD|DPhil|MD|MBA|[BM]Sc|[OMCKD]BE|[KQ]C|MP|MEP|JP|FRS|FR?SA|CPA|LL[BMD]|RN|MPH|EdD)$/
 const PARTICLE =
   /^(?:van|von|v[ao]n?der|de[nrl]?|dell[ae]|d[aiu]|d[ao]s?|l[aeo]s?|te[nr]|zu[mr]?|a[fl]|el|bin|bint|ibn|st\.?|mac|ó|ní|'t)$/i
 /** Countries whose lists have Pieter van der Berg under B. Elsewhere he is under V. */
