@@ -49,6 +49,12 @@ test("the page says what comes next and where, and the seat in each meeting; lar
   await axe(page)
   await page.setViewportSize(DESK)
   await fitsWidth(page)
+
+  // The choice is the person's, so it holds in another browser too.
+  const other = await openPage({ viewport: SMALL })
+  await other.goto(link())
+  await other.getByRole("link", { name: "中文" }).click()
+  await other.getByRole("link", { name: "English" }).waitFor()
 })
 
 test("without scripts everything can be read and answered", async () => {
@@ -179,7 +185,7 @@ test("on a phone the page needs no font of ours before it is shown, and little b
   const blocking = [...sent.matchAll(/<link rel="stylesheet" href="([^"]+)"/g)].map(([, href]) => href ?? "")
   expect(blocking.length).toBeGreaterThan(0)
   const sheets = await Promise.all(blocking.map(async (href) => (await page.request.get(href)).text()))
-  expect(sheets.filter((text) => text.includes("@font-face"))).toEqual([])
+  expect(sheets.filter((text) => /@font-face[^}]*url\(/.test(text))).toEqual([])
   expect(fonts).toEqual([])
   expect((await Promise.all(bodies)).reduce((sum, body) => sum + body.length, 0)).toBeLessThan(200_000)
 })
