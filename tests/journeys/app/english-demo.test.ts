@@ -106,5 +106,6 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await page.getByRole("link", { name: "Seating", exact: true }).click()
   await page.getByRole("link", { name: "Opening plenary" }).first().click()
   await page.getByRole("heading", { level: 1, name: "Opening plenary" }).waitFor()
+  await page.locator("svg text", { hasText: "Abbott" }).first().waitFor()
   await lookAt(page, "en-seating")
 })
