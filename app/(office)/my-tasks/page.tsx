@@ -49,7 +49,7 @@ export default async function MyTasksPage() {
         const rank = ({ ownerId, status }: TaskDto) => (status === "DONE" ? 2 : Number(ownerId !== participationId))
         const buttons = (
           <>
-            {waiting > 0 && tasksNeedAccepting() ? (
+            {waiting > 0 && tasksNeedAccepting(tasks[0]?.assembly) ? (
               <ActionButton
                 size="sm"
                 tone="primary"

@@ -1,7 +1,7 @@
 import type { SeatView } from "@/components/session/itinerary/seat-plan"
 import type { LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { placeAround, tableRoom } from "@/lib/seating/rules/around/sides"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
 import { publishedHall } from "@/lib/session/itineraries/queries/published-hall"
@@ -14,6 +14,7 @@ async function seatView(
   link: string,
   version: NonNullable<OwnPart["version"]>,
   { seat, meetingId }: ItineraryEntry,
+  event: OwnPart["event"],
 ): Promise<SeatView | null> {
   const hall = seat && (await publishedHall(delegate, version.id, seat.hallId))
   const place = hall?.seats.find((candidate) => candidate.id === seat?.seatId)
@@ -26,7 +27,7 @@ async function seatView(
     page: `/p/${link}/seat/${meetingId}`,
     mark,
     way: wayTo(place, hall),
-    withoutStage: hall.stage === null && !isCongressOffice(),
+    withoutStage: hall.stage === null && !eventTraits(event).followsCongressRules,
   }
 }
 
@@ -34,11 +35,11 @@ async function seatView(
 export async function seatViews(
   delegate: LinkedDelegate,
   link: string,
-  { version, entries }: OwnPart,
+  { event, version, entries }: OwnPart,
 ): Promise<ReadonlyMap<string, SeatView>> {
   if (!version) return new Map()
   const views = await Promise.all(
-    entries.map(async (entry) => [entry.meetingId, await seatView(delegate, link, version, entry)] as const),
+    entries.map(async (entry) => [entry.meetingId, await seatView(delegate, link, version, entry, event)] as const),
   )
   return new Map(views.flatMap(([meetingId, view]) => (view ? [[meetingId, view] as const] : [])))
 }

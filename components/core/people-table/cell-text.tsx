@@ -1,21 +1,22 @@
 import type { Translator } from "next-intl"
 import type { ReactNode } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { RosterRow } from "@/lib/core/people/schema"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 
 /** The messages of people. Passed down, because creating a translator per cell is slow. */
 type Words = Translator<"people">
 
 /** A short text for the needs of a person. */
-export function needsText(row: RosterRow, t: Words): ReactNode {
+export function NeedsText({ row, t }: { row: RosterRow; t: Words }): ReactNode {
+  const { followsCongressRules } = traitsOf(useAssembly())
   const words = Object.values(describeNeeds(row, t)).filter(Boolean)
   return (
     <span title={row.remark || undefined}>
-      {words.length > 0 || !isCongressOffice() ? words.join(" · ") : row.remark}
+      {words.length > 0 || !followsCongressRules ? words.join(" · ") : row.remark}
     </span>
   )
 }
@@ -48,7 +49,7 @@ export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactN
     case "rank":
       return row.rank
     case "needs":
-      return needsText(row, t)
+      return <NeedsText row={row} t={t} />
     default:
       return row[column]
   }

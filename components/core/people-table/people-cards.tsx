@@ -7,7 +7,7 @@ import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { RosterRow } from "@/lib/core/people/schema"
-import { needsText } from "./cell-text"
+import { NeedsText } from "./cell-text"
 import type { PeopleModel } from "./features"
 import { MaskedPhone } from "./masked-phone"
 import { headBefore } from "./people-grid"
@@ -64,7 +64,9 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
                       {row.phone}
                     </a>
                   ) : null}
-                  <span className="text-amber">{needsText(row, t)}</span>
+                  <span className="text-amber">
+                    <NeedsText row={row} t={t} />
+                  </span>
                 </p>
               </div>
             </div>

@@ -5,6 +5,7 @@ import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
@@ -18,10 +19,10 @@ const TONES: Record<VersionStatus, Tone> = {
   RETURNED: "seal",
 }
 
-type Props = { eventId: string; zone: string; history: readonly VersionHead[] }
+type Props = { eventId: string; zone: string; assembly: Assembly; history: readonly VersionHead[] }
 
 /** The history of versions: who proposed, checked and published them. Any two published versions can be compared. */
-export async function VersionHistory({ eventId, zone, history }: Props) {
+export async function VersionHistory({ eventId, zone, assembly, history }: Props) {
   const t = await getTranslations("publishing")
   const locale = (await getLocale()) as Locale
   if (history.length === 0)
@@ -36,18 +37,26 @@ export async function VersionHistory({ eventId, zone, history }: Props) {
       {name} <span className="whitespace-nowrap text-ink-2">{when(at)}</span>
     </>
   )
+  const isDirect =
+    !traitsOf(assembly).hasSecretariat &&
+    history.every(({ status, checkerName }) => status === "PUBLISHED" && checkerName === null)
   const columns = [
     t("columns.version"),
     t("columns.status"),
-    t("columns.author"),
-    t("columns.checker"),
+    ...(isDirect ? [t("columns.publisher")] : [t("columns.author"), t("columns.checker")]),
     t("columns.published"),
     { title: t("columns.note"), className: "break-words" },
     { title: t("columns.compare"), actions: true },
   ]
   const rows = history.map(({ id, number, status, ...version }) => ({
     key: id,
-    values: [number ?? undefined, undefined, undefined, undefined, version.publishedAt?.getTime()],
+    values: [
+      number ?? undefined,
+      undefined,
+      undefined,
+      ...(isDirect ? [] : [undefined]),
+      version.publishedAt?.getTime(),
+    ],
     cells: [
       <span key="number" className="whitespace-nowrap font-medium">
         {number === null ? "—" : t("numbered", { number })}
@@ -56,9 +65,13 @@ export async function VersionHistory({ eventId, zone, history }: Props) {
         {t(`status.${status}`)}
       </Badge>,
       who(version.authorName, version.proposedAt),
-      status === "PUBLISHED" && version.checkerName === null
-        ? t("unchecked")
-        : who(version.checkerName, version.checkedAt),
+      ...(isDirect
+        ? []
+        : [
+            status === "PUBLISHED" && version.checkerName === null
+              ? t("unchecked")
+              : who(version.checkerName, version.checkedAt),
+          ]),
       when(version.publishedAt),
       version.returnReason ?? version.note,
       number !== null && number > 1 ? (
@@ -73,7 +86,11 @@ export async function VersionHistory({ eventId, zone, history }: Props) {
     ],
   }))
   return (
-    <Panel title={t("history")} actions={<CompareForm history={history} />}>
+    <Panel
+      title={t("history")}
+      aside={isDirect ? t("noReviews") : undefined}
+      actions={<CompareForm history={history} />}
+    >
       <List label={t("history")} columns={columns} rows={rows} />
     </Panel>
   )

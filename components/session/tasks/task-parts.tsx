@@ -22,7 +22,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
         {t("overdue")}
       </Badge>
     )
-  if (isUnaccepted(task, midnightOf(now, zone)))
+  if (isUnaccepted(task, midnightOf(now, zone), task.assembly))
     return (
       <Badge tone="amber" mark>
         {t("unaccepted")}
@@ -30,7 +30,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
     )
   return (
     <Badge mark tone={task.status === "DONE" ? "pine" : task.status === "ACCEPTED" ? "blue" : "neutral"}>
-      {t(statusKey(task.status))}
+      {t(statusKey(task.status, task.assembly))}
     </Badge>
   )
 }
@@ -84,13 +84,13 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
     return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={input} />
   return (
     <>
-      {status === "OPEN" && tasksNeedAccepting() ? (
+      {status === "OPEN" && tasksNeedAccepting(task.assembly) ? (
         <ActionButton {...button} label={t("accept")} done={t("accepted")} action={actions.accept} input={input} />
       ) : null}
       {proof === "tick" ? (
         <ActionButton
           {...button}
-          label={t(tasksNeedAccepting() ? "tick" : "markDone")}
+          label={t(tasksNeedAccepting(task.assembly) ? "tick" : "markDone")}
           done={t("finished")}
           action={actions.finish}
           input={{ ...input, result: "" }}
@@ -98,9 +98,9 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
       ) : (
         <FormDialog
           {...button}
-          label={t(tasksNeedAccepting() ? "finish" : "markDone")}
+          label={t(tasksNeedAccepting(task.assembly) ? "finish" : "markDone")}
           lead={task.standard}
-          submit={t(tasksNeedAccepting() ? "finish" : "markDone")}
+          submit={t(tasksNeedAccepting(task.assembly) ? "finish" : "markDone")}
           done={t("finished")}
           action={actions.finish}
           fixed={input}

@@ -1,3 +1,4 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import {
   type DetailHit,
   detailChecks,
@@ -41,7 +42,7 @@ const eachComing =
 /** One case for the people whom `idsOf` names for any paper. */
 const peopleWho = (idsOf: (standing: Standing) => readonly string[]) => (part: MaterialPart) => {
   const ids = new Set(comingPapers(part).flatMap(({ standing }) => idsOf(standing)))
-  const names = ids.size === 0 ? [] : [...displayNames(part.plan.participants)]
+  const names = ids.size === 0 ? [] : [...displayNames(part.plan.participants, assemblyOf(part.event))]
   return hitForAll(names.filter(([id]) => ids.has(id)).map(([, name]) => name))
 }
 

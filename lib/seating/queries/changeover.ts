@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { HallGeometry } from "@/lib/core/venues/schema"
@@ -46,7 +47,7 @@ export async function changeOverFor(actor: Actor, eventId: string, meetingId: st
     title: meeting.title,
     turns: { into: earlier ? turn(earlier, own) : null, outOf: later ? turn(own, later) : null },
     geometry: hall?.geometry ?? null,
-    names: displayNames(own.participants),
+    names: displayNames(own.participants, assemblyOf(access.event)),
     clear: room?.clearAwayMinutes ?? 0,
   }
 }

@@ -1,5 +1,6 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
@@ -53,7 +54,7 @@ export async function constraintsFor(
         plan.constraints,
       ),
       infeasible: explainInfeasible(input),
-      people: peopleDto(shown, attending),
+      people: peopleDto(shown, attending, assemblyOf(access.event)),
       groups: groupsDto(await groupsOf(eventId)),
       description: hall.description,
       closed: plan.closed,

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { GroupRow, Participant } from "@/lib/core/people/schema"
@@ -17,8 +18,12 @@ function searchKey(name: string): string {
 }
 
 /** People as shown on the seating pages: names with additions where needed, no needs, no phone numbers. */
-export function peopleDto(people: readonly Participant[], attending: ReadonlySet<string>): SeatingPerson[] {
-  const names = displayNames(people)
+export function peopleDto(
+  people: readonly Participant[],
+  attending: ReadonlySet<string>,
+  assembly?: Assembly,
+): SeatingPerson[] {
+  const names = displayNames(people, assembly)
   return people.map(({ id, name, category, groupId, groupName, unit, post, duty }) => ({
     id,
     name,

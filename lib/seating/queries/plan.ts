@@ -1,5 +1,6 @@
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -120,7 +121,7 @@ async function planDto(
     description: hall.description,
     geometry: hall.geometry,
     unseatedIds: attendIds.filter((id) => !seated.has(id)),
-    people: peopleDto(shown, attending),
+    people: peopleDto(shown, attending, assemblyOf(event)),
     groups: groupsDto(await groupsOf(event.id)),
     findings: chosenFindings(checkSeating({ ...input, seats, holds, reserves, history }), await severitiesOf(event)),
     requirements: mayEdit ? requirementsDto(input, plan.constraints, shown) : null,

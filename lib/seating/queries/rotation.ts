@@ -1,5 +1,6 @@
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { listedNames } from "@/lib/core/people/rules/display-names"
@@ -95,7 +96,7 @@ export async function rotationFor(actor: Actor, eventId: string, meetingId: stri
   const rotating = situation?.plan ? rotatingSettings(situation.plan.settings) : null
   const now = situation ? seatsOf(situation, situation.plan?.seats ?? [], session) : []
   const due = situation && rotating ? rotatedSeats(situation, rotating, event) : []
-  const names = listedNames(participants)
+  const names = listedNames(participants, { assembly: assemblyOf(event) })
   const apart = new Set(
     participants.filter((person) => rotating && sitsApart(person, rotating)).map(({ personId }) => personId),
   )

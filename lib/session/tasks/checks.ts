@@ -24,7 +24,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import { midnightOf } from "@/lib/kernel/zoned"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
 import { dueOf } from "./rules/order"
-import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
+import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS, taskAssembly } from "./rules/task"
 import type { TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
@@ -198,7 +198,7 @@ const ofOwnerAndDeadline: DetailChecks<Part> = {
     ...amber,
     find: tasksThat(({ now, event }) => {
       const today = midnightOf(fromMinutes(now), event.zone)
-      return ({ task }) => isUnaccepted(task, today)
+      return ({ task }) => isUnaccepted(task, today, taskAssembly(event))
     }),
   },
 }

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { idInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
@@ -141,6 +142,7 @@ export const taskPaperInput = z.object({
 })
 
 export type TaskDto = TaskRecord & {
+  assembly: Assembly
   eventId: string
   meetingTitle: string
   ownerName: string

@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingForm } from "@/lib/workflows/small-meetings/schema"
@@ -51,10 +51,10 @@ export function MoreFields({ form, choices, errors, isNew, change }: Props) {
           <SelectField
             key={kind}
             label={t("ownerOf", { task: kinds(kind) })}
-            value={form.owners[kind] || (isNew && isCongressOffice() ? choices.userId : "")}
+            value={form.owners[kind] || (isNew && traitsOf().hasSecretariat ? choices.userId : "")}
             onChange={({ target }) => change({ owners: { ...form.owners, [kind]: target.value } })}
           >
-            {isNew && isCongressOffice() ? null : <option value="">{t(isNew ? "noTask" : "sameOwner")}</option>}
+            {isNew && traitsOf().hasSecretariat ? null : <option value="">{t(isNew ? "noTask" : "sameOwner")}</option>}
             {choices.owners.map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}

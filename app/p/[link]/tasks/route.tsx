@@ -23,12 +23,20 @@ import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { takeForm } from "../forms/take-form"
 
-function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDto; link: string; words: OwnWords }) {
+function FinishForm({
+  task: { id: taskId, proof, assembly },
+  link,
+  words,
+}: {
+  task: TaskDto
+  link: string
+  words: OwnWords
+}) {
   const t = wordsFor(words.locale, "tasks")
   const { limitMb } = TASK_FILE_LIMITS
   const photo = proof === "photo"
   const withFile = proof !== "tick"
-  if (!withFile && usualProof() === "tick")
+  if (!withFile && usualProof(assembly) === "tick")
     return (
       <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
         <Send>{t("markDone")}</Send>
@@ -79,7 +87,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}
         </p>
       ) : null}
-      {waiting > 0 && tasksNeedAccepting() ? (
+      {waiting > 0 && tasksNeedAccepting(open[0]?.assembly) ? (
         <PostForm link={link} name="accept-tasks" fields={{}}>
           <Send>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>

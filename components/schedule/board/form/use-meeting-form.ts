@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { useAction } from "@/components/ui/use-action"
 import { pickedOf, rosterOfPeople, scopesNotInWords } from "@/lib/core/meetings/rules/form-scopes"
 import { sameItem } from "@/lib/core/meetings/rules/scope-words"
@@ -24,13 +25,14 @@ export function useMeetingForm(
   const t = useTranslations("schedule")
   const [fields, setFields] = useState(() => fieldsOf(meeting, place, today.iso, plan.zone))
   // People named in the scope's text are left out. These were added one by one, or by an imported programme.
-  const [people, setPeople] = useState<Picked[]>(() => pickedOf(meeting, rosterOfPeople(plan.participants)))
-  const [brought, setBrought] = useState(() => scopesNotInWords(meeting, rosterOfPeople(plan.participants)))
+  const assembly = useAssembly()
+  const [people, setPeople] = useState<Picked[]>(() => pickedOf(meeting, rosterOfPeople(plan.participants, assembly)))
+  const [brought, setBrought] = useState(() => scopesNotInWords(meeting, rosterOfPeople(plan.participants, assembly)))
   const [arranging, setArranging] = useState(() => arrangingOf(meeting, plan.meetings))
   const creation = useAction(actions.create, { done: t("form.created"), onDone: onSaved })
   const change = useAction(actions.update, { done: t("form.saved"), onDone: onSaved })
   const refusal = creation.refusal ?? change.refusal
-  const without = scopesNotInWords(meeting, rosterOfPeople(plan.participants))
+  const without = scopesNotInWords(meeting, rosterOfPeople(plan.participants, assembly))
     .filter((item) => !brought.some((other) => sameItem(other, item)))
     .map(({ role, kind, ref }) => ({ role, kind, ref }))
 

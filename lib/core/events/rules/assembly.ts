@@ -1,3 +1,4 @@
+import { usesChineseScript } from "@/lib/kernel/locale"
 import { isCongressOffice, isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import { type EventHead, type EventSettings, type EventType, eventSettings, isSmallMeeting } from "../schema"
 
@@ -19,7 +20,7 @@ type AssemblyTraits = {
   readonly hasShortMenu: boolean
   /** Sessions are expected within working days and office hours, also during the event. */
   readonly keepsOfficeHours: boolean
-  /** A secretariat prepares it: only staff own tasks, and every plenary needs the key tasks. */
+  /** A secretariat prepares it: only staff own tasks, they accept them and report results, and every plenary needs the key tasks. */
   readonly hasSecretariat: boolean
   /** A session without assigned attendees is open to all. */
   readonly hasOpenSessions: boolean
@@ -92,9 +93,12 @@ export const isOfCongress = (event: Held): boolean => eventTraits(event).hasPres
 /** The type of a new event, unless its organiser chooses another. */
 export const usualEventType = (): EventType => (isCongressOffice() ? "congress" : "ordinary")
 
+/** Without an event, the traits are those of the organisation's usual events. */
+export const traitsOf = (assembly: Assembly = usualEventType()): AssemblyTraits => ASSEMBLIES[assembly]
+
 /** Outside a congress, a Chinese list begins with the most senior people, so its order is kept. */
 const initialNameOrder = (eventType: EventType): Partial<EventSettings> =>
-  !ASSEMBLIES[eventType].followsCongressRules && officeLocale() === "zh-CN" ? { strokeRule: "published" } : {}
+  !ASSEMBLIES[eventType].followsCongressRules && usesChineseScript(officeLocale()) ? { strokeRule: "published" } : {}
 
 export const initialSettings = (eventType: EventType = usualEventType()): EventSettings =>
   eventSettings.parse({

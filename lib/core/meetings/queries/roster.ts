@@ -1,4 +1,4 @@
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { type Assembly, assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { participantsOf } from "@/lib/core/people/queries/participants"
@@ -10,6 +10,7 @@ export type MeetingRoster = {
   groups: { name: string; shortName: string; kind?: string }[]
   participants: Participant[]
   signUps?: readonly SignUp[]
+  assembly?: Assembly
 }
 
 /** The people and groups that the words of a scope can name. Callers check permissions. */
@@ -23,7 +24,8 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
     }),
     participantsOf(eventId, tx),
   ])
-  if (!eventTraits(event).hasOpenSessions) return { groups, participants }
+  const assembly = assemblyOf(event)
+  if (!eventTraits(event).hasOpenSessions) return { groups, participants, assembly }
   const rows = await tx.participation.findMany({
     where: { eventId, standsForId: null },
     select: { id: true, keptColumns: true },
@@ -33,6 +35,7 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
   return {
     groups,
     participants,
+    assembly,
     signUps: [...signUps, ...unitSignUps(participants.filter(({ standsForId }) => !standsForId))],
   }
 }

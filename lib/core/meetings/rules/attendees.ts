@@ -1,4 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
+import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { MeetingPlan, ScopeItem } from "../schema"
 import { isPlenary, kindRules } from "../schema/kinds"
@@ -29,13 +30,8 @@ function isForAll(session: Session, all: readonly Session[]): boolean {
   const head = (session.title.split(/[:：(（]| [-–—] /)[0] ?? "").trim()
   if (!isPlenary(session) && !PLENARY_TITLE.test(head) && !MEAL_FOR_ALL.test(head)) return false
   if (FOR_A_FEW.test(MEAL_FOR_ALL.test(head) ? session.title : head.replace(/keynote speaker$/i, ""))) return false
-  return !all.some(
-    (other) =>
-      other !== session &&
-      kindRules(other.kind).seated &&
-      (other.from ?? 0) < (session.to ?? 0) &&
-      (session.from ?? 0) < (other.to ?? 0),
-  )
+  const span = ({ from, to }: Session): Interval => ({ from: from ?? 0, to: to ?? 0 })
+  return !all.some((other) => other !== session && kindRules(other.kind).seated && overlaps(span(other), span(session)))
 }
 
 /** The session with these attendees. Other roles, and people who were added singly, stay. */

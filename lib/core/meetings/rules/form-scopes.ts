@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { MeetingPlan, ScopeItem, ScopeRole } from "../schema"
 import { meetingScopes } from "./meeting-scopes"
 import type { ScopeRoster } from "./scope"
@@ -19,7 +20,9 @@ type Before = Pick<MeetingPlan, "scopes" | "scopeText" | "chairText">
 /** The groups and people that a list of participants can name, as known in the browser. */
 export const rosterOfPeople = (
   participants: readonly { id: string; name: string; groupName: string; groupShortName: string }[],
+  assembly?: Assembly,
 ): ScopeRoster => ({
+  assembly,
   groups: [...new Map(participants.map((participant) => [participant.groupName, participant.groupShortName]))]
     .filter(([name]) => name !== "")
     .map(([name, shortName]) => ({ name, shortName })),

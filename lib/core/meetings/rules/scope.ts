@@ -1,6 +1,6 @@
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { saysAway, usualOrder, withoutPost } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
 import { plainWord, sameItem, wordMeanings } from "./scope-words"
@@ -12,6 +12,7 @@ export type ScopeRoster = {
   participants: readonly { id: string; name: string; category?: string }[]
   /** Only in events that have open sessions. */
   signUps?: readonly SignUp[]
+  assembly?: Assembly
 }
 
 export type ParsedScope = {
@@ -100,7 +101,11 @@ function meaningsIn(word: string, roster: ScopeRoster): ReturnType<typeof wordMe
   if (/^[a-z]/i.test(word) && groupNamed(word, roster) !== null) return []
   const meanings = wordMeanings(word)
   // A congress has no category of speakers, and importing its schedule again must not add one.
-  if (meanings.length < 2 || !isCongressOffice() || roster.participants.some(({ category }) => category === "SPEAKER"))
+  if (
+    meanings.length < 2 ||
+    !traitsOf(roster.assembly).followsCongressRules ||
+    roster.participants.some(({ category }) => category === "SPEAKER")
+  )
     return meanings
   return meanings.filter(({ ref }) => ref !== "SPEAKER")
 }

@@ -1,5 +1,3 @@
-import { isCongressOffice } from "@/lib/kernel/office-profile"
-
 type KindRules = {
   /** Names used in files and by people, the usual one first. Compared case-insensitively. */
   readonly words: readonly [string, ...string[]]
@@ -122,14 +120,14 @@ const EVERYDAY_TITLES: readonly (readonly [RegExp, MeetingKind])[] = [
   [/(?:[早午中晚用就]餐|[午晚]宴|自助餐|茶歇)$/, "MEAL"],
 ]
 
-/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. Other offices than a congress also get meals and registration. */
-export function kindOfTitle(title: string): string {
+/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. An ordinary event also gets meals and registration. */
+export function kindOfTitle(title: string, { followsCongressRules } = { followsCongressRules: true }): string {
   const plain = (title.split(/[:：]/u)[0] ?? "")
     .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")
     .replace(/^.{1,20}(?=代表团)/, "")
   const kind = BY_WORD.get(plain.toLowerCase()) ?? "OTHER"
   if (kindRules(kind).order !== "free") return kind
-  if (isCongressOffice()) return "OTHER"
+  if (followsCongressRules) return "OTHER"
   const head = (title.split(/[:：(（]| [-–—] /u)[0] ?? "").trim()
   return EVERYDAY_TITLES.find(([pattern]) => pattern.test(head))?.[1] ?? "OTHER"
 }

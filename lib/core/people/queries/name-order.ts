@@ -1,5 +1,6 @@
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { isHan } from "@/lib/core/names/rules/han"
 import { strokesOf } from "@/lib/core/names/rules/strokes"
@@ -57,7 +58,7 @@ export async function nameOrderFor(actor: Actor, eventId: string): Promise<NameO
   const { settings } = event
   const [participants, groups] = await Promise.all([participantsOf(eventId), groupsOf(eventId)])
   const later = new Set(withoutListNumber(participants, settings).map(({ id }) => id))
-  const names = listedNames(participants)
+  const names = listedNames(participants, { assembly: assemblyOf(event) })
   const people = nameOrder(participants, settings).map((person): OrderedPerson => {
     const { id, name, category, groupId, groupName, groupShortName, listNumber } = person
     const spelling = spellingOf(person, settings)

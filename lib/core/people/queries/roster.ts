@@ -1,5 +1,6 @@
 import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -42,7 +43,7 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
   const listed = all.filter(({ id }) => shown.has(id))
   const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null
   const places = strokePlaces(listed, event.settings)
-  const names = displayNames(listed)
+  const names = displayNames(listed, assemblyOf(event))
   const coverage = printFontCoverage()
   const rows = listed.map(
     (person, index): RosterPerson =>

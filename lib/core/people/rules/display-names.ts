@@ -1,6 +1,7 @@
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { phrases, withRemark } from "@/lib/kernel/listed"
-import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
+import { officeLocale } from "@/lib/kernel/office-profile"
 
 export type Namesake = {
   id: string
@@ -12,8 +13,8 @@ export type Namesake = {
 }
 
 /** Only a congress marks sex and ethnicity, and only behind Chinese names. */
-const withUsualMarks = (person: Namesake): Namesake =>
-  isCongressOffice() && !isAlphabetic(person.name) ? person : { ...person, sex: null, ethnicity: "" }
+const withUsualMarks = (person: Namesake, assembly?: Assembly): Namesake =>
+  traitsOf(assembly).recordsEthnicity && !isAlphabetic(person.name) ? person : { ...person, sex: null, ethnicity: "" }
 
 const sexWord = (sex: Namesake["sex"]): string => (sex === "MALE" ? "男" : sex === "FEMALE" ? "女" : "")
 
@@ -45,11 +46,11 @@ function byKey<P>(people: readonly P[], key: (person: P) => string): P[][] {
 }
 
 /** The additions for people with the same name: the first way that distinguishes all of them, else a number. */
-function tell(same: readonly Namesake[], tellers: readonly Teller[]): string[] {
+function tell(same: readonly Namesake[], tellers: readonly Teller[], assembly?: Assembly): string[] {
   // （男） says nothing beside somebody whose sex is not on file.
   const isKnown = same.every(({ sex }) => sex !== null)
   const people = same
-    .map(withUsualMarks)
+    .map((person) => withUsualMarks(person, assembly))
     .map((person) => (isKnown || person.sex === "FEMALE" ? person : { ...person, sex: null }))
   for (const teller of tellers) {
     const texts = people.map(teller)
@@ -62,7 +63,8 @@ function tell(same: readonly Namesake[], tellers: readonly Teller[]): string[] {
  * Names for the screen, with an addition where several people have the same name: 王伟（城关） 王伟（东山）, 李萌
  * 李萌（女）. If nothing distinguishes them, they are numbered in list order.
  */
-export const displayNames = (people: readonly Namesake[]): Map<string, string> => namesBeside(people, () => "")
+export const displayNames = (people: readonly Namesake[], assembly?: Assembly): Map<string, string> =>
+  namesBeside(people, () => "", assembly)
 
 /**
  * The same for a list that shows more than the name (`shown`, e.g. the delegation): only people for whom that is the
@@ -71,10 +73,11 @@ export const displayNames = (people: readonly Namesake[]): Map<string, string> =
 export function namesBeside<P extends Namesake>(
   people: readonly P[],
   shown: (person: P) => string,
+  assembly?: Assembly,
 ): Map<string, string> {
   const names = new Map<string, string>()
   for (const same of byKey(people, (person) => `${person.name}/${shown(person)}`)) {
-    const annotations = same.length === 1 ? [""] : tell(same, TELLERS)
+    const annotations = same.length === 1 ? [""] : tell(same, TELLERS, assembly)
     same.forEach((person, index) => {
       names.set(person.id, bracketed(person.name, annotations[index] ?? ""))
     })
@@ -101,17 +104,23 @@ const LIST_TELLERS: readonly Teller[] = [
  * addition where several people have the same name: 王凯（山东） 王凯（河南） 陈静（女，河北）. `groupShown`: the list
  * shows the delegation, so only people of the same delegation need an addition. Participation id → text.
  */
-export function listedNames(people: readonly Namesake[], { groupShown = false } = {}): Map<string, string> {
+export function listedNames(
+  people: readonly Namesake[],
+  { groupShown = false, assembly }: { groupShown?: boolean; assembly?: Assembly } = {},
+): Map<string, string> {
   const shown = new Map<string, string>()
   const key = (person: Namesake): string => (groupShown ? `${person.name}/${person.groupShortName}` : person.name)
   for (const same of byKey(people, key)) {
     const annotations = tell(
       same,
       LIST_TELLERS.map((teller) => (person) => phrases([...marks(person), teller(person)], officeLocale())),
+      assembly,
     )
     same.forEach((person, index) => {
       const own = annotations[index] ?? ""
-      const annotation = /^\d+$/.test(own) ? phrases([...marks(withUsualMarks(person)), own], officeLocale()) : own
+      const annotation = /^\d+$/.test(own)
+        ? phrases([...marks(withUsualMarks(person, assembly)), own], officeLocale())
+        : own
       shown.set(person.id, bracketed(person.name, annotation))
     })
   }
@@ -141,11 +150,12 @@ function shortened(additions: readonly string[]): readonly string[] {
 export function shortAdditions<P extends Namesake>(
   people: readonly P[],
   shown: (person: P) => string = () => "",
+  assembly?: Assembly,
 ): Map<string, string> {
   const namesakes = byKey(people, (person) => `${person.name}/${shown(person)}`).filter(({ length }) => length > 1)
   return new Map(
     namesakes.flatMap((same) => {
-      const additions = shortened(tell(same, TELLERS))
+      const additions = shortened(tell(same, TELLERS, assembly))
       return same.map(({ id }, index): [string, string] => [id, additions[index] ?? ""])
     }),
   )

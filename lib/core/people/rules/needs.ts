@@ -46,9 +46,15 @@ export function needsFrom(remark: string): Needs {
 export const storedDiet = (text: string): string =>
   /^(?:halal|vegetarian|清真餐?|回民[灶餐]|素[食餐]|吃素)$/i.test(text) ? needsFrom(text).diet : text
 
-export const ABOUT_FOOD =
+const COMMON_ENGLISH_DIETS =
   /\b(?:allerg|intoleran|vegan|vegetarian|pescatarian|halal|kosher|gluten|dairy|lactose|co?eliac|pork|nuts?\b)/i
+
+/** A congress's remarks are not searched for these, because its kitchens count by code. */
+const OTHER_DIETS =
+  /\b(?:veggie|peanut|sesame|shellfish|seafood|anaphyla|epi-?pen|diabet|plant.based|no (?:red meat|meat|beef|fish|eggs?)\b)|清真(?!寺)|回民[灶餐]|素[食餐]|[吃全纯]素|过敏|忌[口食辣]|不能?吃(?![早午晚]?[饭餐])|不耐受|糖尿病|[低无][糖盐麸]/i
+
+export const isAboutFood = (text: string): boolean => COMMON_ENGLISH_DIETS.test(text) || OTHER_DIETS.test(text)
 
 /** The diet in a remark. An English remark about food is taken whole, so that the caterer misses no part of it. */
 export const dietInRemark = (remark: string): string =>
-  ABOUT_FOOD.test(remark) ? storedDiet(remark) : needsFrom(remark).diet
+  COMMON_ENGLISH_DIETS.test(remark) ? storedDiet(remark) : needsFrom(remark).diet

@@ -120,7 +120,7 @@ export function buildRoll(
       absence,
     ]),
   )
-  const names = displayNames(plan.people)
+  const names = displayNames(plan.people, state.assembly)
   const seated = seatsAtMeeting(plan, meetingId)
   const elsewhere = otherMeetings(plan, meeting)
   const people = new Map<string, RollPerson>()

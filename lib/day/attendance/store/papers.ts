@@ -82,7 +82,7 @@ export async function printAttendance(
     if (!frozen || !plan) return refuse({ code: "nothing_to_print" })
     const { excused, missing, out } = frozen.figures
     const later = await readLog(meeting, frozen.lastEntry)
-    const report = headCountPaper(roll, frozen, displayNames(plan.people), later.entries, words)
+    const report = headCountPaper(roll, frozen, displayNames(plan.people, roll.assembly), later.entries, words)
     return handOutReport(
       actor,
       event,

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { atRoundTable, seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
@@ -31,8 +32,9 @@ export function readAloud(
   { people, seats, companions = [] }: SeatedList & { companions?: readonly string[] },
   geometry: Pick<HallGeometry, "seats">,
   order: ReadingOrder,
+  assembly?: Assembly,
 ): ReadRow[] {
-  const names = displayNames(people)
+  const names = displayNames(people, assembly)
   const personOf = new Map(people.map((person) => [person.id, person]))
   const taken = new Map(seats.map((seat) => [seat.seatId, seat]))
   const rows = new Map<string, Seat[]>()

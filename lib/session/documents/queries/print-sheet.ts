@@ -89,7 +89,7 @@ export async function printSheet(
     onStage: seats.filter((seat) => seat.seatId.startsWith("stage/")).length,
     sections,
     assembly,
-    isAlphabetical: areMostlyLatin(plan.people),
+    isAlphabetical: areMostlyLatin(plan.people, assembly),
     isMealInRows:
       !eventTraits(access.event).followsCongressRules &&
       plan.meetings.some(({ id, kind }) => id === meeting.id && kindRules(kind).meal === "isMeal") &&

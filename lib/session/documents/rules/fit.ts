@@ -1,4 +1,4 @@
-import { isCongressOffice } from "@/lib/kernel/office-profile"
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import data from "../data/widths.json"
 
 export const POINTS_PER_MM = 72 / 25.4
@@ -26,18 +26,20 @@ export function fitSize(text: string, width: number, height: number, widthOf = 1
   return Math.max(1, Math.floor(size * 10) / 10)
 }
 
-/** One way to break a name into lines; `width` is that of the widest line in ems. */
-export type NameLines = { readonly lines: readonly string[]; readonly width: number }
+/** One way to break a name into lines; `width` is that of the widest line in ems. A chart never condenses one that `isLatin`. */
+export type NameLines = { readonly lines: readonly string[]; readonly width: number; readonly isLatin?: boolean }
 const MOST_LINES = 3
 const LONG_WORD = 4
 
-/** Whether a name is wrapped at hyphens and never condensed. A congress's office sets its few such names like its Chinese ones. */
-export const isSetAsLatin = (name: string): boolean =>
-  !isCongressOffice() && /\p{Script=Latin}/u.test(name) && !/\p{Script=Han}/u.test(name)
+/** Whether a name is wrapped at hyphens and never condensed. A congress sets its few such names like its Chinese ones. */
+export const isSetAsLatin = (name: string, assembly?: Assembly): boolean =>
+  !traitsOf(assembly).followsCongressRules && /\p{Script=Latin}/u.test(name) && !/\p{Script=Han}/u.test(name)
 
 /** The parts between which a name may be broken: after a dot, at a space, in the middle of a long word without either. */
-function partsOf(name: string): string[] {
-  const parts = name.split(isSetAsLatin(name) ? /(?<=\S[·-])(?! )| +/u : /(?<=·)| +/u).filter((part) => part !== "")
+function partsOf(name: string, assembly?: Assembly): string[] {
+  const parts = name
+    .split(isSetAsLatin(name, assembly) ? /(?<=\S[·-])(?! )| +/u : /(?<=·)| +/u)
+    .filter((part) => part !== "")
   if (parts.length > 1 || !/^\p{Script=Han}+$/u.test(name)) return parts
   const characters = [...name]
   if (characters.length <= LONG_WORD) return parts
@@ -46,8 +48,8 @@ function partsOf(name: string): string[] {
 }
 
 /** The best way to set a name in one line, in two and in three: the one with the narrowest widest line. */
-export function nameLines(name: string, face: Face = "sans"): NameLines[] {
-  const parts = partsOf(name)
+export function nameLines(name: string, face: Face = "sans", assembly?: Assembly): NameLines[] {
+  const parts = partsOf(name, assembly)
   const joined = (from: number, to: number): string =>
     parts
       .slice(from, to)
@@ -77,8 +79,8 @@ export function nameLines(name: string, face: Face = "sans"): NameLines[] {
  * The size in points, at most `usual`, in which the widest part of a name fits into a column (millimetres): the name may
  * then take several lines, but no part is broken.
  */
-export function columnSize(name: string, width: number, usual: number): number {
-  const widest = Math.max(1, ...partsOf(name).map((part) => ems(part)))
+export function columnSize(name: string, width: number, usual: number, assembly?: Assembly): number {
+  const widest = Math.max(1, ...partsOf(name, assembly).map((part) => ems(part)))
   return Math.floor(Math.min(usual, (width * POINTS_PER_MM) / widest) * 10) / 10
 }
 
@@ -97,11 +99,11 @@ export type CardFit = { lines: string[]; size: number; scale: number }
  * same height; very long ones broken at a dot or space, or printed smaller. `box`: the area for the name in
  * millimetres. Returns the size in points and the condensing factor.
  */
-export function fitCard(name: string, box: { width: number; height: number } = A4_CARD): CardFit {
+export function fitCard(name: string, box: { width: number; height: number } = A4_CARD, assembly?: Assembly): CardFit {
   const full = Math.min(box.height, box.width / 3)
-  const ways = nameLines(name, "serif").map(({ lines, width }) => {
+  const ways = nameLines(name, "serif", assembly).map(({ lines, width }) => {
     const high = Math.min(full, box.height / (lines.length + LINE_GAP * (lines.length - 1)))
-    return { lines, ...fitLine(Math.max(width, 1), box.width, high, isSetAsLatin(name) ? 1 : MIN_SCALE) }
+    return { lines, ...fitLine(Math.max(width, 1), box.width, high, isSetAsLatin(name, assembly) ? 1 : MIN_SCALE) }
   })
   const [oneLine] = ways
   const best =

@@ -1,9 +1,10 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { filingName, splitName } from "@/lib/core/names/rules/latin-names"
 import { ems, isSetAsLatin } from "./fit"
 
 /** Whether a list of these people goes by the alphabet and not by strokes. */
-export const areMostlyLatin = (people: readonly { name: string }[]): boolean =>
-  people.filter(({ name }) => isSetAsLatin(name)).length > people.length / 2
+export const areMostlyLatin = (people: readonly { name: string }[], assembly?: Assembly): boolean =>
+  people.filter(({ name }) => isSetAsLatin(name, assembly)).length > people.length / 2
 
 /** The letter under which a name stands in an index: L for Łuczak. */
 export const indexLetter = (name: string): string => filingName(name).charAt(0)

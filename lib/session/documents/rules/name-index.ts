@@ -40,13 +40,13 @@ export function indexDocument(
   if (!meeting || seats.size === 0) return null
   const people = peopleById(paper)
   const seated = [...seats.keys()].flatMap((id) => people.get(id) ?? [])
-  const isLatin = areMostlyLatin(paper.plan.people)
+  const isLatin = areMostlyLatin(paper.plan.people, paper.assembly)
   const { sorted, titleOf } = isLatin
     ? bySurname(paper, seated)
     : order === "pinyin"
       ? byPinyin(paper, seated)
       : byStrokes(paper, seated)
-  const names = namesBeside(sorted, (person) => groupWords(paper, person))
+  const names = namesBeside(sorted, (person) => groupWords(paper, person), paper.assembly)
   const layout = indexLayout(size, Math.max(...[...seats.values()].map((seat) => ems(seatWords(paper, seat)))), isLatin)
   const ways = waysOf(paper, meetingId)
   const groups: Group[] = []
@@ -108,7 +108,10 @@ type Ordered = { sorted: Participant[]; titleOf: (person: Participant) => string
 
 function bySurname(paper: Paper, people: readonly Participant[]): Ordered {
   const { sorted, titleOf } = byStrokes(paper, people)
-  return { sorted, titleOf: (person) => (isSetAsLatin(person.name) ? indexLetter(person.name) : titleOf(person)) }
+  return {
+    sorted,
+    titleOf: (person) => (isSetAsLatin(person.name, paper.assembly) ? indexLetter(person.name) : titleOf(person)),
+  }
 }
 
 function byStrokes({ plan, t }: Paper, people: readonly Participant[]): Ordered {

@@ -1,5 +1,5 @@
 import type { Say } from "next-intl"
-import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { type Assembly, usualEventType } from "@/lib/core/events/rules/assembly"
 import { displayNames, shortAdditions } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
 import type { BarredAbsence } from "@/lib/core/presence/rules/bars"
@@ -161,21 +161,37 @@ const indexed = oncePer((people: readonly Participant[]) => new Map(people.map((
 
 export const peopleById = ({ plan }: Paper): ReadonlyMap<string, Participant> => indexed(plan.people)
 
-const fullNames = oncePer(displayNames)
-const additionsInGroups = oncePer((people: readonly Participant[]) =>
-  shortAdditions(people, ({ groupShortName, groupName, category }) => groupShortName || groupName || category),
+/** Computes names once for a list of people and a kind of event. */
+function cachedNames(
+  compute: (people: readonly Participant[], assembly?: Assembly) => Map<string, string>,
+): (paper: Paper) => Map<string, string> {
+  const cacheFor = oncePer((_: readonly Participant[]) => new Map<Assembly, Map<string, string>>())
+  return ({ plan: { people }, assembly = usualEventType() }) => {
+    const names = cacheFor(people).get(assembly) ?? compute(people, assembly)
+    cacheFor(people).set(assembly, names)
+    return names
+  }
+}
+
+const fullNames = cachedNames(displayNames)
+const additionsInGroups = cachedNames((people, assembly) =>
+  shortAdditions(
+    people,
+    ({ groupShortName, groupName, category }) => groupShortName || groupName || category,
+    assembly,
+  ),
 )
-const additions = oncePer((people: readonly Participant[]) => shortAdditions(people))
+const additions = cachedNames((people, assembly) => shortAdditions(people, undefined, assembly))
 
 /** A name with an addition if the event has a namesake: 王伟（城关）. "" for somebody who is not in the plan. */
-export const toldApart = ({ plan }: Paper, id: string): string => fullNames(plan.people).get(id) ?? ""
+export const toldApart = (paper: Paper, id: string): string => fullNames(paper).get(id) ?? ""
 
 /** The addition alone, kept short; "" without a namesake. */
-export const shortAddition = ({ plan }: Paper, id: string): string => additions(plan.people).get(id) ?? ""
+export const shortAddition = (paper: Paper, id: string): string => additions(paper).get(id) ?? ""
 
 /** `groupWords`, with an addition if the delegation has a namesake: 城关（农业局）. For papers that print it beside the name. */
 export function groupToldApart(paper: Paper, person: Participant): string {
-  const addition = additionsInGroups(paper.plan.people).get(person.id)
+  const addition = additionsInGroups(paper).get(person.id)
   return addition ? paper.t("withAddition", { text: groupWords(paper, person), addition }) : groupWords(paper, person)
 }
 

@@ -84,8 +84,8 @@ export function photoDocument(paper: Paper, meetingId: string, rows: number): Ph
   const wanted = rows > 0 ? rows : people.length <= ONE_ROW ? 1 : Math.max(2, Math.ceil(people.length / PER_ROW))
   const ranked = people.map((person, index) => ({ person, rank: index + 1 }))
   const standing = photoOrder(ranked, wanted, Math.ceil(people.length / wanted), plan.event.settings).rows
-  const shown = displayNames(people)
-  const additions = shortAdditions(people)
+  const shown = displayNames(people, paper.assembly)
+  const additions = shortAdditions(people, undefined, paper.assembly)
   const broken = new Map(
     people.map((person, index): [string, Broken] => {
       const name = narrowest(spacedName(person.name))

@@ -11,7 +11,12 @@ export function readAloudDocument(paper: Paper, meetingId: string, order: Readin
   const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meeting || !seating || !hall || seating.seats.length === 0) return null
   const { t } = paper
-  const rows = readAloud({ people: paper.plan.people, ...seating }, hallGeometry(hall.description), order)
+  const rows = readAloud(
+    { people: paper.plan.people, ...seating },
+    hallGeometry(hall.description),
+    order,
+    paper.assembly,
+  )
   const subtitle = [
     timeWords(paper, meeting),
     placeWords(paper, meeting.roomId),

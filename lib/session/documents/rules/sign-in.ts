@@ -55,10 +55,14 @@ export function signInDocument(
   const expected = [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])].flatMap(
     (id) => people.get(id) ?? [],
   )
-  const widths = { ...SHEETS[turn], ...(expected.some(({ name }) => isSetAsLatin(name)) ? LATIN_COLUMNS : {}) }
+  const widths = {
+    ...SHEETS[turn],
+    ...(expected.some(({ name }) => isSetAsLatin(name, paper.assembly)) ? LATIN_COLUMNS : {}),
+  }
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
-  const ranksFirst = !ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules && !areMostlyLatin(plan.people)
+  const ranksFirst =
+    !ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules && !areMostlyLatin(plan.people, paper.assembly)
   const inOrder = (members: readonly Participant[]): Participant[] => {
     const byName = [...nameOrder(members, plan.event.settings)]
     return ranksFirst
@@ -66,7 +70,7 @@ export function signInDocument(
       : byName
   }
   const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
-    const names = namesBeside(members, unitAndPost)
+    const names = namesBeside(members, unitAndPost, paper.assembly)
     return {
       title,
       rows: inOrder(members).map((person, index) => {
@@ -77,7 +81,7 @@ export function signInDocument(
         return {
           number: index + 1,
           name,
-          nameSize: columnSize(name, widths.name - INSET, NAME_SIZE),
+          nameSize: columnSize(name, widths.name - INSET, NAME_SIZE, paper.assembly),
           duty: person.duty,
           post,
           postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,

@@ -75,7 +75,7 @@ export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook 
     const data = indexDocument(paper, meetingId, input.order)
     if (!data) return null
     const columns = [
-      column(areMostlyLatin(paper.plan.people) ? "initial" : input.order, 10),
+      column(areMostlyLatin(paper.plan.people, paper.assembly) ? "initial" : input.order, 10),
       column("name", 16),
       column("group", 20),
       column("seat", 18),

@@ -4,6 +4,7 @@ import { recordHandOut } from "@/lib/core/audit/store"
 import { deadAmong } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
@@ -39,7 +40,7 @@ export async function handOutLinks(
   if (wanted.length === 0) return refuse({ code: "nobody_left" })
   const addresses = new Map(links.value.map((link) => [link.participationId, `${baseUrl()}${link.path}`]))
   // A slip opens somebody's own page, so it must not go to a namesake.
-  const names = namesBeside(await participantsOf(eventId), ({ groupName }) => groupName)
+  const names = namesBeside(await participantsOf(eventId), ({ groupName }) => groupName, assemblyOf(access.event))
   const people = wanted.map(
     (row): Linked => ({
       ...row,

@@ -1,4 +1,4 @@
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
@@ -72,8 +72,12 @@ export function annexTables(
       [],
   )
   const withSeat = people.filter(({ id }) => seated?.seats.has(id))
-  const besideGroup = namesBeside(withSeat, ({ groupName }) => groupName)
-  const besidePost = namesBeside(people, ({ groupName, unit, post }) => [groupName, unit, post].join("\n"))
+  const besideGroup = namesBeside(withSeat, ({ groupName }) => groupName, assemblyOf(context.event))
+  const besidePost = namesBeside(
+    people,
+    ({ groupName, unit, post }) => [groupName, unit, post].join("\n"),
+    assemblyOf(context.event),
+  )
   const byGroup = isOfCongress(context.event)
   const group = byGroup ? "代表团" : "会内职务"
   const tables = {

@@ -1,7 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { type Assembly, eventTraits, usualEventType } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
@@ -13,10 +13,17 @@ import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { actorId, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
+import { taskAssembly } from "../rules/task"
 import { UNLISTED_SELF } from "../schema/choices"
 
 /** `unit` is the work group or delegation, and `post` the duty in it. */
 type StaffChoice = Candidate & { readonly unit: string; readonly post: string; readonly isSelf?: boolean }
+
+/** `taskAssembly` by the event's id. */
+export async function loadTaskAssembly(eventId: string, tx: Tx = db()): Promise<Assembly> {
+  const access = await eventFor(THE_PROGRAM, eventId, tx)
+  return access ? taskAssembly(access.event) : usualEventType()
+}
 
 /** False when anybody on the event's list may own a task. */
 export async function hasSecretariat(eventId: string, tx: Tx = db()): Promise<boolean> {

@@ -1,6 +1,7 @@
 import { mayReadOfficeDuty } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
@@ -10,7 +11,7 @@ import { mayReadTasks } from "../policy"
 import { keyTaskGaps } from "../rules/key-tasks"
 import { isCalledOff, peopleOfTask, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
-import { hasSecretariat, staffChoices } from "./staff"
+import { loadTaskAssembly, staffChoices } from "./staff"
 
 const iso = (column: string) =>
   Prisma.raw(`to_char("${column}" AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS "${column}"`)
@@ -47,7 +48,8 @@ export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaL
  * `tasks`, but in `calledOff`. Callers check permissions.
  */
 export async function taskPageData(eventId: string) {
-  const [records, rows, files] = await Promise.all([
+  const [assembly, records, rows, files] = await Promise.all([
+    loadTaskAssembly(eventId),
     taskRecords(eventId),
     db().meeting.findMany({
       where: { eventId },
@@ -65,6 +67,7 @@ export async function taskPageData(eventId: string) {
   const tasks = records.map(
     (task): TaskDto => ({
       ...task,
+      assembly,
       eventId,
       meetingTitle: meetingOf(task)?.title ?? "",
       ownerName: nameOf(task.ownerId),
@@ -75,7 +78,7 @@ export async function taskPageData(eventId: string) {
       files: filesOf.get(task.id) ?? [],
     }),
   )
-  const gaps = (await hasSecretariat(eventId)) ? keyTaskGaps(meetings, tasks) : []
+  const gaps = traitsOf(assembly).hasSecretariat ? keyTaskGaps(meetings, tasks) : []
   return {
     tasks: tasks.filter((task) => !isCalledOff(task, meetingOf(task))),
     calledOff: tasks.filter((task) => isCalledOff(task, meetingOf(task))),

@@ -23,7 +23,7 @@ export async function plannedTemplate(
       .replace(/(?<=.)\.\w{1,5}$/, "")
       .trim()
       .slice(0, 40)
-  const stored = (await taskTemplates(tx)).get(name)
+  const stored = (await taskTemplates(input.eventId, tx)).get(name)
   return planImport(tx, { list: TEMPLATE, context: null, judge: (rows) => planTemplate(rows, name, stored) }, input)
 }
 

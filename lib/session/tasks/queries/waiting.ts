@@ -8,6 +8,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "../policy"
 import { hasLapsed, tasksNeedAccepting } from "../rules/task"
 import { acceptOwnTasks } from "../store/work"
+import { loadTaskAssembly } from "./staff"
 import { STILL_TO_DO } from "./tasks"
 
 /** A task is listed from so many days before its deadline. */
@@ -48,9 +49,11 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
       return { ...common, code: "task_due", id, due: dueAt, sentence, detail, button: t("waiting.work"), eventId }
     })
   const assigned = groupedBy(
-    tasks.filter(({ status }) => status === "OPEN" && tasksNeedAccepting()),
+    tasks.filter(({ status }) => status === "OPEN"),
     ({ eventId }) => eventId,
   )
+  for (const eventId of assigned.keys())
+    if (!tasksNeedAccepting(await loadTaskAssembly(eventId))) assigned.delete(eventId)
   const toAccept = [...assigned].map(
     ([eventId, open]): WaitingItem => ({
       ...common,

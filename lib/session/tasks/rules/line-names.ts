@@ -1,4 +1,5 @@
 import { folded } from "@/lib/core/names/rules/folded"
+import { isTitle } from "@/lib/core/names/rules/latin-names"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 
 type Person = { readonly id: string; readonly name: string }
@@ -9,7 +10,6 @@ export type LinePeople = { readonly title: string; readonly ownerId: string | nu
 export type ChooseOwner = (options: readonly string[]) => string | null
 
 const WORD = /[\p{L}\p{M}\d]+(?:['’@-][\p{L}\p{M}\d]+)*/gu
-const HONORIFIC = /^(?:(?:dr|prof|professor|mrs?|ms|mx|sir|dame)\.? )+/i
 const MOST_WORDS = 6
 /** First names that are everyday words too. */
 const EVERYDAY =
@@ -22,8 +22,9 @@ const JOIN = /^\s*(?:,|,? ?and|&|with)\s*$/i
 /** Full names and first names, as whole words. */
 function mentionsIn(line: string, people: readonly Person[]): Mention[] {
   const names = people.map(({ id, name }) => {
-    const plain = splitAnnotation(name).name.replace(HONORIFIC, "")
-    return { id, full: folded(plain), first: folded(plain.split(" ")[0] ?? "") }
+    const parts = splitAnnotation(name).name.split(" ")
+    const plain = parts.slice(parts.findIndex((word) => !isTitle(word)))
+    return { id, full: folded(plain.join(" ")), first: folded(plain[0] ?? "") }
   })
   const words = [...line.matchAll(WORD)].map(({ 0: word, index }) => ({ at: index, end: index + word.length }))
   const mentions: Mention[] = []

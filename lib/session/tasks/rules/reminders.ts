@@ -5,7 +5,7 @@ import { dayOf, midnightOf } from "@/lib/kernel/zoned"
 import type { TaskRecord } from "../schema"
 import { chase, type Reminder, type ToldAt } from "./chase"
 import { isOverdue } from "./key-tasks"
-import { isUnaccepted } from "./task"
+import { isUnaccepted, taskAssembly } from "./task"
 
 export type TaskReminder = Reminder<"given" | "moved" | "calledOff" | "restored" | "dueSoon" | "unaccepted" | "overdue">
 
@@ -20,7 +20,7 @@ const PRESSING = 2 * 3_600_000
 export function remindersFor(
   task: TaskRecord & { readonly calledOff: boolean },
   toldAt: ToldAt,
-  { zone, settings }: Pick<EventHead, "zone" | "settings">,
+  { kind, zone, settings }: Pick<EventHead, "kind" | "zone" | "settings">,
   now: Date,
 ): TaskReminder[] {
   const { ownerId, leaderId, dueAt, assignedAt } = task
@@ -44,7 +44,9 @@ export function remindersFor(
     lastKnown?.[0] === current ? [] : [toOwner(knownOff ? "restored" : lastKnown ? "moved" : "given", current)]
   const soon = left >= 0 && dueAt !== null && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1)
   const lapses = [
-    ...(isUnaccepted(task, midnightOf(now, zone)) ? [toOwner("unaccepted", `unaccepted ${given}`)] : []),
+    ...(isUnaccepted(task, midnightOf(now, zone), taskAssembly({ kind, settings }))
+      ? [toOwner("unaccepted", `unaccepted ${given}`)]
+      : []),
     ...(isOverdue(task, now) ? [toOwner("overdue", `overdue ${given} ${dueAt}`)] : []),
   ]
   const notes = soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []

@@ -1,5 +1,6 @@
+import { type Assembly, assemblyOf, traitsOf, usualEventType } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
 import type { AreaLeadRow, TaskKind, TaskRecord } from "../schema"
@@ -34,18 +35,26 @@ export const KEY_TASK_AREAS = {
   OTHER: "logistics",
 } as const
 
-/** A congress office asks for a written result. Elsewhere one press finishes a task. */
-export const usualProof = (): TaskRecord["proof"] => (isCongressOffice() ? "words" : "tick")
+/** The kind of event whose rules its tasks follow. The office's own tasks follow its usual events. */
+export const taskAssembly = (event: Pick<EventHead, "kind" | "settings">): Assembly =>
+  event.kind === "office" ? usualEventType() : assemblyOf(event)
 
-/** Only in a congress office does an owner accept a task before doing it. */
-export const tasksNeedAccepting = (): boolean => isCongressOffice()
+/** A secretariat asks for a written result. Elsewhere one press finishes a task. */
+export const usualProof = (assembly?: Assembly): TaskRecord["proof"] =>
+  traitsOf(assembly).hasSecretariat ? "words" : "tick"
+
+/** Only in a secretariat does an owner accept a task before doing it. */
+export const tasksNeedAccepting = (assembly?: Assembly): boolean => traitsOf(assembly).hasSecretariat
 
 /** The message key of a status. */
-export const statusKey = (status: TaskRecord["status"]): `statuses.${TaskRecord["status"]}` | "toDo" =>
-  status === "OPEN" && !tasksNeedAccepting() ? "toDo" : `statuses.${status}`
+export const statusKey = (
+  status: TaskRecord["status"],
+  assembly?: Assembly,
+): `statuses.${TaskRecord["status"]}` | "toDo" =>
+  status === "OPEN" && !tasksNeedAccepting(assembly) ? "toDo" : `statuses.${status}`
 
 /** A task that nobody has yet. */
-export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => ({
+export const blankTask = (id: string, kind: TaskKind = "OTHER", assembly?: Assembly): TaskRecord => ({
   id,
   kind,
   area: KEY_TASK_AREAS[kind],
@@ -53,7 +62,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
   standard: "",
   meetingId: null,
   stage: "before",
-  proof: usualProof(),
+  proof: usualProof(assembly),
   ownerId: null,
   backupId: null,
   leaderId: null,
@@ -107,8 +116,8 @@ export function withAreaLead(task: TaskRecord, leads: readonly AreaLeadRow[], no
 }
 
 /** 即交即办: true when the day on which it was given has passed and the owner has not accepted it. */
-export const isUnaccepted = ({ status, ownerId, assignedAt }: TaskRecord, today: Date): boolean =>
-  tasksNeedAccepting() &&
+export const isUnaccepted = ({ status, ownerId, assignedAt }: TaskRecord, today: Date, assembly?: Assembly): boolean =>
+  tasksNeedAccepting(assembly) &&
   status === "OPEN" &&
   ownerId !== null &&
   assignedAt !== null &&

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { isMeetingKind, kindFromWords } from "@/lib/core/meetings/schema/kinds"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -115,7 +116,7 @@ const byAnswer = <T>(word: string, yes: T, no: T): T | undefined => {
 }
 
 /** An item, or the heading of the cell that cannot be read. */
-export function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_COLUMNS)[number] {
+export function itemOf(row: readonly string[], assembly?: Assembly): TemplateItem | (typeof TEMPLATE_COLUMNS)[number] {
   const [
     id = "",
     applies = "",
@@ -128,7 +129,8 @@ export function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_
     priorityWord = "",
   ] = row
   const area = areaOfWord(areaWord)
-  const proof = wordIn(PROOFS, proofWord || usualProof()) ?? byAnswer<TaskRecord["proof"]>(proofWord, "words", "tick")
+  const proof =
+    wordIn(PROOFS, proofWord || usualProof(assembly)) ?? byAnswer<TaskRecord["proof"]>(proofWord, "words", "tick")
   const priority = wordIn(PRIORITIES, priorityWord) ?? byAnswer(priorityWord, 1, 2)
   const afterIds = after.split(/[\s,，、]+/).filter(Boolean)
   if (id === "") return "编号"
@@ -158,11 +160,14 @@ export function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_
 }
 
 /** The items of a template. Rows that cannot be read, unknown predecessors and circles are named in `notes`; the rest is kept. */
-export function templateItems(rows: readonly (readonly string[])[]): { items: TemplateItem[]; notes: Sentence[] } {
+export function templateItems(
+  rows: readonly (readonly string[])[],
+  assembly?: Assembly,
+): { items: TemplateItem[]; notes: Sentence[] } {
   const notes: Sentence[] = []
   const items = new Map<string, TemplateItem>()
   for (const row of rows) {
-    const item = itemOf(row)
+    const item = itemOf(row, assembly)
     if (typeof item !== "string" && !items.has(item.id)) items.set(item.id, item)
     else
       notes.push({

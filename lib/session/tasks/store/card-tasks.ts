@@ -2,6 +2,7 @@ import { z } from "zod"
 import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing } from "@/lib/core/contracts/change"
 import { successorOf } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -111,7 +112,7 @@ async function raise(
   idOf = (id: string): string => id,
 ): Promise<Outcome<string[]>> {
   const put = tasks.map(({ meetingId, title, owner, dueAt }) => ({
-    ...blankTask(newId()),
+    ...blankTask(newId(), "OTHER", assemblyOf(event)),
     meetingId,
     area: "cards" as const,
     title: textIn(title, officeLocale()),

@@ -27,7 +27,7 @@ export async function printTasks(
   if (!found) return refuse({ code: "no_such_event" })
   const { event, tasks, staff } = found
   if (paper === "template") {
-    const template = (await taskTemplates()).get(of)
+    const template = (await taskTemplates(eventId)).get(of)
     if (!template) return refuse({ code: "nothing_to_print" })
     const records = template.rows.map((cells, at) => ({ cells, keptColumns: template.keptColumns[at] ?? [] }))
     const kept = mayCreateEvent(actor) ? keptForExport(records) : []

@@ -12,7 +12,7 @@ import { daysLater } from "@/lib/kernel/zoned"
 import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
 import { missingKeyTasks } from "../rules/key-tasks"
-import { blankTask, changedTask, withAreaLead, workersOf, worksOn } from "../rules/task"
+import { blankTask, changedTask, taskAssembly, withAreaLead, workersOf, worksOn } from "../rules/task"
 import {
   type AssignOwnerInput,
   type areaLeadsInput,
@@ -44,7 +44,10 @@ async function counted({ tx, event }: OpenTasks, task: TaskRecord): Promise<Task
 /** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */
 export const createTask = (actor: Actor, { eventId, dueWords = "", ...fields }: CreateTaskInput) =>
   planTasks(actor, eventId, "task.create", async (open) => {
-    const task = await counted(open, changedTask(blankTask(newId(), fields.kind), fields, open.now))
+    const task = await counted(
+      open,
+      changedTask(blankTask(newId(), fields.kind, taskAssembly(open.event)), fields, open.now),
+    )
     const typed = { words: dueWords, at: open.now.toISOString() }
     return tasksAmong(open, task.afterIds) ? accept({ put: [task], typed, told: { id: task.id } }) : NO_SUCH_TASK
   })
@@ -156,7 +159,7 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
     const put = missingKeyTasks(meetings, tasks, calendar).map(({ meetingId, kind, dueAt, leadMinutes }) =>
       withAreaLead(
         {
-          ...blankTask(newId(), kind),
+          ...blankTask(newId(), kind, taskAssembly(event)),
           meetingId,
           title: titles[kind] ?? kind,
           dueAt: dueAt?.toISOString() ?? null,

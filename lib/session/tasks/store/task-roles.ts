@@ -3,6 +3,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Absence, Change } from "@/lib/core/contracts/change"
 import { passingRoles, type Role, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { accept } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
@@ -35,7 +36,7 @@ export async function taskRolesOf(absence: Absence, { event, before }: Change, t
     const name = (post: Post | "helper") =>
       say((t) => {
         const title = [meeting?.title, task.title].filter(Boolean).join(" · ")
-        return t("onChange.ofTask", { title, post: t(`onChange.posts.${post}`) })
+        return t("onChange.ofTask", { title, post: t(`onChange.posts.${post}`, { assembly: assemblyOf(event) }) })
       })
     const lead = leads.find(({ area }) => area === task.area)
     const near = [...(lead ? [lead.ownerId, lead.backupId] : []), ...task.helperIds]
@@ -79,7 +80,12 @@ export const areaRoles = passingRoles({
   held: async (absence, { event }, tx) =>
     (await areaLeadsOf(event.id, tx)).flatMap((lead) => {
       const name = (post: Post) =>
-        say((t) => t("onChange.ofArea", { area: t(`areas.${lead.area}`), post: t(`onChange.posts.${post}`) }))
+        say((t) =>
+          t("onChange.ofArea", {
+            area: t(`areas.${lead.area}`),
+            post: t(`onChange.posts.${post}`, { assembly: assemblyOf(event) }),
+          }),
+        )
       return postsHeld(absence, { ...lead, id: lead.area }, { when: null, name })
     }),
   async pass({ tx, actor, event: { id: eventId, title } }, passing) {

@@ -16,7 +16,7 @@ import { areaLeadsOf } from "../queries/tasks"
 import { plannedTemplate, type TemplateFile } from "../queries/template-import"
 import { taskTemplates } from "../queries/templates"
 import { tasksOfTemplate } from "../rules/apply-template"
-import { withAreaLead } from "../rules/task"
+import { taskAssembly, withAreaLead } from "../rules/task"
 import { templateItems } from "../rules/template-table"
 import type { applyTemplateInput, removeTemplateInput } from "../schema"
 import { rowSteps } from "./template-steps"
@@ -25,14 +25,14 @@ import { planTasks } from "./write"
 /** Adds what a template has and the event lacks, for the people of each area. `notes`: what could not be done as written. Refuses no_such_template. */
 export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.output<typeof applyTemplateInput>) =>
   planTasks<{ notes: Sentence[] }>(actor, eventId, "task.template", async ({ tx, event, tasks: existing, now }) => {
-    const template = (await taskTemplates(tx)).get(name)
+    const template = (await taskTemplates(eventId, tx)).get(name)
     if (!template) return refuse({ code: "no_such_template" })
     const meetings = await meetingPlansOf(eventId, tx)
     const only = meetings.find(({ id }) => id === meetingId) ?? null
     if (meetingId && !only) return refuse({ code: "no_such_meeting" })
     const { ownDays, kindNames } = await officeSettingsOf(tx)
     const leads = await areaLeadsOf(eventId, tx)
-    const { items, notes } = templateItems(template.rows)
+    const { items, notes } = templateItems(template.rows, taskAssembly(event))
     const made = tasksOfTemplate(items, { event, ownDays, kindNames, meetings, only, existing, now, makeId: newId })
     return accept({
       put: made.tasks.map((task) => withAreaLead(task, leads, now)),

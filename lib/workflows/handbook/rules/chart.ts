@@ -28,7 +28,7 @@ export function chartRows(
   const { looks, lookOf } = looksFor(paper, [...taken.values()])
   const people = peopleById(paper)
   // Names run down their seats, which letters cannot.
-  if ([...taken.values()].some((id) => isSetAsLatin(people.get(id)?.name ?? ""))) return null
+  if ([...taken.values()].some((id) => isSetAsLatin(people.get(id)?.name ?? "", paper.assembly))) return null
   const isTaken = ({ id }: { id: string }): boolean => taken.has(id)
   return [...groupedBy(seats, ({ area }) => area).values()].flatMap((section) => {
     const rows = [...groupedBy(section, ({ rowIndex }) => rowIndex).values()]

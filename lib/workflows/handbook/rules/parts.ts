@@ -125,7 +125,7 @@ const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTa
     ([title, own]) => ({
       title,
       columns: [
-        [paper.t("column.name"), areMostlyLatin(own) ? 14 : 7],
+        [paper.t("column.name"), areMostlyLatin(own, paper.assembly) ? 14 : 7],
         [own[0]?.category === "STAFF" ? t("teamDuty") : paper.t("column.duty", assemblyOn(paper)), 5],
         [paper.t("column.post"), 20],
       ],

@@ -62,7 +62,7 @@ export function seatTables(
   people: readonly Participant[],
 ): HandbookTable[] {
   const lastFull = new Map<string, Shown>()
-  const abreast = areMostlyLatin(people) ? 1 : 2
+  const abreast = areMostlyLatin(people, paper.assembly) ? 1 : 2
   const shown: Shown[] = []
   const opening = plenaries.filter((meeting) => !isPreparatory(meeting)).slice(0, 1)
   return [...new Set([...opening, ...plenaries])].flatMap((meeting): HandbookTable[] => {

@@ -1,6 +1,6 @@
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import type { UserActor } from "@/lib/kernel/actor"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import type { Tx } from "@/lib/platform/db"
 import { AS_NEW, type MeetingForm } from "../schema"
 import type { NameQuestion } from "../schema/people"
@@ -37,7 +37,7 @@ export async function ownerQuestions(
   { owners, answers }: Pick<MeetingForm, "owners" | "answers">,
   listed: readonly string[],
 ): Promise<NameQuestion[]> {
-  const ownerIds = Object.values(owners).flatMap((id) => id || (isCongressOffice() ? actor.id : []))
+  const ownerIds = Object.values(owners).flatMap((id) => id || (traitsOf().hasSecretariat ? actor.id : []))
   const questions: NameQuestion[] = []
   for (const user of await possibleOwners(actor, tx)) {
     if (user.personId || !ownerIds.includes(user.id)) continue

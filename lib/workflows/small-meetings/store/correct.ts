@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { restrictEventIn } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
@@ -70,6 +71,7 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
     const seen = { ...before, revision: input.revision }
     const written = await writeMeeting(tx, actor, {
       eventId,
+      assembly: assemblyOf(event),
       zone: event.zone,
       form: input,
       people: people.value,

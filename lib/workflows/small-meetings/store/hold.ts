@@ -3,7 +3,7 @@ import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { withBodyRules } from "@/lib/core/directory/rules/event-settings"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
-import { initialSettings } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, initialSettings } from "@/lib/core/events/rules/assembly"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
@@ -156,6 +156,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     const kind = (body && KIND_OF_BODY[body.kind]) ?? "OTHER"
     const written = await writeMeeting(tx, actor, {
       eventId,
+      assembly: assemblyOf({ kind: "meeting", settings }),
       zone,
       form,
       people: people.value,

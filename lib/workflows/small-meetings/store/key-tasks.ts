@@ -1,5 +1,5 @@
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { worksFor } from "@/lib/core/events/rules/lead-time"
 import { admit } from "@/lib/core/events/store/admit"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -85,7 +85,14 @@ export async function writeKeyTasks(
     const due = toMinutes(inOfficeHours(latest, event.zone, works))
     const leadMinutes = due > toMinutes(now) ? from - due : 0
     const dueAt = fromMinutes(from - leadMinutes).toISOString()
-    const fresh = { ...blankTask(newId(), kind), meetingId, title: t(`kinds.${kind}`), priority: 1, leadMinutes, dueAt }
+    const fresh = {
+      ...blankTask(newId(), kind, assemblyOf(event)),
+      meetingId,
+      title: t(`kinds.${kind}`),
+      priority: 1,
+      leadMinutes,
+      dueAt,
+    }
     const task = changedTask(known ?? fresh, { ownerId: place.value }, now)
     put.push(
       userId === actor.id && task.status === "OPEN"

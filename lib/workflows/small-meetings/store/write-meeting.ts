@@ -1,3 +1,4 @@
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import { createMeetingInput } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
@@ -9,7 +10,7 @@ import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
-import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayDecide } from "@/lib/schedule/bookings/policy"
@@ -28,6 +29,7 @@ import { writePeople } from "./write-people"
 export type MeetingToWrite = {
   eventId: string
   zone: string
+  assembly: Assembly
   form: MeetingForm
   people: readonly Invitee[]
   kind: string
@@ -67,10 +69,10 @@ async function checkedSlot(
 /** The fields of the meeting. Its scope is whole categories, so that whoever joins the list later is expected too. */
 async function meetingFields(
   tx: Tx,
-  { eventId, form, people, kind, before, booking }: MeetingToWrite,
+  { eventId, assembly, form, people, kind, before, booking }: MeetingToWrite,
   ids: Map<string, string>,
 ) {
-  const chair = chairAmong(people, form.chair)
+  const chair = chairAmong(people, form.chair, assembly)
   const chairId = chair && ids.get(chair.key)
   const scopeText = { "zh-CN": "全体与会人员", en: "Everyone" }[officeLocale()]
   const isNamedOnce =
@@ -165,7 +167,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   const headcount = await tx.participation.count({ where: { eventId } })
   const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })
   if (!tasks.ok) return tasks
-  if (isCongressOffice() || headcount === (await tx.participation.count({ where: { eventId } })))
+  if (traitsOf(wanted.assembly).hasSecretariat || headcount === (await tx.participation.count({ where: { eventId } })))
     return accept(meetingId)
   // A task's owner has joined the list, and "Everyone" includes them.
   const reseated = await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id })

@@ -3,6 +3,7 @@ import { bodiesOf, bodyOfEvent } from "@/lib/core/directory/queries/bodies"
 import { mayEditArea, mayReadFindings, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { CheckerChoice } from "@/lib/core/events/schema/checker"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
@@ -141,7 +142,7 @@ export async function rankListFor(
   if (!access || !mayReadFindings(actor)) return null
   const { snapshot, findings } = await findingStream(access.event)
   const { participants } = snapshot.plan
-  const names = displayNames(participants)
+  const names = displayNames(participants, assemblyOf(access.event))
   const lineOf = ({ id, name, groupName, presidiumDuty, unit, post, rank }: Participant): RankLine => ({
     id,
     name: names.get(id) ?? name,

@@ -1,4 +1,5 @@
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import { folded } from "@/lib/core/names/rules/folded"
 import { groupedBy } from "@/lib/kernel/grouped"
 
 type Attendee = { id: string; post: string; unit: string; remark: string; kept: KeptColumns }
@@ -46,20 +47,14 @@ export function proposeTopTable(people: readonly Attendee[]): string[] {
   return chosen.sort((a, b) => order(a) - order(b)).map(({ id }) => id)
 }
 
-const spelling = (name: string): string =>
-  name
-    .normalize("NFKD")
-    .replace(/[^\p{L}\d]/gu, "")
-    .toLowerCase()
-
 /** The people whom a text names, in its order. `unclear`: names that fit nobody, or several people. */
 export function peopleInOrder(
   text: string,
   people: readonly { id: string; name: string }[],
 ): { ids: string[]; unclear: string[] } {
-  const byName = groupedBy(people, ({ name }) => spelling(name))
+  const byName = groupedBy(people, ({ name }) => folded(name))
   const idOf = (name: string): string | undefined => {
-    const [person, namesake] = byName.get(spelling(name)) ?? []
+    const [person, namesake] = byName.get(folded(name)) ?? []
     return namesake ? undefined : person?.id
   }
   const names = [/[\n;；]/u, /[,，、\t]/u, /(?<=\p{sc=Han})\s+/u]

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { parseScope } from "@/lib/core/meetings/rules/scope"
 import { kindOfTitle } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
@@ -9,7 +10,7 @@ import { recogniseTables } from "@/lib/workflows/start/rules/recognise"
 import { meeting, person, planOf, room } from "@/tests/rules/schedule/conflicts/plans"
 import { judgedSchedule } from "@/tests/support/imports/lists/schedule"
 import { readSheets, sheetOf } from "@/tests/support/imports/read"
-import { CHINESE_COMPANY, LONDON, NEW_YORK, pretendProfile } from "@/tests/support/office-profile"
+import { LONDON, NEW_YORK, pretendProfile } from "@/tests/support/office-profile"
 
 const participants = ["Inés D'Arcy", "Jan de Wit", "Ann Lee"].map((name) => ({ id: name, name }))
 const roster = { groups: [{ name: "Media", shortName: "" }], participants }
@@ -88,10 +89,9 @@ test.each([
   ["Dinner committee", "OTHER"],
   ["The future of coffee", "OTHER"],
   ["Workshop: Registration", "OTHER"],
-])("%s is of the kind %s, except in a congress's office", (title, kind) => {
+])("%s is of the kind %s, except at a congress", (title, kind) => {
   expect(kindOfTitle(title)).toBe("OTHER")
-  pretendProfile(CHINESE_COMPANY)
-  expect(kindOfTitle(title)).toBe(kind)
+  expect(kindOfTitle(title, traitsOf("ordinary"))).toBe(kind)
 })
 
 test.each([

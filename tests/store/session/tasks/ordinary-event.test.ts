@@ -6,6 +6,7 @@ import { parseScope } from "@/lib/core/meetings/rules/scope"
 import { db } from "@/lib/platform/db"
 import { cateringPlan } from "@/lib/session/documents/queries/catering"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
+import { ORDINARY_TEMPLATES } from "@/lib/session/tasks/data/ordinary-templates"
 import { ownerChoices } from "@/lib/session/tasks/queries/staff"
 import { hasTasks, myTasks } from "@/lib/session/tasks/queries/tasks"
 import { taskTemplates } from "@/lib/session/tasks/queries/templates"
@@ -49,12 +50,13 @@ test("a guest of an unpublished event is mailed about a task and finishes it wit
   expect(await remindOfTasks(now)).toBe(1)
   const guest = { kind: "delegate", eventId, participationId: ownerId, name: person.name } as const
   accepted(await finishTask(guest, { eventId, taskId, result: "" }, now))
-  expect([...(await taskTemplates()).keys()]).toEqual(["Conference", "Board or working meeting"])
+  expect([...(await taskTemplates(eventId)).keys()]).toEqual(["Conference", "Board or working meeting"])
 })
 
 test("an unlisted organiser owns tasks without attending, and a late guest is catered for", async () => {
   const { eventId, organiser } = await smallSession("alone")
   await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
+  expect([...(await taskTemplates(eventId)).keys()]).toEqual(Object.keys(ORDINARY_TEMPLATES["zh-CN"]))
   const before = accepted(await planToPrint(organiser, eventId, "draft"))
   const staff = await ownerChoices({ ...organiser, name: "Kate Ryan" }, before.access, [])
   const context = {

@@ -1,4 +1,4 @@
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 
@@ -18,7 +18,7 @@ export function choicesOf(
   { event, meetings, participants, materials }: MaterialPageData,
   noGroup: string,
 ): MaterialChoices {
-  const names = displayNames(participants)
+  const names = displayNames(participants, assemblyOf(event))
   const isOffered = (id: string): boolean => materials.some(({ meetingId }) => meetingId === id)
   return {
     eventId: event.id,

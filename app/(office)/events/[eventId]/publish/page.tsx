@@ -14,6 +14,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { publishesDirectly } from "@/lib/core/events/schema"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { textIn } from "@/lib/kernel/worded"
@@ -156,7 +157,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
         {published ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
         {publishesDirectly(event) ? null : <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />}
         {isDirect && pageData.history.length === 0 ? null : (
-          <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
+          <VersionHistory eventId={eventId} zone={zone} assembly={assemblyOf(event)} history={pageData.history} />
         )}
       </div>
     </>

@@ -1,3 +1,4 @@
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
@@ -199,7 +200,12 @@ export function readScheduleRow(
     parentText: text("parent"),
     title,
     kind: kindFromWords(
-      text("kind") || (delegations.length > 0 ? "DELEGATION" : context.kindByTitle ? kindOfTitle(title) : "OTHER"),
+      text("kind") ||
+        (delegations.length > 0
+          ? "DELEGATION"
+          : context.kindByTitle
+            ? kindOfTitle(title, traitsOf(context.roster.assembly))
+            : "OTHER"),
       context.kindNames,
     ),
     from: null,

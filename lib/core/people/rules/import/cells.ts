@@ -1,8 +1,8 @@
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { POST, usualOrder } from "@/lib/core/names/rules/behind"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { compatibilityIdeographs, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { enumerated, phrases } from "@/lib/kernel/listed"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { type Cell, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
@@ -132,8 +132,9 @@ export function readNeed(text: string, complain: Complain): string {
  * A diet as written. A congress's kitchens count by code, so there a Chinese answer that names one (清真┋不吃辣) gives that code,
  * and the rest is reported.
  */
-export function readDiet(text: string, complain: Complain): string {
-  if (!isCongressOffice() || !/\p{Script=Han}/u.test(text)) return storedDiet(readNeed(text, complain))
+export function readDiet(text: string, complain: Complain, assembly?: Assembly): string {
+  if (!traitsOf(assembly).followsCongressRules || !/\p{Script=Han}/u.test(text))
+    return storedDiet(readNeed(text, complain))
   const parts = text.split(/[┋|,，、;；/\s]+/).filter((part) => part !== "" && !NO_DIET.test(part))
   const { diet } = needsFrom(text)
   const others = enumerated(parts.filter((part) => needsFrom(part).diet === ""))

@@ -146,14 +146,14 @@ export const PEOPLE_COLUMNS = {
   diet: {
     headings:
       "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",
-    kind: needsColumn(readBy("any text", readDiet)),
+    kind: needsColumn(readDiet),
     several: true,
   },
   accessNeeds: {
     headings:
       "无障碍需求|Access needs|Access requirements|Accessibility|Accessibility needs|Accessibility requirements|Mobility needs|Special assistance|Reasonable adjustments",
     fallback: "Access|Mobility|Special needs",
-    kind: needsColumn(readBy("any text", readNeed)),
+    kind: needsColumn(readNeed),
     several: true,
   },
   wheelchair: { headings: "轮椅|是否需要轮椅|Wheelchair", kind: tick("needed") },

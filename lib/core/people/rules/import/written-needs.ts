@@ -1,9 +1,11 @@
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import { clauses } from "@/lib/kernel/listed"
-import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { FIELDS } from "../../schema/fields"
-import { ABOUT_FOOD, needsFrom, storedDiet } from "../needs"
-import { readNeed } from "./cells"
+import { isAboutFood, needsFrom, storedDiet } from "../needs"
+import { type readDiet, readNeed } from "./cells"
+import { type PeopleContext, readBy } from "./kinds"
 
 /** Columns that may name food or disability as a subject. */
 const OTHER_SUBJECT =
@@ -23,8 +25,6 @@ export const ACCESS_HEADING: RegExp = needsHeading(
 const ANY_NEED_HEADING =
   /\b(?:special|additional|other|medical) (?:needs?|requirements?)|特[殊别](?:需[求要]|要求|照顾)/i
 const FOLLOW_UP = /^if (?:yes|so|other)|please (?:specify|describe|give)|^details|请(?:注明|说明)|^具体/i
-const FOOD =
-  /\b(?:veggie|peanut|sesame|shellfish|seafood|anaphyla|epi-?pen|diabet|plant.based|no (?:red meat|meat|beef|fish|eggs?)\b)|清真(?!寺)|回民[灶餐]|素[食餐]|[吃全纯]素|过敏|忌[口食辣]|不能?吃(?![早午晚]?[饭餐])|不耐受|糖尿病|[低无][糖盐麸]/i
 const ACCESS =
   /\b(?:hearing (?:loop|aid)|hard of hearing|deaf|sign language|(?:guide|assistance) dog|large print)|无障碍|手语|[听视]障|拐杖/i
 
@@ -44,11 +44,13 @@ export function joinNeeds(first: string, second: string): string {
 }
 
 /** A column of needs. A bare "Yes" means nothing without its question, so it is kept with the heading. */
-export const needsColumn = (kind: Kind<string>): Kind<string> => ({
-  ...kind,
+export const needsColumn = (read: typeof readDiet): Kind<string, PeopleContext> => ({
+  holds: "any text",
   join: joinNeeds,
   read(at) {
-    if (isCongressOffice()) return kind.read(at)
+    const { assembly } = at.context
+    const kind = readBy("any text", (text, complain) => read(text, complain, assembly))
+    if (traitsOf(assembly).followsCongressRules) return kind.read(at)
     if (/^(?:n|false|不需要|不是|无需)$/i.test(at.text)) return ""
     const isYes = /^(?:yes|y|x|true|[✓✔√是有]|需要)$/i.test(at.text)
     return kind.read(isYes ? { ...at, text: `${at.heading.slice(0, 80)} ${at.text}` } : at)
@@ -70,7 +72,7 @@ export function needsWrittenIn(cells: readonly { heading: string; text: string; 
     const continued = FOLLOW_UP.test(heading) ? follows : null
     for (const part of text.length > FIELDS.diet.limit ? text.split(/[.。\n]/) : [text]) {
       const need = readNeed(part.replace(/\s+/g, " ").trim(), () => {})
-      const isFood = continued === "diet" || ABOUT_FOOD.test(need) || FOOD.test(need)
+      const isFood = continued === "diet" || isAboutFood(need)
       if (isFood) found.diet = joinNeeds(found.diet, storedDiet(need))
       if (isAboutAccess(need) || (!isFood && (continued === "accessNeeds" || ANY_NEED_HEADING.test(heading))))
         found.accessNeeds = joinNeeds(found.accessNeeds, need)

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { spacedName } from "@/lib/core/names/rules/normalise"
 import { usesLetterPaper } from "@/lib/kernel/paper-size"
 import type { DocumentInput } from "../../schema"
@@ -34,11 +35,15 @@ export const GROUNDS: Record<DocumentInput["ground"], NameCardsDocument["ground"
 
 const MARGIN = 14
 
-export function nameCard(fact: Omit<CardFact, "id" | "seatId">, sheet: Pick<CardSheet, "width" | "height">): NameCard {
+export function nameCard(
+  fact: Omit<CardFact, "id" | "seatId">,
+  sheet: Pick<CardSheet, "width" | "height">,
+  assembly?: Assembly,
+): NameCard {
   const width = sheet.width - 2 * MARGIN
   // The name takes two fifths of the height, a little less with a post below it.
   const height = sheet.height * (fact.post === "" ? 0.404 : 0.36)
-  const name = fitCard(spacedName(fact.name), { width, height })
+  const name = fitCard(spacedName(fact.name), { width, height }, assembly)
   return { ...name, ...postOf(fact.post, width, sheet.height * 0.085), edge: `${fact.seat} · ${fact.group}` }
 }
 
@@ -104,7 +109,10 @@ export function nameCardsDocument(
     head: headOf(paper, t("title.nameCards", { meeting: meeting.title, ...assemblyOn(paper) }), ""),
     sheet,
     ground: GROUNDS[input.ground],
-    cards: [...facts.map((fact) => nameCard(fact, sheet)), ...Array.from({ length: input.spares }, blank)],
+    cards: [
+      ...facts.map((fact) => nameCard(fact, sheet, paper.assembly)),
+      ...Array.from({ length: input.spares }, blank),
+    ],
     hint: t(`cards.hint.${input.cards}`),
   }
 }

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../fit"
 import { shorterForms } from "../latin-names"
 
@@ -14,24 +15,22 @@ const THREE = nameLines("三个字")
 const EIGHT = nameLines("四字一行·四字一行")
 
 /** Names in Latin letters are at most as large as one of this common length, so that a chart looks even. */
-const COMMON_LATIN: NameLines = { lines: ["Margaret", "Thompson"], width: 5 }
+const COMMON_LATIN: NameLines = { lines: ["Margaret", "Thompson"], width: 5, isLatin: true }
 /** Points. Below this, a name in Latin letters is shortened. */
 const LEGIBLE = 7.5
 
-const isLatinWay = (way: NameLines | undefined): boolean => isSetAsLatin(way?.lines.join(" ") ?? "")
-
 /** The ways to set each form of a name, the fullest form first. */
-function waysByForm(name: string): NameLines[][] {
-  if (!isSetAsLatin(name)) return [nameLines(name)]
+function waysByForm(name: string, assembly?: Assembly): NameLines[][] {
+  if (!isSetAsLatin(name, assembly)) return [nameLines(name, "sans", assembly)]
   return shorterForms(name).map((form) => {
-    if (!form.includes("\n")) return nameLines(form)
+    if (!form.includes("\n")) return nameLines(form, "sans", assembly).map((way) => ({ ...way, isLatin: true }))
     const lines = form.split(/(?<=-)\n?(?!\n)/u)
-    return [{ lines, width: Math.max(...lines.map((line) => ems(line))) }]
+    return [{ lines, width: Math.max(...lines.map((line) => ems(line))), isLatin: true }]
   })
 }
 
 const sizeOf = (way: NameLines, area: NameArea): number =>
-  Math.min(area.width / (way.width * (isLatinWay(way) ? 1 : NARROWEST)), area.height / (way.lines.length * LINE)) *
+  Math.min(area.width / (way.width * (way.isLatin ? 1 : NARROWEST)), area.height / (way.lines.length * LINE)) *
   POINTS_PER_MM
 const largest = (ways: readonly NameLines[], area: NameArea): number =>
   ways.reduce((size, way) => Math.max(size, sizeOf(way, area)), 0)
@@ -46,10 +45,10 @@ export type NameSizes = {
 }
 
 /** The names of one chart, each with the ways to break it into lines. Names as wide as each other are kept once. */
-export function nameSet(names: Iterable<string>): readonly (readonly NameLines[])[] {
+export function nameSet(names: Iterable<string>, assembly?: Assembly): readonly (readonly NameLines[])[] {
   const shapes = new Map<string, NameLines[]>()
   for (const name of new Set(names)) {
-    const ways = waysByForm(name).flat()
+    const ways = waysByForm(name, assembly).flat()
     const key = ways.map(({ width }) => width.toFixed(2)).join(" ") + isUsual(ways)
     if (!shapes.has(key)) shapes.set(key, ways)
   }
@@ -63,7 +62,7 @@ export function nameSet(names: Iterable<string>): readonly (readonly NameLines[]
 export function nameSizes(set: readonly (readonly NameLines[])[], areas: readonly NameArea[]): NameSizes {
   const inAll = (ways: readonly NameLines[]): number => Math.min(...areas.map((area) => largest(ways, area)))
   const needed = set.filter(isUsual).reduce((size, ways) => Math.min(size, inAll(ways)), inAll(THREE))
-  const isAllLatin = set.length > 0 && set.every(([whole]) => isLatinWay(whole))
+  const isAllLatin = set.length > 0 && set.every(([whole]) => whole?.isLatin)
   const usual = isAllLatin ? inAll([COMMON_LATIN]) : Math.min(inAll(THREE), Math.max(needed, inAll(EIGHT)))
   return { usual, least: set.reduce((size, ways) => Math.min(size, inAll(ways)), usual) }
 }
@@ -76,8 +75,9 @@ export function setName(
   name: string,
   area: NameArea,
   usual: number,
+  assembly?: Assembly,
 ): { name: string; plain: boolean; size: number; narrow: number } {
-  const forms = waysByForm(name)
+  const forms = waysByForm(name, assembly)
   const wanted = Math.min(usual, LEGIBLE, largest(forms.flat(), area))
   const ways = forms.find((form) => largest(form, area) >= wanted) ?? []
   const size = Math.min(usual, largest(ways, area))

@@ -34,7 +34,10 @@ export const seatSizes = ({ geometry, atTable }: DrawnHall, scale: ChartScale): 
 /** The names on a chart, as printed. */
 export function namesOn(paper: Paper, { taken }: Pick<DrawnHall, "taken">): readonly (readonly NameLines[])[] {
   const people = peopleById(paper)
-  return nameSet([...taken.values()].map((id) => spacedName(people.get(id)?.name ?? "")))
+  return nameSet(
+    [...taken.values()].map((id) => spacedName(people.get(id)?.name ?? "")),
+    paper.assembly,
+  )
 }
 
 /** The texts of the legend, needed to compute its height. */
@@ -126,7 +129,7 @@ function chartSeats(
       w,
       h,
       label: seat.label,
-      ...(person === "" ? NOBODY : setName(person, room, usual)),
+      ...(person === "" ? NOBODY : setName(person, room, usual, paper.assembly)),
       look: id === undefined ? -1 : (lookOf.get(id) ?? -1),
       turn: round(seatTurn(seat)),
       blocked: seat.blocked,

@@ -13,11 +13,10 @@ import { offersFor } from "@/lib/core/directory/queries/offers"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { categoryLabel, possibleCategories } from "@/lib/core/people/rules/categories"
-import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { bodyFromEventAction, eventBodyAction } from "./actions"
@@ -65,7 +64,11 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
         shares={await officeShares()}
         body={{
           name: "",
-          kind: !isCongressOffice() ? "list" : settings.attendance.body === "congress" ? "congress" : "standing",
+          kind: !eventTraits(access.event).followsCongressRules
+            ? "list"
+            : settings.attendance.body === "congress"
+              ? "congress"
+              : "standing",
           term: settings.term,
         }}
         keepers={keepers}

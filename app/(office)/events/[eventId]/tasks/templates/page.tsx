@@ -23,7 +23,11 @@ export default async function TemplatesPage({ params }: { params: Promise<{ even
   const { eventId } = await params
   const found = await tasksFor(actor, eventId)
   if (!found || !mayPlanTasks(actor, found.membership)) notFound()
-  const [t, leads, templates] = await Promise.all([getTranslations("tasks"), areaLeadsOf(eventId), taskTemplates()])
+  const [t, leads, templates] = await Promise.all([
+    getTranslations("tasks"),
+    areaLeadsOf(eventId),
+    taskTemplates(eventId),
+  ])
   return (
     <>
       <PageHead

@@ -21,7 +21,7 @@ export default async function TemplateImportPage({ params }: { params: Promise<{
   const access = await eventFor(actor, eventId)
   if (!access || !mayCreateEvent(actor) || !mayRunEvent(actor, access.membership)) notFound()
   const t = await getTranslations("tasks.template")
-  const tasks = [...(await taskTemplates())]
+  const tasks = [...(await taskTemplates(eventId))]
     .filter(([, { own }]) => own)
     .flatMap(([name, { rows, keptColumns }]) =>
       rows.map(([id, , , title, , due], at) => ({
