@@ -34,6 +34,7 @@ function AllowedTabs({
   const t = useTranslations("attendance")
   return (
     <Tabs
+      max={4}
       label={t("title")}
       tabs={tabs.flatMap(([name, href, allowed]) =>
         allowed ? { href, label: t(`tabs.${name}`), here: name === here } : [],
