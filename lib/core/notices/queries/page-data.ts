@@ -39,5 +39,5 @@ export async function receiptPageData(actor: Actor, eventId: string, view: Recei
   )
   const shown = (await officeSettingsOf()).maskPhones ? maskedPhone : (phone: string) => phone
   const masked = rows?.map((row) => ({ ...row, phone: shown(row.phone), substitutePhone: shown(row.substitutePhone) }))
-  return masked ? { noticeId, receipts, page: { ...page, rows: masked } } : null
+  return masked ? { noticeId, receipts, answering, page: { ...page, rows: masked } } : null
 }

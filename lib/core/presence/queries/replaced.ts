@@ -8,6 +8,8 @@ import { partOf, scopeOf } from "../rules/scope"
  * Callers check permissions.
  */
 export async function replacementsIn(eventId: string): Promise<Map<string, string>> {
+  const { settings } = await db().event.findUniqueOrThrow({ where: { id: eventId }, select: { settings: true } })
+  if (ASSEMBLIES[eventSettings.parse(settings).eventType].followsCongressRules) return new Map()
   const rows = await db().presence.findMany({
     where: {
       participation: { eventId },
@@ -17,9 +19,6 @@ export async function replacementsIn(eventId: string): Promise<Map<string, strin
       substituteId: { not: null },
     },
   })
-  if (rows.length === 0) return new Map()
-  const { settings } = await db().event.findUniqueOrThrow({ where: { id: eventId }, select: { settings: true } })
-  if (ASSEMBLIES[eventSettings.parse(settings).eventType].followsCongressRules) return new Map()
   return new Map(
     rows.flatMap((row): [string, string][] =>
       row.substituteId && !partOf(scopeOf(row)) ? [[row.participationId, row.substituteId]] : [],

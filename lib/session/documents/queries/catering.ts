@@ -7,6 +7,7 @@ import { listedPeople } from "@/lib/core/people/queries/participants"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { accept } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { cateringList, withLateGuests } from "../rules/catering"
@@ -30,13 +31,18 @@ export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, peo
   return rows ? fingerprint(rows.sort().join()) : null
 }
 
-/** The plan to cater for: a guest must not be left out because a change is unpublished or a sign-up is not applied yet. */
+/**
+ * The plan to cater for: a guest must not be left out because a change is unpublished or a sign-up is not applied yet.
+ * `knownDraft`: the draft, if the caller has built it already.
+ */
 export async function cateringPlan(
   actor: Actor,
-  { access: { event }, plan }: PlanToPrint,
+  { access: { event }, plan, version, release }: PlanToPrint,
+  knownDraft?: PlanToPrint["plan"],
 ): Promise<PlanToPrint["plan"]> {
   if (eventTraits(event).followsCongressRules) return plan
-  const draft = await planToPrint(actor, event.id, "draft")
+  const known = version === null && release === null ? plan : knownDraft
+  const draft = known ? accept({ plan: known }) : await planToPrint(actor, event.id, "draft")
   const { updated } = signUpChanges(await meetingPlansOf(event.id), await rosterOf(event))
   const signedUp = new Map(
     updated.map(({ id, scopes }) => [
@@ -59,11 +65,15 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
   if (prints.length === 0) return []
   const people = await listedPeople(eventId)
   const stale: StaleCatering[] = []
+  const draft = prints.some(({ versionNumber }) => versionNumber === null)
+    ? await planToPrint(actor, eventId, "draft")
+    : null
   for (const version of ["latest", "draft"] as const) {
     const printed = prints.filter(({ versionNumber }) => (versionNumber === null) === (version === "draft"))
-    const found = printed.length > 0 ? await planToPrint(actor, eventId, version) : null
+    if (printed.length === 0) continue
+    const found = version === "draft" ? draft : await planToPrint(actor, eventId, version)
     if (!found?.ok) continue
-    const plan = await cateringPlan(actor, found.value)
+    const plan = await cateringPlan(actor, found.value, draft?.ok ? draft.value.plan : undefined)
     for (const { id, title, cancelled } of plan.meetings) {
       const contents = printed.find(({ meetingId }) => meetingId === id)?.contents
       if (contents && !cancelled && printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, people))

@@ -78,7 +78,7 @@ test("an unlisted organiser owns tasks without attending, and a late guest is ca
 
   const person = await db().person.create({ data: { name: "Nina Ross" } })
   const guest = await db().participation.create({ data: { eventId, personId: person.id, category: "DEPUTY" } })
-  const { people, meetings } = await cateringPlan(organiser, before)
+  const { people, meetings } = await cateringPlan(organiser, { ...before, version: 1 })
   expect(meetings.flatMap(({ attend }) => attend)).toContain(guest.id)
   const everyone = resolveScope(parseScope("Everyone", { groups: [], participants: people }).items, people, ["ATTEND"])
   expect(everyone).toContain(guest.id)

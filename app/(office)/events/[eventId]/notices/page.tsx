@@ -20,7 +20,6 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { receiptPageData } from "@/lib/core/notices/queries/page-data"
-import { replacedRecipients } from "@/lib/core/notices/queries/replaced"
 import { recipientNames } from "@/lib/core/notices/rules/names"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
 import { reminderPreview } from "@/lib/core/notices/rules/reminder"
@@ -90,12 +89,11 @@ export default async function NoticesPage({ params, searchParams }: Props) {
     receiptPageData(actor, eventId, view),
   ])
   if (!access || !board || !asked || !pageData) notFound()
-  const { noticeId, receipts, page } = pageData
+  const { noticeId, receipts, answering, page } = pageData
   const t = await getTranslations("notices")
   const { zone } = board.event
   const selected = board.notices.find((notice) => notice.id === noticeId)
-  const replaced = await replacedRecipients(eventId, noticeId)
-  const tallies = tallyByGroup(receipts.filter(({ participationId }) => !replaced.includes(participationId)))
+  const tallies = tallyByGroup(answering)
   const groupNames = new Map(receipts.map((row) => [row.groupId, row.groupName]))
   const groups = [...groupNames].map(([id, name]) => ({ id, name }))
   const words = { t, zone, locale: (await getLocale()) as Locale }
