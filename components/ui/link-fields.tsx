@@ -57,7 +57,7 @@ const Labelled = ({
   </label>
 )
 
-type LineProps = Field & { max: number; digits?: boolean; type?: "text" | "tel"; placeholder?: string }
+type LineProps = Field & { max: number; digits?: boolean; type?: "text" | "tel" | "email"; placeholder?: string }
 
 export const Line = ({ max, digits, type = "text", placeholder, ...field }: LineProps) => (
   <Labelled field={field}>

@@ -1,5 +1,6 @@
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
@@ -52,6 +53,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
         rules={settings.attendance}
         represented={part.represented}
         needsPost={needsSubstitutePost(part.event)}
+        asksDetails={ASSEMBLIES[settings.eventType].asksSubstituteDetails}
         recipientId={chosen ? undefined : notice?.recipientId}
       />
       {leave.length > 0 ? (

@@ -8,19 +8,20 @@ import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
-import { ANSWERS, type GivenAnswer } from "@/lib/core/presence/schema"
+import { ANSWERS, type GivenAnswer, SUBSTITUTE_DETAILS, type SubstituteDetails } from "@/lib/core/presence/schema"
 import type { EnterAction, ListedReceipt } from "./types"
 
 /** 代填回执: enters an answer given by telephone. */
 export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter: EnterAction; onClose: () => void }) {
   const t = useTranslations("notices")
   const shell = useTranslations("shell")
-  const { needsSubstitutePost } = ASSEMBLIES[useAssembly()]
+  const { needsSubstitutePost, asksSubstituteDetails } = ASSEMBLIES[useAssembly()]
   const [answer, setAnswer] = useState<GivenAnswer>("ATTEND")
   const [reason, setReason] = useState(row.reason)
   const [substituteName, setName] = useState(row.substituteName)
   const [substitutePost, setPost] = useState(row.substitutePost)
   const [substitutePhone, setPhone] = useState(row.substitutePhone)
+  const [details, setDetails] = useState<SubstituteDetails>({})
   const save = useAction(enter, { done: t("entered"), onDone: onClose })
   const footer = (
     <>
@@ -29,7 +30,15 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
         tone="primary"
         busy={save.busy}
         onClick={() =>
-          save.run({ recipientId: row.recipientId, answer, reason, substituteName, substitutePost, substitutePhone })
+          save.run({
+            recipientId: row.recipientId,
+            answer,
+            reason,
+            substituteName,
+            substitutePost,
+            substitutePhone,
+            ...(answer === "SUBSTITUTE" && details),
+          })
         }
       >
         {t("save")}
@@ -73,6 +82,24 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
               maxLength={40}
               onChange={(event) => setPhone(event.target.value)}
             />
+            {asksSubstituteDetails
+              ? SUBSTITUTE_DETAILS.map(({ name, type, max }) => (
+                  <TextField
+                    key={name}
+                    name={name}
+                    type={type}
+                    label={t(`substituteDetails.${name}`)}
+                    placeholder={
+                      substituteName !== "" && substituteName === row.substituteName
+                        ? t("substituteDetails.unchanged")
+                        : undefined
+                    }
+                    value={details[name] ?? ""}
+                    maxLength={max}
+                    onChange={(event) => setDetails({ ...details, [name]: event.target.value })}
+                  />
+                ))
+              : null}
           </>
         ) : null}
         {answer === "ATTEND" ? null : (

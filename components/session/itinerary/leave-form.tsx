@@ -4,6 +4,7 @@ import { Choice, Fold, Line, Send, Tick } from "@/components/ui/link-fields"
 import type { AttendanceSettings } from "@/lib/core/events/schema/attendance"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { type LeaveDay, leaveSpan } from "@/lib/core/presence/rules/scope"
+import { SUBSTITUTE_DETAILS, SUBSTITUTE_FIELDS } from "@/lib/core/presence/schema"
 import { dayAndTime, dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"
@@ -25,6 +26,8 @@ type Props = {
   /** Whether they may send somebody else. */
   represented: boolean
   needsPost: boolean
+  /** Whether it asks for the substitute's e-mail address and needs. */
+  asksDetails: boolean
   /** The copy of a notice about something that is none of the choices. The form then answers that notice. */
   recipientId?: string
 }
@@ -67,7 +70,7 @@ function ScopeChoice({ words: { t, notices, locale }, zone, days, chosen, whole,
 /** 请假: from one meeting, for half a day, a day, or from the whole event, and with a substitute where that is allowed. */
 export function LeaveForm(props: Props) {
   const { link, version, rules, represented, recipientId, typed } = props
-  const { t } = props.words
+  const { t, notices } = props.words
   return (
     <PostForm
       link={link}
@@ -86,10 +89,7 @@ export function LeaveForm(props: Props) {
         </Choice>
       )}
       {represented ? (
-        <Fold
-          title={t("receipt.substitute")}
-          open={Boolean(typed.substituteName || typed.substitutePost || typed.substitutePhone)}
-        >
+        <Fold title={t("receipt.substitute")} open={SUBSTITUTE_FIELDS.some((name) => typed[name])}>
           <Line
             name="substituteName"
             value={typed.substituteName}
@@ -111,6 +111,16 @@ export function LeaveForm(props: Props) {
             type="tel"
             max={40}
           />
+          {props.asksDetails
+            ? SUBSTITUTE_DETAILS.map((field) => (
+                <Line
+                  key={field.name}
+                  {...field}
+                  value={typed[field.name]}
+                  label={notices(`substituteDetails.${field.name}`)}
+                />
+              ))
+            : null}
         </Fold>
       ) : null}
       <p className="my-2 text-[0.85em] text-ink-2">

@@ -2,7 +2,7 @@ import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { noticeSettings } from "@/lib/core/events/schema/notices"
 import { CATEGORIES } from "@/lib/core/people/schema"
-import { answerFields } from "@/lib/core/presence/schema"
+import { detailedAnswerFields } from "@/lib/core/presence/schema"
 import { mailedInvitation } from "@/lib/kernel/invitation"
 
 /** A mail in the outbox. Its text names the recipient's own page by a mark (rules/own-page.ts), never by its address. */
@@ -54,7 +54,7 @@ export const noticeInput = z.object({
 })
 export type NoticeInput = z.output<typeof noticeInput>
 
-export const enterAnswerInput = answerFields.extend({ recipientId: idInput })
+export const enterAnswerInput = detailedAnswerFields.extend({ recipientId: idInput })
 /** noticeId null: the published plan. */
 export const remindInput = z.object({ eventId: idInput, noticeId: idInput.nullable() })
 /** One failed mail, or null for all of the event. */

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 
 export const ANSWERS = ["ATTEND", "LEAVE", "SUBSTITUTE"] as const
 export type GivenAnswer = (typeof ANSWERS)[number]
@@ -14,7 +15,29 @@ export const answerFields = z.object({
   substitutePost: z.string().trim().max(100).default(""),
   substitutePhone: z.string().trim().max(40).default(""),
 })
-export type AnswerFields = z.output<typeof answerFields>
+
+/** An answer as an attendee or an organiser enters it. Only events with `asksSubstituteDetails` store the added fields. */
+export const detailedAnswerFields = answerFields.extend({
+  substituteEmail: z.string().trim().max(FIELDS.email.limit).pipe(FIELDS.email.input).optional(),
+  substituteDiet: FIELDS.diet.input.optional(),
+  substituteAccessNeeds: FIELDS.accessNeeds.input.optional(),
+})
+export type AnswerFields = z.output<typeof detailedAnswerFields>
+
+export const SUBSTITUTE_DETAILS = [
+  { name: "substituteEmail", type: "email", max: FIELDS.email.limit },
+  { name: "substituteDiet", type: "text", max: FIELDS.diet.limit },
+  { name: "substituteAccessNeeds", type: "text", max: FIELDS.accessNeeds.limit },
+] as const
+export type SubstituteDetails = Pick<AnswerFields, (typeof SUBSTITUTE_DETAILS)[number]["name"]>
+
+/** All that an answer says about a substitute. */
+export const SUBSTITUTE_FIELDS = [
+  "substituteName",
+  "substitutePost",
+  "substitutePhone",
+  ...SUBSTITUTE_DETAILS.map(({ name }) => name),
+] as const
 
 /** What a person asks leave for: "event", "meeting:<id>", "day:2027-01-12", "morning:2027-01-12", "afternoon:2027-01-12". */
 export type LeavePart =

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import { leavePart } from "@/lib/core/presence/schema"
 import { CHANGE_METHODS } from "@/lib/seating/schema/change"
 
@@ -29,6 +30,8 @@ const whatHappened = z.discriminatedUnion("what", [
     name: z.string().trim().min(1).max(50),
     post: line(100),
     ...contact,
+    diet: FIELDS.diet.input.optional(),
+    accessNeeds: FIELDS.accessNeeds.input.optional(),
   }),
   /** Somebody who is not on the list yet. */
   z.object({

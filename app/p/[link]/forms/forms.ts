@@ -5,7 +5,7 @@ import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { answerNotice } from "@/lib/core/notices/store/answer"
 import { putNewsAway } from "@/lib/core/notices/store/by-hand"
 import { markPublishedRead } from "@/lib/core/notices/store/read"
-import type { AnswerFields } from "@/lib/core/presence/schema"
+import { type AnswerFields, SUBSTITUTE_FIELDS } from "@/lib/core/presence/schema"
 import { selfCheckInInput } from "@/lib/day/attendance/schema/inputs"
 import { checkInSelf } from "@/lib/day/attendance/store/self"
 import { noteInput } from "@/lib/day/materials/schema/inputs"
@@ -22,7 +22,7 @@ const seen = (version: number): number | null => (version === 0 ? null : version
 
 /** Whoever asks for leave and says anything of a substitute asks for that substitute. */
 function withSubstitute(fields: AnswerFields): AnswerFields {
-  const isNamed = [fields.substituteName, fields.substitutePost, fields.substitutePhone].some(Boolean)
+  const isNamed = SUBSTITUTE_FIELDS.some((name) => fields[name])
   return fields.answer === "LEAVE" && isNamed ? { ...fields, answer: "SUBSTITUTE" } : fields
 }
 

@@ -28,6 +28,8 @@ type AssemblyTraits = {
   readonly hasQuickImports: boolean
   /** A substitute's post must be given. */
   readonly needsSubstitutePost: boolean
+  /** Whoever names a substitute may give their e-mail address and their dietary and access needs. */
+  readonly asksSubstituteDetails: boolean
   /** The first mail lists the person's sessions. */
   readonly mailsSchedule: boolean
 }
@@ -42,6 +44,7 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   hasOpenSessions: false,
   hasQuickImports: false,
   needsSubstitutePost: true,
+  asksSubstituteDetails: false,
   mailsSchedule: false,
 }
 
@@ -59,6 +62,7 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
     hasOpenSessions: true,
     hasQuickImports: true,
     needsSubstitutePost: false,
+    asksSubstituteDetails: true,
     mailsSchedule: true,
   },
 }

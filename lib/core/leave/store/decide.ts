@@ -11,7 +11,7 @@ import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substit
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import { checkOwnLeave } from "@/lib/core/presence/queries/own-leave"
-import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
+import { isAway, namedSubstitute, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DecisionFields } from "@/lib/core/presence/schema"
@@ -209,8 +209,7 @@ async function substituteAfter(
   decision: Decision,
 ): Promise<Outcome<string | null, ValueRefusal>> {
   if (row.answer !== "SUBSTITUTE" || decision !== "APPROVED") return accept(null)
-  const { substituteName: name, substitutePost: post, substitutePhone: phone } = row
-  const put = await putSubstitute(tx, actor, row.participationId, { name, post, phone })
+  const put = await putSubstitute(tx, actor, row.participationId, namedSubstitute(row))
   return put.ok ? accept(put.value.id) : put
 }
 

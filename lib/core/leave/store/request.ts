@@ -2,7 +2,13 @@ import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
 import { type PresenceScope, scopeOf, scopeOfPart, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import { type AnswerFields, answerFields, type LeaveFields, type LeavePart } from "@/lib/core/presence/schema"
+import {
+  type AnswerFields,
+  answerFields,
+  detailedAnswerFields,
+  type LeaveFields,
+  type LeavePart,
+} from "@/lib/core/presence/schema"
 import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -32,7 +38,7 @@ export const askLeave = (
     const scope = await scopeIn(tx, eventId, part)
     if (!scope.ok) return scope
     const input = { about: { ...scope.value, noticeId: null }, seenVersion: version }
-    const fields = answerFields.parse({ answer: "LEAVE", ...given })
+    const fields = detailedAnswerFields.parse({ answer: "LEAVE", ...given })
     const receipt = await sayPresence(tx, delegate, person, { ...input, fields }, now)
     if (!receipt.ok || part.part === "event") return receipt
     const about = { ...WHOLE_EVENT, noticeId: null }

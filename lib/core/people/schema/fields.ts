@@ -188,6 +188,8 @@ export type FieldName = keyof typeof FIELDS
 
 /** All fields of a person as stored, imported and audited. Contains personal data. */
 export type PersonValues = { -readonly [K in FieldName]: z.output<(typeof FIELDS)[K]["input"]> }
+export type SubstituteValues = Pick<PersonValues, "name" | "post" | "phone"> &
+  Partial<Pick<PersonValues, "email" | "diet" | "accessNeeds">>
 
 /** The names of the fields with this property. */
 type With<Property> = { [K in FieldName]: (typeof FIELDS)[K] extends Property ? K : never }[FieldName]

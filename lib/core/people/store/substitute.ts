@@ -1,9 +1,13 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
+import { needsFrom } from "../rules/needs"
+import type { SubstituteValues } from "../schema/fields"
 
 /**
  * Puts a substitute on the event's list, in the group and category of the person they stand for. Somebody of this name
@@ -14,23 +18,48 @@ export async function putSubstitute(
   tx: Tx,
   actor: Actor,
   participationId: string,
-  substitute: { name: string; post: string; phone: string; email?: string },
+  substitute: SubstituteValues,
 ): Promise<Outcome<{ id: string }, ValueRefusal>> {
   const cleaned = cleanValues(substitute)
   if (!cleaned.ok) return cleaned
-  const { name, post, phone, email } = cleaned.value
+  const { name, post, phone, email = "", diet = "", accessNeeds = "" } = cleaned.value
   const represented = await tx.participation.findUniqueOrThrow({
     where: { id: participationId },
-    select: { eventId: true, groupId: true, category: true, person: { select: { name: true } } },
+    select: {
+      eventId: true,
+      groupId: true,
+      category: true,
+      person: { select: { name: true } },
+      event: { select: { settings: true } },
+    },
   })
-  const { eventId, groupId, category, person } = represented
+  const { eventId, groupId, category, person, event } = represented
+  const { asksSubstituteDetails } = ASSEMBLIES[eventSettings.parse(event.settings).eventType]
   const known = await knownPerson(tx, actor, eventId, { name, phone })
   const same = known ? { personId: known.id } : { standsForId: participationId, person: { name } }
   const listed = await tx.participation.findFirst({ where: { eventId, ...same }, select: { id: true } })
+  const { wheelchair, nearExit } = needsFrom(accessNeeds)
+  const access = { accessNeeds, ...(wheelchair && { wheelchair }), ...(nearExit && { nearExit }) }
+  if (listed && asksSubstituteDetails) {
+    // A further request for the same substitute fills in what is missing.
+    const own = { id: listed.id, standsForId: participationId }
+    await tx.participation.updateMany({ where: { ...own, diet: "" }, data: { diet } })
+    await tx.participation.updateMany({ where: { ...own, accessNeeds: "" }, data: access })
+    const onlySubstitute = {
+      participations: { some: own, every: { id: listed.id } },
+      memberships: { none: {} },
+      users: { none: {} },
+      keptFor: null,
+    }
+    await tx.person.updateMany({ where: { ...onlySubstitute, email: "" }, data: { email } })
+  }
   if (listed) return accept(listed)
-  const { id: personId } = known ?? (await tx.person.create({ data: { name, post, phone, email } }))
+  // An attendee must not be able to redirect the mail of somebody in the directory, so another address makes another person.
+  const hasOtherEmail = asksSubstituteDetails && email !== "" && email.toLowerCase() !== known?.email.toLowerCase()
+  const { id: personId } =
+    known && !hasOtherEmail ? known : await tx.person.create({ data: { name, post, phone, email } })
   const { id } = await tx.participation.create({
-    data: { eventId, personId, groupId, category, standsForId: participationId },
+    data: { eventId, personId, groupId, category, standsForId: participationId, diet, ...access },
   })
   const subject = { kind: "participation", id, title: name }
   await writeAudit(tx, actor, {

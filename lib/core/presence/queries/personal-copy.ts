@@ -13,7 +13,15 @@ export const personalCopy: PersonalCopy = {
       const answered = t("values.answered", {
         answer: messageOfData(wordsFor(locale, "notices"), `answers.${row.answer}`),
       })
-      const value = joined(answered, row.reason, row.substituteName, row.substitutePost, row.substitutePhone)
+      // The substitute's needs may concern their health, and are only in their own copy.
+      const value = joined(
+        answered,
+        row.reason,
+        row.substituteName,
+        row.substitutePost,
+        row.substitutePhone,
+        row.substituteEmail,
+      )
       return [t("sections.leave"), stamp(row.saidAt, row.participationId), value]
     })
   },

@@ -1,11 +1,20 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { eventSettings, isSmallMeeting } from "@/lib/core/events/schema"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
+import type { SubstituteValues } from "@/lib/core/people/schema/fields"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { oncePer } from "@/lib/kernel/recent"
-import type { AnswerFields, AnswerState, DecisionState, GivenAnswer } from "../schema"
+import {
+  type AnswerFields,
+  type AnswerState,
+  type DecisionState,
+  type GivenAnswer,
+  SUBSTITUTE_DETAILS,
+  SUBSTITUTE_FIELDS,
+  type SubstituteDetails,
+} from "../schema"
 
-export type Receipt = {
+export type Receipt = SubstituteDetails & {
   answer: AnswerState
   reason: string
   substituteName: string
@@ -82,12 +91,28 @@ export function decideAnswer(
     substitutePhone: stands ? phone : "",
     decision: attends ? null : "PENDING",
   }
-  const compared = ["answer", "reason", "substituteName", "substitutePost", "substitutePhone"] as const
-  const same = before.decision !== "REFUSED" && compared.every((field) => before[field] === receipt[field])
+  if (stands && ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType].asksSubstituteDetails) {
+    // Forms do not show stored details, so an empty field keeps what was given for the same substitute.
+    const earlier = before.substituteName === input.substituteName ? before : NO_ANSWER
+    for (const { name } of SUBSTITUTE_DETAILS) receipt[name] = input[name] || earlier[name] || ""
+  }
+  const compared = ["answer", "reason", ...SUBSTITUTE_FIELDS] as const
+  const same =
+    before.decision !== "REFUSED" && compared.every((field) => (before[field] ?? "") === (receipt[field] ?? ""))
   return accept(
     same ? { receipt: { ...receipt, decision: before.decision }, changed: false } : { receipt, changed: true },
   )
 }
+
+/** The substitute whom an answer names, in the fields of a person. */
+export const namedSubstitute = (receipt: Required<Receipt>): Required<SubstituteValues> => ({
+  name: receipt.substituteName,
+  post: receipt.substitutePost,
+  phone: receipt.substitutePhone,
+  email: receipt.substituteEmail,
+  diet: receipt.substituteDiet,
+  accessNeeds: receipt.substituteAccessNeeds,
+})
 
 /** The state of a receipt for counting. A refused request counts as unanswered. */
 export type Standing = "unanswered" | "attends" | "asksLeave" | "onLeave" | "asksSubstitute" | "substituted" | "refused"

@@ -11,7 +11,7 @@ import type { Tx } from "@/lib/platform/db"
 import { isSettledByMandate } from "../queries/bars"
 import { type AnswerRefusal, decideAnswer, isAway, receiptStateOf } from "../rules/answer"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "../rules/scope"
-import type { AnswerFields } from "../schema"
+import { type AnswerFields, SUBSTITUTE_FIELDS } from "../schema"
 
 /** What an answer is about: the event or a part of it, or what a notice asks. */
 export type About = (PresenceScope & { readonly noticeId: null }) | { readonly noticeId: string }
@@ -134,7 +134,7 @@ export async function awaitAgain(
 ): Promise<string> {
   await end(tx, actor, person.eventId, row, now)
   const about = pick(row, ["participationId", "meetingId", "from", "to", "answer", "reason", "endorsedBy"])
-  const substitute = pick(row, ["substituteName", "substitutePost", "substitutePhone"])
+  const substitute = pick(row, SUBSTITUTE_FIELDS)
   const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion"])
   const { id } = await tx.presence.create({
     data: { ...about, ...substitute, ...by, decision: "PENDING" },

@@ -1,5 +1,6 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { leaveMarks, mayApproveAlone } from "@/lib/core/leave/queries/marks"
+import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { itemsOf } from "@/lib/kernel/listed"
@@ -11,7 +12,12 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 const WAITING = { decision: "PENDING", noticeId: null, endedAt: null } as const
 
 /** Whom a request names to come instead. They have an `id` on the list once it is approved. */
-export type NamedSubstitute = { readonly id: string | null; readonly name: string; readonly post: string }
+export type NamedSubstitute = {
+  readonly id: string | null
+  readonly name: string
+  readonly post: string
+  readonly hasEmail: boolean
+}
 
 /** A request for leave or a substitute. `title`: of its meeting, or "". */
 export type LeaveRequest = {
@@ -39,7 +45,14 @@ export async function waitingRequest(
   if (!row) return null
   const { reason, saidAt, saidById } = row
   const substitute =
-    what === "leave" ? null : { id: row.substituteId, name: row.substituteName, post: row.substitutePost }
+    what === "leave"
+      ? null
+      : {
+          id: row.substituteId,
+          name: row.substituteName,
+          post: row.substitutePost,
+          hasEmail: row.substituteEmail !== "",
+        }
   return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, saidAt, saidById, substitute }
 }
 
@@ -65,7 +78,8 @@ function sitsOrSpeaks(plan: PlanSnapshot, meeting: PlanSnapshot["meetings"][numb
 
 /**
  * The address of the desk, by the id of each waiting request that is approved there: its person has a seat, chairs or speaks at a
- * published meeting to come that it covers. `closedIds`: the closed meetings. Callers check that the user may use the desk.
+ * published meeting to come that it covers, or attends it and names a substitute who is to be mailed.
+ * `closedIds`: the closed meetings. Callers check that the user may use the desk.
  */
 export async function requestsForDesk(
   eventId: string,
@@ -82,7 +96,11 @@ export async function requestsForDesk(
     coming
       .filter(({ id, startsAt }) => scopeCovers(scopeOf(row), { meetingId: id, startsAt: new Date(startsAt ?? 0) }))
       .filter(({ away = [] }) => away.every(({ participationId }) => participationId !== row.participationId))
-      .some((meeting) => sitsOrSpeaks(plan, meeting, row.participationId))
+      .some(
+        (meeting) =>
+          sitsOrSpeaks(plan, meeting, row.participationId) ||
+          (row.substituteEmail !== "" && seatedPeople(meeting).has(row.participationId)),
+      )
   return new Map(
     rows
       .filter(touchesPlan)

@@ -83,7 +83,7 @@ export async function toldLine(happened: WhatHappened, worked: WorkedOut): Promi
   const routed = await routedPeople(db(), worked.read.event.id, [...ids])
   const living = new Set(routed.people.map(({ id }) => id))
   const mailsNewcomer = ids.has(NEWCOMER) && routed.open.has("mail")
-  const hasAddress = "email" in happened && happened.email !== ""
+  const hasAddress = worked.substitute?.hasEmail ?? ("email" in happened && happened.email !== "")
   return {
     ...several(worked.after.participants.filter(({ id }) => living.has(id) || (id === NEWCOMER && ids.has(id)))),
     mailed:

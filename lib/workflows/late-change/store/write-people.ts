@@ -5,8 +5,8 @@ import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, type EditRefusal, patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { putSubstitute } from "@/lib/core/people/store/substitute"
-import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
-import { answerFields } from "@/lib/core/presence/schema"
+import { namedSubstitute, needsSubstitutePost } from "@/lib/core/presence/rules/answer"
+import { detailedAnswerFields } from "@/lib/core/presence/schema"
 import { type RecordRefusal, recordAbsence, recordBarred } from "@/lib/core/presence/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -88,12 +88,15 @@ export async function writePeople(
   const substitute = happened.what === "substitute" ? happened : null
   if (substitute?.post === "" && needsSubstitutePost(event))
     return refuse({ code: "substitute_needs_name", input: "post" })
-  const fields = answerFields.parse({
+  const fields = detailedAnswerFields.parse({
     answer: substitute ? "SUBSTITUTE" : "LEAVE",
     reason,
     substituteName: substitute?.name,
     substitutePost: substitute?.post,
     substitutePhone: substitute?.phone,
+    substituteEmail: substitute?.email,
+    substituteDiet: substitute?.diet,
+    substituteAccessNeeds: substitute?.accessNeeds,
   })
   const needsApprover = event.settings.leaveNeedsSecondPerson
   const input = { eventId, participationId, scope, fields, approvedBy, needsApprover }
@@ -101,7 +104,9 @@ export async function writePeople(
   if (!recorded.ok) return recorded
   const { presenceId } = recorded.value
   if (!substitute) return accept({ ...NOTHING, presenceId })
-  const put = await putSubstitute(tx, actor, participationId, substitute)
+  const entered = namedSubstitute(await tx.presence.findUniqueOrThrow({ where: { id: presenceId } }))
+  // The desk takes an address at every kind of event, also where the answer stores none.
+  const put = await putSubstitute(tx, actor, participationId, { ...entered, email: entered.email || substitute.email })
   if (!put.ok) return put
   await tx.presence.update({ where: { id: presenceId }, data: { substituteId: put.value.id } })
   return accept({ ...NOTHING, presenceId, newcomerId: put.value.id })

@@ -35,16 +35,17 @@ export async function eraseFromRecords(
   }
 }
 
-/** Answers that name the person as a substitute belong to whom they stood for. Among namesakes the phone or the approval decides. */
+/** Answers that name the person as a substitute belong to whom they stood for. Among namesakes the phone, the address or the approval decides. */
 async function eraseAsSubstitute(tx: Tx, eventIds: readonly string[] | null, who: Erased): Promise<void> {
   const places = Prisma.sql`"participationId" IN (SELECT id FROM "Participation" WHERE ${inEvents(eventIds)})`
-  const isMeant = (name: Prisma.Sql, phone: Prisma.Sql) =>
-    Prisma.sql`${name} = ${who.name} AND (NOT ${who.shared} OR ${phone} ~ ${detailsPattern(who)})`
+  const isMeant = (name: Prisma.Sql, contact: Prisma.Sql) =>
+    Prisma.sql`${name} = ${who.name} AND (NOT ${who.shared} OR ${contact} ~* ${detailsPattern(who)})`
   const blank = { substituteName: who.pseudonym, substitutePost: "", substitutePhone: "" }
   await tx.$executeRaw`
     WITH answers AS (
-      UPDATE "Presence" SET "substituteName" = ${who.pseudonym}, "substitutePost" = '', "substitutePhone" = ''
-      WHERE ${places} AND ("substituteId" = ANY(${[...who.ids]}) OR ${isMeant(quoted("substituteName"), quoted("substitutePhone"))})
+      UPDATE "Presence" SET "substituteName" = ${who.pseudonym}, "substitutePost" = '', "substitutePhone" = '',
+        "substituteEmail" = '', "substituteDiet" = '', "substituteAccessNeeds" = ''
+      WHERE ${places} AND ("substituteId" = ANY(${[...who.ids]}) OR ${isMeant(quoted("substituteName"), Prisma.sql`concat_ws(', ', "substitutePhone", "substituteEmail")`)})
       RETURNING id)
     UPDATE "UnitReply" SET content = content || ${JSON.stringify(blank)}::jsonb
     WHERE ${places} AND ("presenceId" IN (SELECT id FROM answers)

@@ -40,6 +40,26 @@ describe("an answer", () => {
       value: { receipt: { decision: "APPROVED" }, changed: false },
     })
   })
+  it.each([
+    ["ordinary", "Ann", "", "Vegan", false],
+    ["ordinary", "Ann", "No nuts", "No nuts", true],
+    ["ordinary", "Bob", "", "", true],
+    ["congress", "Bob", "No nuts", undefined, true],
+  ])(
+    "%s event: after vegan Ann, %s with diet '%s' is stored with '%s'",
+    (eventType, substituteName, substituteDiet, stored, changed) => {
+      const ann = {
+        ...blank,
+        answer: "SUBSTITUTE",
+        substituteName: "Ann",
+        substitutePost: "Clerk",
+        substituteDiet: "Vegan",
+      } as const
+      const event = { kind: "session", bodyId: null, settings: { eventType } }
+      const result = decideAnswer(ann, { ...ann, substituteName, substituteDiet }, "OBSERVER", event)
+      expect(result.ok && [result.value.receipt.substituteDiet, result.value.changed]).toEqual([stored, changed])
+    },
+  )
   it("a mandate cannot be passed on; others are represented by somebody with a name and a post", () => {
     const zhou = { ...input, answer: "SUBSTITUTE" as const, substituteName: "周正", substitutePost: "副镇长" }
     expect(decideAnswer(blank, zhou, "DEPUTY")).toMatchObject({ refusal: { code: "deputies_attend_in_person" } })

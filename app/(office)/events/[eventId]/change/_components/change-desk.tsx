@@ -23,6 +23,17 @@ import { SumPanel } from "./sum-panel"
 import type { ChangeDeskProps, Choices } from "./types"
 import { useSeveral } from "./use-several"
 
+const NO_WORDS: TypedWords = {
+  reason: "",
+  approvedBy: "",
+  name: "",
+  post: "",
+  phone: "",
+  email: "",
+  diet: "",
+  accessNeeds: "",
+}
+
 /** 临时变动: who, what and which meetings on top; below it everything that is touched, and one confirmation. */
 export function ChangeDesk(props: ChangeDeskProps) {
   const { eventId, zone, what, address, choices, confirm } = props
@@ -35,14 +46,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   // The address that is on its way. A second choice adds to it, and not to the one that is still shown.
   const [wanted, foresee] = useOptimistic(address)
   const fields = fieldsOf(props, wanted)
-  const [words, setWords] = useState<TypedWords>({
-    reason: "",
-    approvedBy: "",
-    name: "",
-    post: "",
-    phone: address.phone ?? "",
-    email: "",
-  })
+  const [words, setWords] = useState<TypedWords>({ ...NO_WORDS, phone: address.phone ?? "" })
   const typed = what === "substitute" ? words.name : ""
   const preview = props.preview && {
     ...props.preview,

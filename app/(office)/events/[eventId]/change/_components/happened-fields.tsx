@@ -7,6 +7,7 @@ import { ApproverField } from "@/components/core/notices/approver-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { Choice } from "./types"
 
@@ -87,12 +88,15 @@ export function JoinsFields({ categories, groups, address, onShow, children }: P
 }
 
 /** What is typed about a person; the page needs none of it to work out the change. */
-export type TypedWords = Record<"reason" | "approvedBy" | "name" | "post" | "phone" | "email", string>
+export type TypedWords = Record<
+  "reason" | "approvedBy" | "name" | "post" | "phone" | "email" | "diet" | "accessNeeds",
+  string
+>
 
 /** What is typed for each kind of change. */
 const TYPED: Partial<Record<WhatHappened["what"], readonly (keyof TypedWords)[]>> = {
   leave: ["reason", "approvedBy"],
-  substitute: ["name", "post", "phone", "email", "reason", "approvedBy"],
+  substitute: ["name", "post", "phone", "email", "diet", "accessNeeds", "reason", "approvedBy"],
   joins: ["phone", "email"],
   details: ["name", "post"],
 }
@@ -109,19 +113,31 @@ type TypedProps = {
   onChange: (words: TypedWords) => void
 }
 
-const LIMITS = { reason: 500, name: 50, post: 100, phone: 40, email: 200 } as const
+const LIMITS = {
+  reason: 500,
+  name: 50,
+  post: 100,
+  phone: 40,
+  email: 200,
+  diet: FIELDS.diet.limit,
+  accessNeeds: FIELDS.accessNeeds.limit,
+} as const
 
 export function TypedFields({ eventId, needsApprover, what, words, onChange }: TypedProps) {
   const t = useTranslations("lateChange")
-  const { needsSubstitutePost, followsCongressRules } = ASSEMBLIES[useAssembly()]
+  const { needsSubstitutePost, followsCongressRules, asksSubstituteDetails } = ASSEMBLIES[useAssembly()]
   const required =
     what === "leave" ? ["reason"] : what === "substitute" ? ["name", ...(needsSubstitutePost ? ["post"] : [])] : []
-  const fields = (TYPED[what] ?? []).filter((field) => field !== "approvedBy" || needsApprover || followsCongressRules)
+  const fields = (TYPED[what] ?? [])
+    .filter((field) => field !== "approvedBy" || needsApprover || followsCongressRules)
+    .filter((field) => asksSubstituteDetails || (field !== "diet" && field !== "accessNeeds"))
   const labels = {
     reason: t("reason"),
     approvedBy: t("approvedBy"),
     phone: t("substitute.phone"),
     email: t("substitute.email"),
+    diet: t("substitute.diet"),
+    accessNeeds: t("substitute.accessNeeds"),
     name: t(what === "details" ? "details.name" : "substitute.name"),
     post: t(what === "details" ? "details.post" : "substitute.post"),
   }
