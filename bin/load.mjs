@@ -27,7 +27,9 @@ function isCompiled() {
 /** Compiles the sources unless that is done. A process that then runs for long need not keep a compiler in its memory. */
 export function compileFirst() {
   if (!hasSources || isCompiled()) return
-  console.log("正在生成代码 Generating code")
+  // This runs before the command line is parsed.
+  const isEnglish = / --lang(uage)?[ =]en\b/.test(process.argv.join(" "))
+  console.log(isEnglish ? "Generating code" : "正在生成代码 Generating code")
   const { status } = spawnSync(process.execPath, [join(root, "bin/generate.mjs")], { cwd: root, stdio: "inherit" })
   if (status !== 0) process.exit(status ?? 1)
 }

@@ -1,5 +1,6 @@
 import type { SystemActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
+import { bilingual } from "@/lib/platform/operator-language"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
 
@@ -12,15 +13,19 @@ const DEEDS = {
   unlock: async (userId, loginName) => {
     const { unlockAccount } = await import("@/lib/core/accounts/store/access")
     const done = await unlockAccount(OPERATOR, userId)
-    return done.ok ? { ok: true, value: [`账号“${loginName}”已解除锁定。`, `“${loginName}” is unlocked.`] } : done
+    return done.ok
+      ? { ok: true, value: [bilingual(`账号“${loginName}”已解除锁定。`, `“${loginName}” is unlocked.`)] }
+      : done
   },
   "reset-password": async (userId, loginName) => {
     const { resetPassword } = await import("@/lib/core/accounts/store/accounts")
     const done = await resetPassword(OPERATOR, userId)
     if (!done.ok) return done
     const words = [
-      `账号“${loginName}”的一次性密码如下，登录后须更改：`,
-      `The one-time password of “${loginName}”, to be changed after signing in:`,
+      bilingual(
+        `账号“${loginName}”的一次性密码如下，登录后须更改：`,
+        `The one-time password of “${loginName}”, to be changed after signing in:`,
+      ),
     ]
     return { ok: true, value: [...words, "", `  ${done.value.password}`, ""] }
   },
@@ -28,22 +33,30 @@ const DEEDS = {
     const { endSessions } = await import("@/lib/core/accounts/store/access")
     const done = await endSessions(OPERATOR, userId)
     return done.ok
-      ? { ok: true, value: [`账号“${loginName}”已在所有设备上退出登录。`, `“${loginName}” is signed out everywhere.`] }
+      ? {
+          ok: true,
+          value: [bilingual(`账号“${loginName}”已在所有设备上退出登录。`, `“${loginName}” is signed out everywhere.`)],
+        }
       : done
   },
   "reset-second-factor": async (userId, loginName) => {
     const { resetSecondFactor } = await import("@/lib/core/accounts/store/second-factor")
     const done = await resetSecondFactor(OPERATOR, userId)
     return done.ok
-      ? { ok: true, value: [`账号“${loginName}”可仅凭密码登录。`, `“${loginName}” signs in by password alone.`] }
+      ? {
+          ok: true,
+          value: [bilingual(`账号“${loginName}”可仅凭密码登录。`, `“${loginName}” signs in by password alone.`)],
+        }
       : done
   },
   "one-administrator": async (userId, loginName) => {
     const { endDivision } = await import("@/lib/core/accounts/store/officers")
     const done = await endDivision(OPERATOR, userId)
     const words = [
-      `账号“${loginName}”现为管理员，三员分设已取消。`,
-      `“${loginName}” is the administrator; nobody else is.`,
+      bilingual(
+        `账号“${loginName}”现为管理员，三员分设已取消。`,
+        `“${loginName}” is the administrator; nobody else is.`,
+      ),
     ]
     return done.ok ? { ok: true, value: words } : done
   },
@@ -76,6 +89,6 @@ async function doTo(what: keyof typeof DEEDS, typed: string): Promise<number> {
     console.log(done.value.join("\n"))
     return 0
   }
-  console.error(`账号“${loginName}”不存在。\nThere is no account “${loginName}”.`)
+  console.error(bilingual(`账号“${loginName}”不存在。`, `There is no account “${loginName}”.`))
   return 1
 }

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto"
 import { readFileSync } from "node:fs"
 import path from "node:path"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import type { Key } from "./backup-seal"
 import type { Options } from "./options"
@@ -43,7 +44,10 @@ export function keyFingerprint(asked: Pick<Options, "data" | "key" | "plain">): 
 
 /** Which key opens the back-up, for the operator. */
 export const keyAdvice = (asked: Pick<Options, "data" | "key" | "plain">): string => {
-  if (asked.plain) return "备份未加密，请妥善保管。 The backup is not encrypted: keep it safe."
+  if (asked.plain) return bilingual("备份未加密，请妥善保管。", "The backup is not encrypted: keep it safe.", " ")
   const file = keyPlace(asked)
-  return `备份已加密，恢复时须有 ${file}，请另存一份，与备份分开保管。\nIt is encrypted and opens only with ${file}: keep a copy of that apart from the backups.`
+  return bilingual(
+    `备份已加密，恢复时须有 ${file}，请另存一份，与备份分开保管。`,
+    `It is encrypted and opens only with ${file}: keep a copy of that apart from the backups.`,
+  )
 }

@@ -6,6 +6,7 @@ import type { Client } from "pg"
 import { DEFAULT_ZONE, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { productVersion } from "@/lib/platform/health"
 import { log, reasonOf } from "@/lib/platform/log"
+import { bilingual } from "@/lib/platform/operator-language"
 import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { verifyBackup } from "./backup-file"
@@ -98,7 +99,7 @@ export async function backUpIfDue(input: Automatic): Promise<"made" | "failed" |
 export async function backUpBeforeUpgrade(input: Automatic): Promise<void> {
   try {
     const file = await makeOne(input, true)
-    console.log(`升级前已备份到 Backed up before the upgrade: ${file}`)
+    console.log(bilingual("升级前已备份到", `Backed up before the upgrade: ${file}`, " "))
   } catch (error) {
     const reason = error instanceof LauncherError ? error.zh : reasonOf(error)
     throw new LauncherError(

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs"
 import path from "node:path"
+import { bilingual } from "@/lib/platform/operator-language"
 import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { verifyBackup } from "./backup-file"
@@ -52,9 +53,11 @@ export async function backupToOpen(asked: Options, name: string, databaseUrl: st
       "This backup is not encrypted, but this installation has made encrypted ones, so it may have been put in their place. When you trust its source, add --plain. Nothing was written.",
     )
   }
-  console.error("注意：该备份由不能加密的旧版本生成，无法核实是否被改动。")
   console.error(
-    "Warning: this backup is from a version that could not encrypt, so nobody can tell whether it was changed.",
+    bilingual(
+      "注意：该备份由不能加密的旧版本生成，无法核实是否被改动。",
+      "Warning: this backup is from a version that could not encrypt, so nobody can tell whether it was changed.",
+    ),
   )
   return { file, key: null }
 }

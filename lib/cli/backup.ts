@@ -2,6 +2,7 @@ import { statSync } from "node:fs"
 import path from "node:path"
 import { clock } from "@/lib/platform/clock"
 import { productVersion } from "@/lib/platform/health"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { backupKey, keyAdvice, keyPlace } from "./backup-key"
 import { backupToOpen, noteSealedBackup } from "./backup-unsealed"
@@ -16,8 +17,12 @@ const rowsIn = (tables: readonly { rows: number }[]): number => tables.reduce((s
 
 async function verify(asked: Options, file: string): Promise<number> {
   const { tables, madeAt } = await tryRestore(await backupToOpen(asked, file, null))
-  console.log(`备份可以恢复：${madeAt}，${tables.length} 张表、${rowsIn(tables)} 行，内容逐表核对一致。`)
-  console.log(`The backup can be restored: ${madeAt}, ${tables.length} tables, ${rowsIn(tables)} rows, all compared.`)
+  console.log(
+    bilingual(
+      `备份可以恢复：${madeAt}，${tables.length} 张表、${rowsIn(tables)} 行，内容逐表核对一致。`,
+      `The backup can be restored: ${madeAt}, ${tables.length} tables, ${rowsIn(tables)} rows, all compared.`,
+    ),
+  )
   return 0
 }
 
@@ -52,12 +57,19 @@ export async function run(argv: string[]): Promise<number> {
     if (about.key !== null) noteSealedBackup(asked.data)
     const rows = rowsIn(tables)
     const kb = Math.ceil(statSync(to).size / 1024)
-    console.log(`已备份 ${tables.length} 张表、${rows} 行（结构 ${schema}，${kb} KB）到 ${to}`)
-    console.log(`Backed up ${tables.length} tables, ${rows} rows (schema ${schema}, ${kb} KB) into ${to}`)
+    console.log(
+      bilingual(
+        `已备份 ${tables.length} 张表、${rows} 行（结构 ${schema}，${kb} KB）到 ${to}`,
+        `Backed up ${tables.length} tables, ${rows} rows (schema ${schema}, ${kb} KB) into ${to}`,
+      ),
+    )
     console.log(keyAdvice(asked))
     if (!hadSecret && hasSecret(asked.data))
       console.error(
-        `注意：${asked.data} 中原无密钥，本备份使用新生成的密钥，原有密钥无法打开。请核对 --data。\nWarning: ${asked.data} had no key, so this backup has a new one, and your installation's key will not open it. Check --data.`,
+        bilingual(
+          `注意：${asked.data} 中原无密钥，本备份使用新生成的密钥，原有密钥无法打开。请核对 --data。`,
+          `Warning: ${asked.data} had no key, so this backup has a new one, and your installation's key will not open it. Check --data.`,
+        ),
       )
     else if (
       !database.embedded &&
@@ -66,7 +78,10 @@ export async function run(argv: string[]): Promise<number> {
       keyPlace(asked).startsWith(asked.data)
     )
       console.log(
-        `注意：未发现以 ${asked.data} 启动过该数据库。请核对 --data。\nWarning: this database is not known to have been started with ${asked.data}. Check --data.`,
+        bilingual(
+          `注意：未发现以 ${asked.data} 启动过该数据库。请核对 --data。`,
+          `Warning: this database is not known to have been started with ${asked.data}. Check --data.`,
+        ),
       )
     return 0
   } finally {

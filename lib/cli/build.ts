@@ -2,6 +2,7 @@ import { spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
 import { existsSync, readdirSync, statSync } from "node:fs"
 import path from "node:path"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
 
@@ -65,9 +66,9 @@ export function generate(): void {
 
 /** The stages of a build, by the words with which Next begins each. */
 const STAGES = [
-  ["", "编译，约需两分钟 compiling, about two minutes"],
-  ["Collecting page data", "整理页面 collecting pages"],
-  ["Finalizing page optimization", "收尾 finishing"],
+  ["", "编译，约需两分钟", "compiling, about two minutes"],
+  ["Collecting page data", "整理页面", "collecting pages"],
+  ["Finalizing page optimization", "收尾", "finishing"],
 ] as const
 /** How often a stage says that it is still running (milliseconds). */
 const SIGN_OF_LIFE = 20_000
@@ -79,7 +80,10 @@ export async function build(signal?: AbortSignal): Promise<void> {
   let stage = 0
   const tell = (): void => {
     const seconds = Math.round((Date.now() - began) / 1000)
-    console.log(`正在构建 Building: ${stage + 1}/${STAGES.length} ${STAGES[stage]?.[1]} (${seconds} s)`)
+    const [, zh, en] = STAGES[stage] ?? STAGES[0]
+    console.log(
+      bilingual("正在构建", `Building: ${stage + 1}/${STAGES.length} ${bilingual(zh, en, " ")} (${seconds} s)`, " "),
+    )
   }
   const hear = (piece: Buffer): void => {
     output += piece.toString()

@@ -14,6 +14,7 @@ import {
 import path from "node:path"
 import { pipeline } from "node:stream/promises"
 import { parseArgs } from "node:util"
+import { isEnglishOnly } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
 import { isBuilt, needsSources } from "./build"
@@ -83,7 +84,9 @@ export async function run(argv: string[]): Promise<number> {
       throw new LauncherError("打包失败。", `tar failed: ${packed.stderr ?? packed.error?.message}`)
     const sum = await checksum(archive)
     writeFileSync(`${archive}.sha256`, `${sum}  ${path.basename(archive)}\n`)
-    console.log(`${archive}\n${megabytes(statSync(archive).size)}，解包后 unpacked ${megabytes(size)}\nSHA-256 ${sum}`)
+    console.log(
+      `${archive}\n${megabytes(statSync(archive).size)}${isEnglishOnly() ? "," : "，解包后"} unpacked ${megabytes(size)}\nSHA-256 ${sum}`,
+    )
     return 0
   } finally {
     if (!values.folder) rmSync(path.dirname(folder), { recursive: true, force: true })

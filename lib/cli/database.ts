@@ -1,4 +1,5 @@
 import { Client } from "pg"
+import { bilingual, englishDetail } from "@/lib/platform/operator-language"
 import { withClient } from "@/lib/platform/postgres/connection"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { asProgram } from "@/lib/platform/postgres/grants"
@@ -36,7 +37,10 @@ export async function openExternal(programUrl: string): Promise<OpenDatabase> {
   if (Number.parseInt(version, 10) < OLDEST_MAJOR) {
     throw new LauncherError(`需要 PostgreSQL ${OLDEST_MAJOR} 以上。`, `PostgreSQL ${OLDEST_MAJOR} or later is needed.`)
   }
-  const which = { zh: `PostgreSQL ${version}，由 DATABASE_URL 指定`, en: "the server that DATABASE_URL names" }
+  const which = {
+    zh: `PostgreSQL ${version}，由 DATABASE_URL 指定`,
+    en: `the server that DATABASE_URL names${englishDetail(` (PostgreSQL ${version})`)}`,
+  }
   return { url, programUrl, which, embedded: false, stop: async () => undefined }
 }
 
@@ -46,11 +50,16 @@ export const openDatabase = (data: string): Promise<OpenDatabase> =>
 
 export async function openEmbedded(data: string): Promise<OpenDatabase> {
   const embedded = await startEmbedded(data, {
-    onDeath: () => console.error("数据库意外停止，正在重新启动… The database stopped; starting it again…"),
-    onRecovered: () => console.error("数据库已恢复。 The database is back."),
+    onDeath: () =>
+      console.error(bilingual("数据库意外停止，正在重新启动…", "The database stopped; starting it again…", " ")),
+    onRecovered: () => console.error(bilingual("数据库已恢复。", "The database is back.", " ")),
     onLost: (error) =>
       console.error(
-        `数据库仍无法启动，将继续重试 The database does not come back yet; it is tried on:\n${error.message}`,
+        bilingual(
+          "数据库仍无法启动，将继续重试",
+          `The database does not come back yet; it is tried on:\n${error.message}`,
+          " ",
+        ),
       ),
   })
   const which = describeRunning(embedded.place, embedded.version)

@@ -5,6 +5,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { clock } from "@/lib/platform/clock"
 import { LATE_BACKUP, productVersion } from "@/lib/platform/health"
 import { refuseNewer } from "@/lib/platform/migrate"
+import { bilingual, englishDetail } from "@/lib/platform/operator-language"
 import { connect } from "@/lib/platform/postgres/connection"
 import { appliedMigrations, knownMigrations } from "@/lib/platform/schema-version"
 import { keyFingerprint, keyPlace } from "./backup-key"
@@ -22,26 +23,34 @@ import { hasSecret, sessionSecret } from "./secret"
 
 function machine(data: string): Finding[] {
   const findings = [
-    fine(`会务 Huiwu ${productVersion()}`, "version"),
+    fine(`会务 Huiwu ${productVersion()}`, `version${englishDetail(` ${productVersion()}`)}`),
     checkNodeVersion(process.versions.node, clock.now()),
   ]
   findings.push(
     isBuilt() ? fine("程序已构建", "the program is built") : note("程序尚未构建", "not built yet: npm run build"),
   )
   if (!existsSync(data))
-    return [...findings, note(`数据目录 ${data} 尚未建立`, "there is no data directory yet; the first start makes it")]
+    return [
+      ...findings,
+      note(
+        `数据目录 ${data} 尚未建立`,
+        `there is no data directory yet; the first start makes it${englishDetail(`: ${data}`)}`,
+      ),
+    ]
   const { bavail, bsize } = statfsSync(data)
   const free = Math.floor((bavail * bsize) / 2 ** 20)
-  findings.push(fine(`数据目录 ${data}`, "data directory"))
+  findings.push(fine(`数据目录 ${data}`, `data directory${englishDetail(` ${data}`)}`))
   findings.push(
     free >= 1024
-      ? fine(`磁盘剩余 ${free} MB`, "disk space left")
-      : bad(`磁盘空间不足，剩余 ${free} MB`, "less than 1 GB of disk left"),
+      ? fine(`磁盘剩余 ${free} MB`, `disk space left${englishDetail(`: ${free} MB`)}`)
+      : bad(`磁盘空间不足，剩余 ${free} MB`, `less than 1 GB of disk left${englishDetail(`: ${free} MB`)}`),
   )
   const secret = path.join(data, "secret")
   // Windows has access lists instead of modes.
   if (process.platform !== "win32" && existsSync(secret) && (statSync(secret).mode & 0o077) !== 0) {
-    findings.push(bad(`${secret} 可被他人读取`, "others can read the session secret: chmod 600"))
+    findings.push(
+      bad(`${secret} 可被他人读取`, `others can read the session secret: chmod 600${englishDetail(` ${secret}`)}`),
+    )
   }
   return findings
 }
@@ -56,10 +65,14 @@ async function backups(client: Client): Promise<Finding> {
   )
   const [last] = rows
   if (!last) return note("尚无自动备份", "no automatic backup yet: one is made each night while the product runs")
-  if (last.error !== null) return bad(`自动备份失败：${last.error}`, "the last automatic backup failed")
+  if (last.error !== null)
+    return bad(`自动备份失败：${last.error}`, `the last automatic backup failed${englishDetail(`: ${last.error}`)}`)
   return last.hours > LATE_BACKUP
-    ? bad(`${last.hours} 小时没有自动备份`, "automatic backups are missing")
-    : fine(`最近一次自动备份在 ${last.hours} 小时前`, "automatic backups are made")
+    ? bad(`${last.hours} 小时没有自动备份`, `automatic backups are missing${englishDetail(` for ${last.hours} h`)}`)
+    : fine(
+        `最近一次自动备份在 ${last.hours} 小时前`,
+        `automatic backups are made${englishDetail(`; the last was ${last.hours} h ago`)}`,
+      )
 }
 
 /** Warns until somebody has confirmed that the key of back-ups is kept elsewhere. A warning leaves the exit code at 0. */
@@ -96,7 +109,10 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
     const missing = knownMigrations().filter((name) => !applied.includes(name))
     if (failed.length > 0)
       findings.push(
-        bad(`升级未完成：${enumerated(failed)}`, "an upgrade did not finish; restore the backup made before it"),
+        bad(
+          `升级未完成：${enumerated(failed)}`,
+          `an upgrade did not finish; restore the backup made before it${englishDetail(` (${failed.join(", ")})`)}`,
+        ),
       )
     if (applied.length === 0)
       return [
@@ -107,8 +123,14 @@ async function database({ url, programUrl, embedded, which }: OpenDatabase, aske
         ),
       ]
     if (missing.length > 0)
-      return [...findings, note(`待升级：${enumerated(missing)}`, "the next start upgrades the database")]
-    findings.push(fine(`数据库结构 ${applied.at(-1)}`, "schema up to date"))
+      return [
+        ...findings,
+        note(
+          `待升级：${enumerated(missing)}`,
+          `the next start upgrades the database${englishDetail(`: ${missing.join(", ")}`)}`,
+        ),
+      ]
+    findings.push(fine(`数据库结构 ${applied.at(-1)}`, `schema up to date${englishDetail(`: ${applied.at(-1)}`)}`))
     const shifted = await findShiftedTimes(url)
     if (shifted) findings.push(bad(shifted.zh, shifted.en))
     const guard = await count(
@@ -175,6 +197,6 @@ export async function run(argv: string[]): Promise<number> {
     findings.push(failure(error, "数据库无法启动", "the database cannot be started"))
   }
   const marks = { true: "✓", false: "✗", note: "·", warning: "!" } as const
-  for (const { ok, zh, en } of findings) console.log(`${marks[`${ok}`]} ${zh} — ${en}`)
+  for (const { ok, zh, en } of findings) console.log(`${marks[`${ok}`]} ${bilingual(zh, en, " — ")}`)
   return findings.some(({ ok }) => ok === false) ? 1 : 0
 }

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs"
 import { mkdir, writeFile } from "node:fs/promises"
 import path from "node:path"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 
 const markIn = (data: string): string => path.join(data, "uses-external-database")
@@ -33,5 +34,7 @@ export function refuseMissingUrl(data: string): void {
 export function warnOfMissingUrl(data: string): void {
   const missing = findMissingUrl(data)
   if (missing)
-    console.error(`\n注意：本次使用的是本机数据库。 Warning: this uses a local database.\n${missing.message}`)
+    console.error(
+      `\n${bilingual("注意：本次使用的是本机数据库。", `Warning: this uses a local database.\n${missing.message}`, " ")}`,
+    )
 }

@@ -1,5 +1,6 @@
 import type { ChildProcess } from "node:child_process"
 import { setTimeout as pause } from "node:timers/promises"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { stopServing } from "./serve"
 
@@ -48,7 +49,13 @@ async function watch(child: ChildProcess, answers: Keep["answers"], patience: Pa
     if (over) break
     silences = (await answers()) ? 0 : silences + 1
     if (silences < patience.silences) continue
-    console.error("网站长时间没有响应，即将重新启动。 The web server has stopped answering and will be started again.")
+    console.error(
+      bilingual(
+        "网站长时间没有响应，即将重新启动。",
+        "The web server has stopped answering and will be started again.",
+        " ",
+      ),
+    )
     child.kill("SIGKILL")
     await ended
   }
@@ -71,7 +78,7 @@ export async function keepServing(keep: Keep, patience = PATIENCE): Promise<void
       if (up === false && starts === 0)
         throw new LauncherError("网站未能启动，原因见上。", "The web server did not start: see the reason above.")
       if (up && starts === 0) await keep.onReady()
-      else if (up) console.error("网站已恢复。 The web server is back.")
+      else if (up) console.error(bilingual("网站已恢复。", "The web server is back.", " "))
       if (up) await Promise.race([watch(child, keep.answers, patience), signalled])
     } finally {
       await stopServing(child)
@@ -82,7 +89,11 @@ export async function keepServing(keep: Keep, patience = PATIENCE): Promise<void
     const end = nameOfEnd(child)
     const seconds = wait / 1000
     console.error(
-      `网站意外停止（${end}），${seconds} 秒后重新启动。 The web server stopped (${end}); starting it again in ${seconds} s.`,
+      bilingual(
+        `网站意外停止（${end}），${seconds} 秒后重新启动。`,
+        `The web server stopped (${end}); starting it again in ${seconds} s.`,
+        " ",
+      ),
     )
     await Promise.race([pause(wait), signalled])
   }

@@ -1,5 +1,6 @@
 import { once } from "node:events"
 import { migrate } from "@/lib/platform/migrate"
+import { bilingual } from "@/lib/platform/operator-language"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
 import { knownMigrations } from "@/lib/platform/schema-version"
 import { runApart } from "./apart"
@@ -40,22 +41,23 @@ export async function launch(input: Launch): Promise<number> {
   await refuseBlockedPort(input)
   const database = await (input.openDatabase ?? openDatabase)(input.data)
   try {
-    console.log(`${database.which.zh} — ${database.which.en}`)
+    console.log(bilingual(database.which.zh, database.which.en, " — "))
     // Samples and databases of developers can be made again.
     const isReal = input.mode === "start" && !input.prepare
     if (isReal && !database.embedded) await markExternal(input.data)
     const backups = isReal ? automaticBackups(input, database.url) : null
     const extra = { HUIWU_KEY_FINGERPRINT: (isReal && keyFingerprint(input)) || "", ...input.extra }
     const { applied } = await migrate(database.url, undefined, backups?.beforeUpgrade)
-    if (applied[0] === knownMigrations()[0]) console.log(`数据库已建立 Database created: ${applied.at(-1)}`)
-    else if (applied.length > 0) console.log(`数据库已升级 Database upgraded: ${applied.join(", ")}`)
+    if (applied[0] === knownMigrations()[0])
+      console.log(bilingual("数据库已建立", `Database created: ${applied.at(-1)}`, " "))
+    else if (applied.length > 0) console.log(bilingual("数据库已升级", `Database upgraded: ${applied.join(", ")}`, " "))
     await refuseShiftedTimes(database.url)
     const prepared = await input.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
       if (!stopped.signal.aborted) throw error
     })
     if (stopped.signal.aborted) return 0
     await grantToProgram(database.url, database.programUrl)
-    console.log("正在启动网站 Starting the web server")
+    console.log(bilingual("正在启动网站", "Starting the web server", " "))
     const address = publicAddress(input)
     await keepServing({
       start: () => serve({ ...input, extra, databaseUrl: database.programUrl }),
@@ -64,9 +66,9 @@ export async function launch(input: Launch): Promise<number> {
       signalled,
       onReady: async () => {
         backups?.start()
-        console.log(`\n会务已就绪 Huiwu is ready: ${address}`)
+        console.log(`\n${bilingual("会务已就绪", `Huiwu is ready: ${address}`, " ")}`)
         // Signals sent to npx or npm do not always reach this process.
-        console.log(`停止 To stop: Ctrl-C, kill ${process.pid}`)
+        console.log(bilingual("停止", `To stop: Ctrl-C, kill ${process.pid}`, " "))
         if (prepared) console.log(prepared)
         console.log(`\n${howToReach(input)}`)
         const link = input.prepare
@@ -74,7 +76,7 @@ export async function launch(input: Launch): Promise<number> {
           : await runApart<string | null>("lib/cli/claim-link", "claimLink", [database.url, address])
         if (link)
           console.log(
-            `\n尚无账号。请在 24 小时内打开此链接，启用管理员账号：\nThere are no accounts yet. Open this link within 24 hours to make the administrator's:\n\n  ${link}\n`,
+            `\n${bilingual("尚无账号。请在 24 小时内打开此链接，启用管理员账号：", `There are no accounts yet. Open this link within 24 hours to make the administrator's:\n\n  ${link}\n`)}`,
           )
         warnOfMissingUrl(input.data)
       },
@@ -84,6 +86,6 @@ export async function launch(input: Launch): Promise<number> {
     process.off("SIGTERM", onSignal)
     process.off("SIGINT", onSignal)
   }
-  console.log("已停止。 Stopped.")
+  console.log(bilingual("已停止。", "Stopped.", " "))
   return 0
 }

@@ -3,6 +3,7 @@ import { request as httpRequest } from "node:http"
 import { request as httpsRequest } from "node:https"
 import { networkInterfaces } from "node:os"
 import { createSecureContext } from "node:tls"
+import { bilingual, englishDetail } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 
 /** Where the web server listens. */
@@ -31,7 +32,7 @@ export function readTls(key: string | undefined, cert: string | undefined): Tls 
     createSecureContext({ key: readFileSync(key), cert: readFileSync(cert) })
   } catch (error) {
     const reason = (error as Error).message
-    throw new LauncherError(`证书无法使用：${reason}`, "The certificate cannot be used.")
+    throw new LauncherError(`证书无法使用：${reason}`, `The certificate cannot be used.${englishDetail(` ${reason}`)}`)
   }
   return { key, cert }
 }
@@ -67,17 +68,25 @@ const ownAddresses = (): string[] =>
 /** Who can reach the server, and how to open it to colleagues while they cannot. */
 export function howToReach({ host, port, tls }: Place): string {
   if (!host || host === "0.0.0.0" || host === "::")
-    return `网络中的其他电脑可以通过本机的任一地址访问（端口 ${port}）。
-Other machines in the network can reach it at every address of this one (port ${port}).`
+    return bilingual(
+      `网络中的其他电脑可以通过本机的任一地址访问（端口 ${port}）。`,
+      `Other machines in the network can reach it at every address of this one (port ${port}).`,
+    )
   if (!isLoopback(host))
-    return `网络中的其他电脑可以通过 ${host} 访问（端口 ${port}）。
-Other machines in the network can reach it at ${host} (port ${port}).`
+    return bilingual(
+      `网络中的其他电脑可以通过 ${host} 访问（端口 ${port}）。`,
+      `Other machines in the network can reach it at ${host} (port ${port}).`,
+    )
   if (defaultHost() === undefined)
-    return `仅本机可以直接访问（${host}，端口 ${port}），同事须通过本机的反向代理访问。
-Only this machine can reach it directly (${host}, port ${port}); colleagues need a reverse proxy on this machine.`
+    return bilingual(
+      `仅本机可以直接访问（${host}，端口 ${port}），同事须通过本机的反向代理访问。`,
+      `Only this machine can reach it directly (${host}, port ${port}); colleagues need a reverse proxy on this machine.`,
+    )
   const address = `${tls ? "https" : "http"}://${ownAddresses()[0] ?? "10.0.0.8"}:${port}`
-  return `目前仅本机可以访问。供同事使用时，请将 HUIWU_URL 设为同事打开的网址后重新启动，如：
-Only this machine can reach it. For colleagues, set HUIWU_URL to the address they type and start again, e.g.:
+  return bilingual(
+    "目前仅本机可以访问。供同事使用时，请将 HUIWU_URL 设为同事打开的网址后重新启动，如：",
+    `Only this machine can reach it. For colleagues, set HUIWU_URL to the address they type and start again, e.g.:
 
-  HUIWU_URL=${address}`
+  HUIWU_URL=${address}`,
+  )
 }

@@ -1,3 +1,4 @@
+import { bilingual } from "@/lib/platform/operator-language"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
 
@@ -12,7 +13,7 @@ export async function run(argv: string[]): Promise<number> {
       return retryAllMail({ kind: "system", name: "command line" }, new Date())
     })
     const count = done.ok ? done.value : 0
-    console.log(`${count} 封发送失败的邮件将重新发送。 ${count} failed mails will be sent again.`)
+    console.log(bilingual(`${count} 封发送失败的邮件将重新发送。`, `${count} failed mails will be sent again.`, " "))
     return 0
   } finally {
     await database.stop()

@@ -1,7 +1,8 @@
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { normaliseLanguage } from "./language"
+import { localeOf, normaliseLanguage } from "./language"
 import { UsageError } from "./options"
-import { describeUsage, OPTIONS } from "./usage"
+import { describeOptions, describeUsage, NEXT_LINE } from "./usage"
 
 /**
  * A sub-command. Receives the arguments after its name and returns the exit code (0 success, 1 negative result, 2
@@ -206,18 +207,18 @@ export const commands: readonly Command[] = [
 ]
 
 function help(): string {
-  const rows = commands.map(({ name, summary: [zh, en] }) => `  ${name.padEnd(18)} ${zh}\n${" ".repeat(21)}${en}`)
+  const rows = commands.map(({ name, summary: [zh, en] }) => `  ${name.padEnd(18)} ${bilingual(zh, en, NEXT_LINE)}`)
   return [
-    "用法 Usage: huiwu <command> [options] | huiwu <command> --help | huiwu --version",
+    bilingual("用法", "Usage: huiwu <command> [options] | huiwu <command> --help | huiwu --version", " "),
     "",
     ...rows,
     "",
-    ...OPTIONS,
+    ...describeOptions(),
   ].join("\n")
 }
 
 async function printCommandHelp({ name, summary, run }: Command, argv: string[]): Promise<number> {
-  console.log(`${summary.join("\n")}\n`)
+  console.log(`${bilingual(...summary)}\n`)
   const usage = await describeUsage(name, argv)
   if (usage === null) return run(["--help"])
   console.log(usage)
@@ -226,7 +227,7 @@ async function printCommandHelp({ name, summary, run }: Command, argv: string[])
 
 /** Runs the sub-command named by the first word. */
 async function dispatch(argv: readonly string[]): Promise<number> {
-  const [name, ...rest] = argv
+  const [name, ...rest] = argv[0] === "--lang" && argv.length === 2 ? [] : argv
   if (!name || name === "help" || name === "--help" || name === "-h") {
     console.log(help())
     return name ? 0 : 2
@@ -237,7 +238,7 @@ async function dispatch(argv: readonly string[]): Promise<number> {
   }
   const command = commands.find((candidate) => candidate.name === name)
   if (!command) {
-    console.error(`命令“${name}”不存在。 There is no command “${name}”.\n\n${help()}`)
+    console.error(bilingual(`命令“${name}”不存在。`, `There is no command “${name}”.\n\n${help()}`, " "))
     return 2
   }
   if (rest.includes("--help") || rest.includes("-h")) return printCommandHelp(command, rest)
@@ -246,10 +247,14 @@ async function dispatch(argv: readonly string[]): Promise<number> {
 
 export async function main(argv: readonly string[]): Promise<number> {
   try {
-    return await dispatch(normaliseLanguage(argv))
+    const words = normaliseLanguage(argv)
+    process.env.HUIWU_COMMAND_LANGUAGE = localeOf(words)
+    return await dispatch(words)
   } catch (error) {
     if (!(error instanceof LauncherError)) throw error
     console.error(error.message)
     return error instanceof UsageError ? 2 : 1
+  } finally {
+    delete process.env.HUIWU_COMMAND_LANGUAGE
   }
 }

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import path from "node:path"
+import { bilingual } from "@/lib/platform/operator-language"
 import { productRoot } from "@/lib/platform/root"
 import { type SchemaFiles, withSchemaEngine } from "@/lib/platform/schema-engine"
 import { knownMigrations } from "@/lib/platform/schema-version"
@@ -47,19 +48,21 @@ export async function create(argv: readonly string[]): Promise<number> {
   needsSources()
   const name = argv[0] ?? ""
   if (!/^[a-z0-9_]{3,60}$/.test(name)) {
-    console.error("用法 Usage: huiwu migration:new <name>   (a-z, 0-9, _)")
+    console.error(bilingual("用法", "Usage: huiwu migration:new <name>   (a-z, 0-9, _)", " "))
     return 2
   }
   const last = knownMigrations().at(-1)
   if (!last || !existsSync(lastDatamodel())) {
-    console.error("没有 prisma/migrations/datamodel.prisma。\nprisma/migrations/datamodel.prisma is missing.")
+    console.error(
+      bilingual("没有 prisma/migrations/datamodel.prisma。", "prisma/migrations/datamodel.prisma is missing."),
+    )
     return 2
   }
   const from = [{ path: "datamodel.prisma", content: readFileSync(lastDatamodel(), "utf8") }]
   const schema = readSchema()
   const sql = await difference(from, schema)
   if (sql === "" || sql.includes("This is an empty migration")) {
-    console.error("数据模型没有变化。\nThe datamodel has not changed.")
+    console.error(bilingual("数据模型没有变化。", "The datamodel has not changed."))
     return 2
   }
   const number = String(Number.parseInt(last, 10) + 1).padStart(4, "0")

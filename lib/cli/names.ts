@@ -8,6 +8,7 @@ import { type OrderOptions, orderRule, strokeOverride, tieRule } from "@/lib/cor
 import { DEFAULT_LOCALE, LOCALES, type Locale } from "@/lib/kernel/locale"
 import { messageWith } from "@/lib/kernel/sentence"
 import { wordsFor } from "@/lib/platform/messages"
+import { bilingual, isEnglishOnly } from "@/lib/platform/operator-language"
 import { nameLines } from "./files/name-lines"
 import { sayInputError } from "./input-error"
 
@@ -61,8 +62,10 @@ export async function run(argv: string[]): Promise<number> {
   if ("problem" in options) {
     const zhWords = translator("zh-CN")
     const enWords = translator("en")
-    console.error(zhWords("bad_option", { reason: options.problem }))
-    console.error([zhWords("usage"), zhWords("why.usage"), enWords("usage"), enWords("why.usage")].join("\n"))
+    console.error((isEnglishOnly() ? enWords : zhWords)("bad_option", { reason: options.problem }))
+    console.error(
+      bilingual(`${zhWords("usage")}\n${zhWords("why.usage")}`, `${enWords("usage")}\n${enWords("why.usage")}`),
+    )
     return 2
   }
   const { rule, tie, strokes, names } = options.value

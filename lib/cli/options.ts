@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs"
 import path from "node:path"
 import { parseArgs } from "node:util"
+import { englishDetail } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { defaultHost, readTls, type Tls } from "./listen"
 
@@ -43,7 +44,10 @@ function read(argv: string[]) {
       },
     })
   } catch (error) {
-    throw new UsageError(`参数有误：${(error as Error).message}`, "See huiwu help.")
+    throw new UsageError(
+      `参数有误：${(error as Error).message}`,
+      `${englishDetail(`${(error as Error).message}\n`)}See huiwu help.`,
+    )
   }
 }
 

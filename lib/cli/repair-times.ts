@@ -1,6 +1,7 @@
 import { clock } from "@/lib/platform/clock"
 import { reasonOf } from "@/lib/platform/log"
 import { migrate } from "@/lib/platform/migrate"
+import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { onDatabase, openDatabase, refuseNeverStarted } from "./database"
 import { refuseMissingUrl } from "./external-mark"
@@ -32,15 +33,18 @@ async function backUpAndRepair(asked: Options, url: string): Promise<Repaired> {
 
 function report({ rows, notified }: Repaired): void {
   console.log(
-    `已修正 ${rows} 条记录的时间，可以启动。\nThe times of ${rows} rows are repaired. You can start Huiwu now.`,
+    bilingual(
+      `已修正 ${rows} 条记录的时间，可以启动。`,
+      `The times of ${rows} rows are repaired. You can start Huiwu now.`,
+    ),
   )
   if (notified.length > 0)
     console.log(
-      "\n下列活动已发布更正后的时间。通知在启动后发出，无法送达的列入“待通知”：\nCorrected times are published for these events. Notices go out after the start, or wait on Today to be passed on:",
+      `\n${bilingual("下列活动已发布更正后的时间。通知在启动后发出，无法送达的列入“待通知”：", "Corrected times are published for these events. Notices go out after the start, or wait on Today to be passed on:")}`,
     )
-  for (const { title, people } of notified) console.log(`  ${title}: ${people} 人 people`)
+  for (const { title, people } of notified) console.log(`  ${title}: ${people} ${bilingual("人", "people", " ")}`)
   console.log(
-    "\n公文和印制件须重新制作。须核对的事项见 docs/upgrading.md。\nLetters and prints must be made again. docs/upgrading.md lists what to check.",
+    `\n${bilingual("公文和印制件须重新制作。须核对的事项见 docs/upgrading.md。", "Letters and prints must be made again. docs/upgrading.md lists what to check.")}`,
   )
 }
 
@@ -52,7 +56,7 @@ export async function run(argv: string[]): Promise<number> {
   try {
     await refuseNeverStarted(url)
     if (await findShiftedTimes(url, "all")) report(await backUpAndRepair(asked, url))
-    else console.log("未发现偏移的时间，未作改动。\nNo shifted times were found. Nothing was changed.")
+    else console.log(bilingual("未发现偏移的时间，未作改动。", "No shifted times were found. Nothing was changed."))
     return 0
   } finally {
     await stop()

@@ -2,6 +2,7 @@ import { mkdirSync } from "node:fs"
 import path from "node:path"
 import { clock } from "@/lib/platform/clock"
 import { productVersion } from "@/lib/platform/health"
+import { bilingual } from "@/lib/platform/operator-language"
 import { verifyBackup } from "./backup-file"
 import { backupFolder } from "./backup-keep"
 import { backupKey } from "./backup-key"
@@ -22,7 +23,7 @@ export async function keepReplaced(asked: Options, databaseUrl: string): Promise
   mkdirSync(folder, { recursive: true, mode: 0o700 })
   await writeBackup(databaseUrl, file, { version: productVersion(), madeAt, key })
   await verifyBackup({ file, key })
-  console.log(`原有内容已备份到 What the database held is backed up in: ${file}`)
+  console.log(bilingual("原有内容已备份到", `What the database held is backed up in: ${file}`, " "))
 }
 
 export async function run(argv: string[]): Promise<number> {
@@ -36,8 +37,12 @@ export async function run(argv: string[]): Promise<number> {
     const how = { force: asked.force, beforeDropping: () => keepReplaced(asked, database.url) }
     const { tables, madeAt } = await loadBackup(database.url, from, how)
     const rows = tables.reduce((sum, table) => sum + table.rows, 0)
-    console.log(`已恢复 ${madeAt} 的备份：${tables.length} 张表、${rows} 行。`)
-    console.log(`Restored the backup of ${madeAt}: ${tables.length} tables, ${rows} rows.`)
+    console.log(
+      bilingual(
+        `已恢复 ${madeAt} 的备份：${tables.length} 张表、${rows} 行。`,
+        `Restored the backup of ${madeAt}: ${tables.length} tables, ${rows} rows.`,
+      ),
+    )
     const shifted = await findShiftedTimes(database.url)
     if (shifted) console.log(`\n${shifted.message}`)
     warnOfMissingUrl(asked.data)

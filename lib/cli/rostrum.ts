@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util"
 import { z } from "zod"
 import { EVEN_RULES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
+import { bilingual } from "@/lib/platform/operator-language"
 import { photoPlaces } from "@/lib/seating/rules/orders/rows"
 import { nameLines } from "./files/name-lines"
 import { InputError, inputSentence } from "./input-error"
@@ -92,7 +93,7 @@ function refuseNames(error: unknown): never {
  */
 export async function run(argv: string[], input: NodeJS.ReadableStream = process.stdin): Promise<number> {
   if (argv.includes("--help")) {
-    console.log(`${USAGE.zh}\n${USAGE.en}`)
+    console.log(bilingual(USAGE.zh, USAGE.en))
     return 0
   }
   const fields = read(argv)

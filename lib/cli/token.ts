@@ -8,6 +8,7 @@ import {
   TOKEN_AREAS,
 } from "@/lib/integration/tokens/schema"
 import { clock } from "@/lib/platform/clock"
+import { bilingual, englishDetail } from "@/lib/platform/operator-language"
 import { OPERATOR } from "./account"
 import { onDatabase, visitDatabase } from "./database"
 import { options, UsageError } from "./options"
@@ -38,14 +39,17 @@ function read(args: string[]) {
       },
     })
   } catch (error) {
-    throw new UsageError(`参数有误：${error instanceof Error ? error.message : ""}`, `Usage: ${USAGE}`)
+    throw new UsageError(
+      `参数有误：${error instanceof Error ? error.message : ""}`,
+      `${englishDetail(`${(error as Error).message}\n`)}Usage: ${USAGE}`,
+    )
   }
 }
 
 /** Makes a token for an account and prints it. Returns 1 when there is no such account, or it has too many tokens. */
 export async function run(argv: string[]): Promise<number> {
   if (argv.includes("--help")) {
-    console.log(`用法 Usage: ${USAGE}`)
+    console.log(bilingual("用法", `Usage: ${USAGE}`, " "))
     return 0
   }
   const { values, positionals } = read(argv)
@@ -78,14 +82,18 @@ async function create(loginName: string, input: CreateToken, json: boolean): Pro
   const user = await db().user.findUnique({ where: { loginName }, select: { id: true } })
   const made = user && (await createToken(OPERATOR, user.id, input, clock.now()))
   if (made?.ok) {
-    if (!json) console.error("令牌仅显示一次，请妥善保存。 The token is shown only this once; keep it safe.")
+    if (!json)
+      console.error(bilingual("令牌仅显示一次，请妥善保存。", "The token is shown only this once; keep it safe.", " "))
     console.log(json ? JSON.stringify(made.value) : made.value.token)
     return 0
   }
   console.error(
     made?.refusal.code === "too_many_tokens"
-      ? `一个账号最多有 ${MOST_TOKENS} 个令牌，请先作废不用的令牌。\nAn account has at most ${MOST_TOKENS} tokens. Revoke one first.`
-      : `账号“${loginName}”不存在或已停用。\nThere is no account “${loginName}”, or it is disabled.`,
+      ? bilingual(
+          `一个账号最多有 ${MOST_TOKENS} 个令牌，请先作废不用的令牌。`,
+          `An account has at most ${MOST_TOKENS} tokens. Revoke one first.`,
+        )
+      : bilingual(`账号“${loginName}”不存在或已停用。`, `There is no account “${loginName}”, or it is disabled.`),
   )
   return 1
 }

@@ -1,11 +1,12 @@
 import type { Locale } from "@/lib/kernel/locale"
+import { bilingual } from "@/lib/platform/operator-language"
 import { localeOf } from "./language"
 
 const SERVING = "[--port N] [--host ADDRESS] [--tls-key FILE --tls-cert FILE] [--data DIR]"
 const BACKUP_KEY = "[--key FILE | --plain]"
 const ACCOUNT = "NAME [--data DIR]"
 
-/** What follows the name, for the commands that speak both languages at once. */
+/** What follows the name, for the operators' commands. */
 const ARGUMENTS: Readonly<Record<string, string>> = {
   start: `${SERVING} ${BACKUP_KEY}`,
   dev: `[--demo] ${SERVING}`,
@@ -28,20 +29,20 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   "migration:new": "NAME",
 }
 
-const NEXT_LINE = `\n${" ".repeat(21)}`
+export const NEXT_LINE = `\n${" ".repeat(21)}`
 
 /** The options that the help explains. Each entry begins with its flag. */
-export const OPTIONS: readonly string[] = [
-  "  --port N           端口（默认 3000） port (default 3000)",
-  `  --host ADDRESS     监听地址（默认仅本机；已设置 HUIWU_URL 的，默认全部）${NEXT_LINE}address to listen on (default: this machine only, or all when HUIWU_URL names another)`,
-  `  --tls-key FILE --tls-cert FILE${NEXT_LINE}以 https 提供服务：私钥和证书（PEM） serve https with this key and certificate (PEM)`,
-  `  --data DIR         数据目录（默认 HUIWU_DATA 或 ./data，示例为 data/demo）${NEXT_LINE}data directory (default HUIWU_DATA or ./data; data/demo for the demo)`,
-  "  --key FILE         备份口令所在的文件（默认数据目录的 secret） file with the passphrase of backups (default: secret)",
-  "  --plain            备份不加密 backups without encryption",
-  "  --key-kept         doctor：确认备份密钥已另行保管 doctor: confirm that a copy of the backups' key is kept elsewhere",
-  "  --sbom FILE        bundle：仅生成软件物料清单 bundle: write only the bill of materials (CycloneDX)",
-  "  --language en      以英文输出；demo：载入英文示例 print in English; demo: load the English sample",
-  "  --demo             dev：载入示例数据 dev: load the sample data",
+export const describeOptions = (): string[] => [
+  `  --port N           ${bilingual("端口（默认 3000）", "port (default 3000)", " ")}`,
+  `  --host ADDRESS     ${bilingual("监听地址（默认仅本机；已设置 HUIWU_URL 的，默认全部）", "address to listen on (default: this machine only, or all when HUIWU_URL names another)", NEXT_LINE)}`,
+  `  --tls-key FILE --tls-cert FILE${NEXT_LINE}${bilingual("以 https 提供服务：私钥和证书（PEM）", "serve https with this key and certificate (PEM)", " ")}`,
+  `  --data DIR         ${bilingual("数据目录（默认 HUIWU_DATA 或 ./data，示例为 data/demo）", "data directory (default HUIWU_DATA or ./data; data/demo for the demo)", NEXT_LINE)}`,
+  `  --key FILE         ${bilingual("备份口令所在的文件（默认数据目录的 secret）", "file with the passphrase of backups (default: secret)", " ")}`,
+  `  --plain            ${bilingual("备份不加密", "backups without encryption", " ")}`,
+  `  --key-kept         ${bilingual("doctor：确认备份密钥已另行保管", "doctor: confirm that a copy of the backups' key is kept elsewhere", " ")}`,
+  `  --sbom FILE        ${bilingual("bundle：仅生成软件物料清单", "bundle: write only the bill of materials (CycloneDX)", " ")}`,
+  `  --language en      ${bilingual("以英文输出；demo：载入英文示例", "print in English; demo: load the English sample", " ")}`,
+  `  --demo             ${bilingual("dev：载入示例数据", "dev: load the sample data", " ")}`,
 ]
 
 type Translate = typeof import("@/lib/platform/messages").wordsFor
@@ -62,8 +63,10 @@ const flagsIn = (text: string): string[] => text.match(/--[a-z-]+/g) ?? []
 export async function describeUsage(name: string, argv: string[]): Promise<string | null> {
   const synopsis = ARGUMENTS[name]
   if (synopsis) {
-    const options = OPTIONS.filter((option) => flagsIn(option).some((flag) => flagsIn(synopsis).includes(flag)))
-    return [`用法 Usage: huiwu ${name} ${synopsis}`, ...options].join("\n")
+    const options = describeOptions().filter((option) =>
+      flagsIn(option).some((flag) => flagsIn(synopsis).includes(flag)),
+    )
+    return [bilingual("用法", `Usage: huiwu ${name} ${synopsis}`, " "), ...options].join("\n")
   }
   const translated = TRANSLATED[name]
   if (!translated) return null

@@ -80,7 +80,11 @@ export async function run(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
     allowPositionals: true,
-    options: { json: { type: "boolean", default: false }, "as-built": { type: "boolean", default: false } },
+    options: {
+      lang: { type: "string" },
+      json: { type: "boolean", default: false },
+      "as-built": { type: "boolean", default: false },
+    },
   })
   const say = (line: string): void => void process.stderr.write(`${line}\n`)
   const names: readonly string[] = ["all", ...BENCHES.map(({ name }) => name)]

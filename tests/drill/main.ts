@@ -40,7 +40,7 @@ export async function run(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
     allowPositionals: true,
-    options: { seconds: { type: "string", default: "30" }, times: { type: "string" } },
+    options: { lang: { type: "string" }, seconds: { type: "string", default: "30" }, times: { type: "string" } },
   })
   const names: readonly string[] = PARTS.map(({ name }) => name)
   if (positionals.some((name) => !names.includes(name))) {

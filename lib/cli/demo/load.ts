@@ -1,3 +1,4 @@
+import { bilingual } from "@/lib/platform/operator-language"
 import type { DemoAccess } from "../demo-data"
 import { loadAssembly } from "./assembly/load"
 import { loadLivingDemo } from "./living"
@@ -6,7 +7,7 @@ import { loadWhole } from "./unfinished"
 /** Loads the demo's office into the database of the data directory `data`, and says how far it is. */
 export const loadOffice = (databaseUrl: string, data: string): Promise<DemoAccess> =>
   loadWhole(databaseUrl, data, () =>
-    loadLivingDemo((done, all) => console.log(`正在载入示例 Loading the sample: ${done}/${all}`)),
+    loadLivingDemo((done, all) => console.log(bilingual("正在载入示例", `Loading the sample: ${done}/${all}`, " "))),
   )
 
 /** The same for the English demo. */

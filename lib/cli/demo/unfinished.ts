@@ -1,13 +1,14 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs"
 import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
+import { bilingual } from "@/lib/platform/operator-language"
 import { onDatabase } from "../database"
 import { unfinishedMark } from "./database"
 
 /** Empties the database, unless somebody has signed in to it. */
 async function beginAgain(databaseUrl: string): Promise<void> {
   if (await db().auditEntry.findFirst({ where: { action: "account.sign_in" }, select: { id: true } })) return
-  console.log("上次载入未完成，现重新载入。 The last loading was interrupted, and begins again.")
+  console.log(bilingual("上次载入未完成，现重新载入。", "The last loading was interrupted, and begins again.", " "))
   await db().$executeRaw`DROP SCHEMA public CASCADE`
   await db().$executeRaw`CREATE SCHEMA public`
   await migrate(databaseUrl)

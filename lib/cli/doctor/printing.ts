@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs"
 import { printFontFiles } from "@/lib/platform/fonts"
+import { englishDetail } from "@/lib/platform/operator-language"
 import { bad, type Finding, failure, fine } from "./finding"
 
 const TEXT = "会务Huiwu"
@@ -30,5 +31,7 @@ export async function checkPrinting(): Promise<Finding[]> {
   const missing = printFontFiles().filter((file) => !existsSync(file))
   return missing.length === 0
     ? [fine("印刷字体齐全", "all print fonts are there"), await printAndRead()]
-    : missing.map((file) => bad(`缺少印刷字体 ${file}`, "print font missing: npm ci, or correct HUIWU_FONTS"))
+    : missing.map((file) =>
+        bad(`缺少印刷字体 ${file}`, `print font missing: npm ci, or correct HUIWU_FONTS${englishDetail(` (${file})`)}`),
+      )
 }

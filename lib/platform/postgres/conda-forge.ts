@@ -3,6 +3,7 @@ import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, statSyn
 import { homedir } from "node:os"
 import path from "node:path"
 import { reasonOf } from "@/lib/platform/log"
+import { bilingual } from "../operator-language"
 import { foldersOnPath } from "./system"
 
 /** On a closed network micromamba may wait for long. The start then goes on without it. */
@@ -53,7 +54,9 @@ export async function condaForge(major: number): Promise<string | null> {
   // A conda environment cannot be moved. It gets a name of its own, and the link appears only when it is complete.
   const prefix = `${link}.${process.pid}-${Date.now()}`
   const log = `${prefix}.log`
-  console.error(`正在安装 PostgreSQL ${major}（conda-forge）… Installing PostgreSQL ${major} from conda-forge…`)
+  console.error(
+    bilingual(`正在安装 PostgreSQL ${major}（conda-forge）…`, `Installing PostgreSQL ${major} from conda-forge…`, " "),
+  )
   try {
     mkdirSync(condaHome(), { recursive: true, mode: 0o755 })
     if (await install(program, prefix, major, log)) {
@@ -62,10 +65,12 @@ export async function condaForge(major: number): Promise<string | null> {
       return bin
     }
     renameSync(log, failed)
-    console.error(`未能安装，原因见 ${failed}。 It could not be installed; the reason is in ${failed}.`)
+    console.error(
+      bilingual(`未能安装，原因见 ${failed}。`, `It could not be installed; the reason is in ${failed}.`, " "),
+    )
   } catch (error) {
     // Another start may have been quicker.
-    if (!existsSync(bin)) console.error(`未能安装 It could not be installed: ${reasonOf(error)}`)
+    if (!existsSync(bin)) console.error(bilingual("未能安装", `It could not be installed: ${reasonOf(error)}`, " "))
   }
   rmSync(prefix, { recursive: true, force: true })
   return existsSync(bin) ? bin : null

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync, realpathSync } from "node:fs"
 import path from "node:path"
+import { isEnglishOnly } from "../operator-language"
 import { condaForge, condaHome } from "./conda-forge"
 import { LauncherError, NoOwnServer } from "./launcher-error"
 import { isNpmCopy, npmCopy } from "./npm-copy"
@@ -99,5 +100,8 @@ export function describeRunning(place: Place, version: string): Words {
   const [program = ""] = readFileSync(path.join(place.cluster, "postmaster.opts"), "utf8").split(' "')
   const bin = path.dirname(program)
   const { zh, en } = sourceOf(bin)
-  return { zh: `PostgreSQL ${version}，${zh}（${bin}）`, en }
+  return {
+    zh: `PostgreSQL ${version}，${zh}（${bin}）`,
+    en: isEnglishOnly() ? `PostgreSQL ${version}, ${en} (${bin})` : en,
+  }
 }

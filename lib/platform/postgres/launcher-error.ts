@@ -1,10 +1,12 @@
-/** An error the operator can fix. Shown in both languages, without a stack trace. */
+import { bilingual } from "../operator-language"
+
+/** An error the operator can fix. Shown without a stack trace. */
 export class LauncherError extends Error {
   constructor(
     readonly zh: string,
     readonly en: string,
   ) {
-    super(`${zh}\n${en}`)
+    super(bilingual(zh, en))
     this.name = "LauncherError"
   }
 }

@@ -4,6 +4,7 @@ import { chown, mkdtemp, readdir, readFile, rename, rm } from "node:fs/promises"
 import path from "node:path"
 import { setTimeout as pause } from "node:timers/promises"
 import { Client } from "pg"
+import { englishDetail } from "../operator-language"
 import { connect } from "./connection"
 import { chooseInstallation } from "./installation"
 import { LauncherError } from "./launcher-error"
@@ -77,7 +78,7 @@ async function initialise(place: Place, initdb: string): Promise<void> {
     if (code !== 0) {
       throw new LauncherError(
         `数据库初始化失败，见 ${log}：\n${await tail(log)}`,
-        `The database could not be initialised, see ${log}.`,
+        `The database could not be initialised, see ${log}.${englishDetail(`\n${await tail(log)}`)}`,
       )
     }
     await rename(making, place.cluster).catch((error: NodeJS.ErrnoException) => {
@@ -134,7 +135,7 @@ export async function ensureServer(place: Place, options: ServerOptions = {}): P
   }
   throw new LauncherError(
     `数据库未能在一分钟内启动（${reason}）。日志 ${log}：\n${await tail(log)}`,
-    `The database did not start within a minute (${reason}). See ${log}.`,
+    `The database did not start within a minute (${reason}). See ${log}.${englishDetail(`\n${await tail(log)}`)}`,
   )
 }
 
