@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useEffect, useState } from "react"
+import { LanguageSwitch } from "@/components/shell/language-switch"
 import { Button } from "@/components/ui/button"
 import { EmptyState } from "@/components/ui/panel"
 import { holdTyped } from "@/components/ui/upgrade/keep-typed"
@@ -52,6 +53,9 @@ export default function Crash({ error, reset }: { error: Error & { digest?: stri
       <EmptyState title={t(`${kind}.title`)} action={again}>
         {cause ? t(`crash.${cause}`) : t(`${kind}.body`)}
       </EmptyState>
+      <div className="flex justify-center">
+        <LanguageSwitch />
+      </div>
     </main>
   )
 }

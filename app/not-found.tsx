@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server"
+import { LanguageSwitch } from "@/components/shell/language-switch"
 import { LinkButton } from "@/components/ui/button"
 import { EmptyState } from "@/components/ui/panel"
 
@@ -10,6 +11,9 @@ export default async function NotFound() {
       <EmptyState title={t("notFound.title")} action={<LinkButton href="/">{t("notFound.home")}</LinkButton>}>
         {t("notFound.body")}
       </EmptyState>
+      <div className="flex justify-center">
+        <LanguageSwitch />
+      </div>
     </main>
   )
 }

@@ -1,9 +1,10 @@
-import { getLocale, getTranslations } from "next-intl/server"
+import { useLocale, useTranslations } from "next-intl"
 import { LANGUAGES, LOCALES } from "@/lib/kernel/locale"
 
 /** Links to the other languages. A plain form that works without scripts and returns to the same page. */
-export async function LanguageSwitch() {
-  const [locale, t] = await Promise.all([getLocale(), getTranslations("shell")])
+export function LanguageSwitch() {
+  const locale = useLocale()
+  const t = useTranslations("shell")
   return <LanguageForm locale={locale} label={t("language")} />
 }
 

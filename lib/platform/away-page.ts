@@ -1,6 +1,6 @@
 import { subscribe } from "node:diagnostics_channel"
 import type { IncomingMessage, ServerResponse } from "node:http"
-import type { Locale } from "@/lib/kernel/locale"
+import { LANGUAGES, LOCALES, type Locale } from "@/lib/kernel/locale"
 import { wasDatabaseAway } from "./database-presence"
 import { wordsFor } from "./messages"
 import { pagePolicy, policyHeaders } from "./page-policy"
@@ -14,7 +14,11 @@ const STYLE =
 /** The answer in place of any page while the database is away: it needs no script and no other file, and loads itself again. */
 export function awayPage(locale: Locale): Response {
   const t = wordsFor(locale, "shell")
-  const html = `<!DOCTYPE html><html lang="${locale}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="refresh" content="${AGAIN}"><link rel="icon" href="/icon.svg"><title>${t("away.title")}</title></head><body style="${STYLE}"><main><h1 style="font-size:22px">${t("away.title")}</h1><p>${t("away.body")}</p></main></body></html>`
+  const buttons = LOCALES.filter((other) => other !== locale).map(
+    (other) =>
+      `<button name="locale" value="${other}" lang="${other}" style="font:inherit">${LANGUAGES[other].name}</button>`,
+  )
+  const html = `<!DOCTYPE html><html lang="${locale}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="refresh" content="${AGAIN}"><link rel="icon" href="/icon.svg"><title>${t("away.title")}</title></head><body style="${STYLE}"><main><h1 style="font-size:22px">${t("away.title")}</h1><p>${t("away.body")}</p><form action="/api/language" method="post">${buttons.join("")}</form></main></body></html>`
   const headers = { "Content-Type": "text/html; charset=utf-8", "Cache-Control": "no-store", "Retry-After": `${AGAIN}` }
   return new Response(html, { status: 503, headers: { ...policyHeaders(pagePolicy([])), ...headers } })
 }

@@ -3,6 +3,7 @@ import { chooseUserLanguage } from "@/lib/core/accounts/store/language"
 import { isLocale } from "@/lib/kernel/locale"
 import { signedInUser } from "@/lib/platform/auth"
 import { secureCookies } from "@/lib/platform/base-url"
+import { isDatabaseAway } from "@/lib/platform/database-presence"
 import { LOCALE_COOKIE } from "@/lib/platform/locale-cookie"
 import { route } from "@/lib/platform/route"
 
@@ -25,7 +26,7 @@ export const POST = route({ writes: true, bytes: 1_000 }, async (request: Reques
       httpOnly: true,
       secure: secureCookies(),
     })
-    const user = await signedInUser()
+    const user = (await isDatabaseAway()) ? null : await signedInUser()
     if (user) await chooseUserLanguage(user.id, locale)
   }
   return response

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { LanguageForm } from "@/components/shell/language-switch"
 import { lobbyDay } from "@/lib/integration/screens/queries/lobby"
 import type { ScreenHead } from "@/lib/integration/screens/queries/screens"
 import { lobbyPage } from "@/lib/integration/screens/rules"
@@ -47,6 +48,8 @@ small{font-size:.75em;color:#5b564d}
 .inSession .state,.doorsOpen .state,.reopened .state{color:#2f6b4f;font-weight:700}
 .none{margin:25vh 0;text-align:center;font-size:1.8em;color:#5b564d}
 footer{display:flex;justify-content:space-between;padding-top:1vmin;color:#5b564d;font-size:.8em}
+form{position:absolute;top:0;right:5vmin;display:flex}
+button{min-height:24px;padding:0 4px;border:0;background:none;color:#5b564d;font-size:14px;text-decoration:underline}
 .lost{visibility:hidden;color:#9a6400}
 .stale .lost{visibility:visible}
 @media (max-width:600px){body{font-size:15px}h1{font-size:1.5em}li{flex-wrap:wrap;padding:.6em 0}.what{order:1;flex:0 0 100%;padding:0}.place{order:2;font-size:1em}.time{flex:1}}`
@@ -106,6 +109,7 @@ export async function lobbyHtml(screen: ScreenHead | null, page: number, now: Da
       </head>
       <body>
         <main data-next={`?page=${next}`}>{content}</main>
+        <LanguageForm locale={locale} />
       </body>
     </html>,
   )

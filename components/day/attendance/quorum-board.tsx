@@ -5,6 +5,7 @@ import { useState } from "react"
 import type { z } from "zod"
 import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { paperAddress } from "@/components/session/documents/paper-address"
+import { LanguageSwitch } from "@/components/shell/language-switch"
 import { Button, buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { FileLink } from "@/components/ui/file-link"
@@ -229,6 +230,9 @@ export function QuorumBoard({
           {roll.hall ? <BoardHall hall={roll.hall} lines={lines} /> : null}
           <ArrivalChart lines={lines} zone={roll.zone} />
         </div>
+      </div>
+      <div className="flex justify-end">
+        <LanguageSwitch />
       </div>
     </main>
   )

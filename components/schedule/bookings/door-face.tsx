@@ -1,4 +1,5 @@
 import { useTranslations } from "next-intl"
+import { LanguageSwitch } from "@/components/shell/language-switch"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, spanLabel, timeOf } from "@/lib/kernel/zoned"
@@ -45,6 +46,7 @@ export function DoorFace({
         <span className="font-semibold" style={{ fontSize: "3.2vw" }}>
           {words.timeAt(view.now)}
         </span>
+        <LanguageSwitch />
       </header>
       <div className="flex flex-1 flex-wrap">
         <NowPart view={view} words={words} message={message} token={token} action={action} />

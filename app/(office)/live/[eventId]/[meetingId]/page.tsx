@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { changeMeetingStateAction, stillOpenAction } from "@/app/(office)/events/[eventId]/meeting-state/actions"
 import { LiveView } from "@/components/day/run-sheet/live-view"
+import { LanguageSwitch } from "@/components/shell/language-switch"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { mayCallSteps } from "@/lib/day/run-sheet/policy"
@@ -29,6 +30,9 @@ export default async function LivePage({ params }: { params: Promise<MeetingInEv
         caller={mayCallSteps(actor, membership) ? { eventId, meetingId, actions } : undefined}
         links={{ back: `/events/${eventId}/run-sheets`, incidents: `/events/${eventId}/incidents` }}
       />
+      <div className="flex justify-center">
+        <LanguageSwitch />
+      </div>
     </main>
   )
 }
