@@ -1,11 +1,11 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ComponentProps } from "react"
+import type { ComponentProps, ReactElement } from "react"
 import { bareTime, resolveLocalTime } from "@/lib/kernel/clock-change"
 import type { Zone } from "@/lib/kernel/zoned"
 import { SelectField } from "./field"
-import { TimeField } from "./when-field"
+import { DayAndTimeField, TimeField } from "./when-field"
 
 type Props = Omit<ComponentProps<typeof TimeField>, "value" | "onChange"> & {
   day: string
@@ -15,17 +15,26 @@ type Props = Omit<ComponentProps<typeof TimeField>, "value" | "onChange"> & {
   onChange: (value: string) => void
 }
 
-/** A time on a known day. It reports a time that the clocks skip, and asks which one is meant when they repeat it. */
-export function ZonedTimeField({ day, zone, value, className, error, ...field }: Props) {
+/** Reports a time that the clocks skip, and asks which one is meant when they repeat it. */
+function ZonedField({
+  Field,
+  day,
+  zone,
+  value,
+  className,
+  error,
+  ...field
+}: Props & { Field: typeof TimeField }): ReactElement {
   const t = useTranslations("shell.when")
-  const time = bareTime(value)
+  const bare = bareTime(value)
+  const time = bare.slice(bare.indexOf("T") + 1)
   const resolved = resolveLocalTime(day, time, zone)
   const problem = resolved.ok ? null : resolved.refusal
   return (
     <div className={className} style={{ minWidth: 0 }}>
-      <TimeField
+      <Field
         {...field}
-        value={time}
+        value={bare}
         error={problem?.code === "no_such_time" ? t("skipped", { time, next: problem.next }) : error}
       />
       {problem?.code === "time_repeated" ? (
@@ -33,8 +42,8 @@ export function ZonedTimeField({ day, zone, value, className, error, ...field }:
           className="mt-2"
           label={t("repeated.label", { time })}
           required
-          value={value.slice(time.length)}
-          onChange={({ target }) => field.onChange(time + target.value)}
+          value={value.slice(bare.length)}
+          onChange={({ target }) => field.onChange(bare + target.value)}
         >
           <option value="">{t("repeated.choose")}</option>
           <option value="A">{t("repeated.first")}</option>
@@ -44,3 +53,11 @@ export function ZonedTimeField({ day, zone, value, className, error, ...field }:
     </div>
   )
 }
+
+/** A time on a known day. */
+export const ZonedTimeField = (props: Props): ReactElement => <ZonedField {...props} Field={TimeField} />
+
+/** A day with its time, such as "2027-10-31T01:30B". Its form must not be sent while `isUnresolvedField` holds. */
+export const ZonedDayAndTimeField = (props: Omit<Props, "day">): ReactElement => (
+  <ZonedField {...props} day={props.value.slice(0, 10)} Field={DayAndTimeField} />
+)

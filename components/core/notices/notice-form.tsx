@@ -8,10 +8,11 @@ import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import { DayAndTimeField } from "@/components/ui/when-field"
+import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import type { Audience, NoticeInput } from "@/lib/core/notices/schema"
 import type { DryRun } from "@/lib/core/notices/store/rounds"
+import { isUnresolvedField } from "@/lib/kernel/clock-change"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { AudienceFields } from "./audience-fields"
 import { DryRunButton } from "./dry-run-button"
@@ -100,7 +101,12 @@ export function NoticeForm({
             onChange={(event) => setWants(event.target.checked)}
           />
           {wantsAnswer ? (
-            <DayAndTimeField label={t("new.answerBy")} value={until} onChange={(value) => setUntil(value)} />
+            <ZonedDayAndTimeField
+              zone={zone}
+              label={t("new.answerBy")}
+              value={until}
+              onChange={(value) => setUntil(value)}
+            />
           ) : null}
         </div>
       </Panel>
@@ -108,7 +114,12 @@ export function NoticeForm({
         <AudienceFields choices={choices} audience={audience} onChange={setAudience} />
       </Panel>
       <div className="flex gap-2 lg:col-span-2">
-        <Button type="submit" tone="primary" busy={action.busy} disabled={!ready}>
+        <Button
+          type="submit"
+          tone="primary"
+          busy={action.busy}
+          disabled={!ready || (wantsAnswer && isUnresolvedField(until, zone))}
+        >
           {t("new.send")}
         </Button>
         <DryRunButton action={tryOut} input={input} disabled={!ready} />

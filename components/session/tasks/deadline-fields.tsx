@@ -5,9 +5,11 @@ import { useState } from "react"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Provisional } from "@/components/ui/provisional"
-import { DayField, TimeField } from "@/components/ui/when-field"
+import { DayField } from "@/components/ui/when-field"
+import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import { leadDeadline, leadYears } from "@/lib/core/events/rules/lead-time"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { formTime } from "@/lib/kernel/clock-change"
+import { dayOf } from "@/lib/kernel/zoned"
 import { leadTimeOf, MOST_LEAD, type SpokenLead, spokenLead } from "@/lib/session/tasks/rules/lead"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
@@ -47,6 +49,8 @@ export function DeadlineFields({
   const lead = unit === "date" || amount === "" ? null : leadTimeOf({ stage, unit, amount: Number(amount) })
   const counted = lead && leadDeadline({ ...lead, meetingId: meetingId || null }, leadGround)
   const due = given.dueAt ? new Date(given.dueAt) : null
+  const [day, setDay] = useState(due ? dayOf(due, zone) : "")
+  const [time, setTime] = useState(due ? formTime(due, zone) : USUAL_DUE_TIME)
   const offered = meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
   return (
     <FieldGroup least={230}>
@@ -79,8 +83,9 @@ export function DeadlineFields({
       )}
       {unit === "date" ? (
         <>
-          <DayField name="day" label={t("fields.dueDay")} defaultValue={due ? dayOf(due, zone) : ""} />
-          <TimeField name="time" label={t("fields.dueTime")} defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME} />
+          <DayField name="day" label={t("fields.dueDay")} value={day} onChange={setDay} />
+          <ZonedTimeField day={day} zone={zone} label={t("fields.dueTime")} value={time} onChange={setTime} />
+          <input type="hidden" name="time" value={time} />
         </>
       ) : (
         <TextField

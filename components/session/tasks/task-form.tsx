@@ -10,8 +10,9 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { resolveLocalTime } from "@/lib/kernel/clock-change"
 import type { Editing } from "@/lib/kernel/editing"
-import { instantOf } from "@/lib/kernel/zoned"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
 import { blankTask } from "@/lib/session/tasks/rules/task"
 import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
@@ -67,7 +68,9 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
-  const save = ({ counting, day = "", time, amount = 0, ...typed }: Typed, editing?: Editing) => {
+  const save = async ({ counting, day = "", time, amount = 0, ...typed }: Typed, editing?: Editing) => {
+    const due = day ? resolveLocalTime(day, time || USUAL_DUE_TIME, zone) : null
+    if (due && !due.ok) return due
     const lead =
       counting === "date"
         ? { leadDays: null, leadMinutes: null }
@@ -76,7 +79,7 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
       ...typed,
       ...lead,
       priority: Number(typed.priority),
-      dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
+      dueAt: due ? fromMinutes(due.value).toISOString() : null,
     }
     return task
       ? actions.update({ ...input, taskId: task.id, revision: task.revision }, editing)

@@ -210,7 +210,7 @@ export type RoomEntry = {
   booking: BookingDto | null
 }
 
-export type OccurrenceClash = "room_taken" | "room_closed" | "day_off" | "past" | "no_such_time"
+export type OccurrenceClash = "room_taken" | "room_closed" | "day_off" | "past" | "no_such_time" | "time_repeated"
 
 /** One occurrence of a rule before saving, with its conflicts. */
 export type OccurrencePreview = {

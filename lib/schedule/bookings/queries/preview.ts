@@ -103,9 +103,10 @@ export async function previewSeries(
   }
   const busy = await busyPeople(actor, input, span, without)
   return accept(
-    occurrences.map(({ recurrenceId, from, to, gap }): OccurrencePreview => {
+    occurrences.map((occurrence): OccurrencePreview => {
+      const { recurrenceId, from, to } = occurrence
       const slot = { from, to }
-      const clash = clashOf(world, room, slot, gap)
+      const clash = clashOf(world, room, occurrence)
       const by = clash?.by
       const hidden = by?.confidential === true && by.createdById !== actorId(actor)
       return {
@@ -120,7 +121,10 @@ export async function previewSeries(
           until: by?.to ?? to,
         },
         busy: busy.filter((appointment) => overlaps(appointment, slot)).map(({ name, title }) => ({ name, title })),
-        offers: clash && clash.code !== "past" ? offersFor(world, slot, room, others, settings) : [],
+        offers:
+          clash && clash.code !== "past" && clash.code !== "time_repeated"
+            ? offersFor(world, slot, room, others, settings)
+            : [],
       }
     }),
   )

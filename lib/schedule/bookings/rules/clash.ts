@@ -4,6 +4,7 @@ import type { Zone } from "@/lib/kernel/zoned"
 import type { OccurrenceClash } from "../schema"
 import { holdWithMargins, type RoomFacts, type Standing } from "./facts"
 import { isOpen, onDayOff } from "./opening"
+import type { RuleOccurrence } from "./recurrence"
 
 /** The rooms of a series and their exclusive holds by time. */
 export type SeriesWorld = {
@@ -58,11 +59,12 @@ export function take(world: SeriesWorld, room: RoomFacts, slot: Interval, title:
 }
 
 /** Why an occurrence cannot take place as the rule says; null = it can. The gravest reason first. */
-export function clashOf(world: SeriesWorld, room: RoomFacts, slot: Interval, gap: boolean): Clash | null {
+export function clashOf(world: SeriesWorld, room: RoomFacts, slot: RuleOccurrence): Clash | null {
   if (slot.from < world.now) return { code: "past", by: null }
   if (!isOpen(room, slot, world.zone, world.ownDays)) return { code: "room_closed", by: null }
-  if (gap) return { code: "no_such_time", by: null }
+  if (slot.gap) return { code: "no_such_time", by: null }
   const by = holderIn(world, room, slot)
   if (by) return { code: "room_taken", by }
+  if (slot.repeated) return { code: "time_repeated", by: null }
   return onDayOff(slot, world.zone, world.ownDays) ? { code: "day_off", by: null } : null
 }

@@ -49,7 +49,8 @@ export function laySeries(
   const laid: Laid[] = []
   const skipped: string[] = []
   const undecided: string[] = []
-  for (const { recurrenceId, from, to, gap } of input.occurrences) {
+  for (const occurrence of input.occurrences) {
+    const { recurrenceId, from, to } = occurrence
     const choice = choices.get(recurrenceId)
     if (choice?.choice === "skip") {
       skipped.push(recurrenceId)
@@ -63,7 +64,7 @@ export function laySeries(
       continue
     }
     const slot = { from, to }
-    const clash = clashOf(world, input.room, slot, gap)
+    const clash = clashOf(world, input.room, occurrence)
     if (clash && !(choice?.choice === "keep" && mayKeep(clash))) {
       undecided.push(recurrenceId)
       continue

@@ -7,9 +7,9 @@ import { atWall, wallPlus } from "./wall"
 
 /**
  * One time given by a rule. `recurrenceId`: its start in local wall time. `gap`: a clock change skips this time; `from`
- * is then the first minute after it.
+ * is then the first minute after it. `repeated`: its start or end occurs twice, and nobody has chosen which is meant.
  */
-export type RuleOccurrence = { recurrenceId: string; from: number; to: number; gap: boolean }
+export type RuleOccurrence = { recurrenceId: string; from: number; to: number; gap: boolean; repeated?: boolean }
 
 export type RuleRefusal =
   | { readonly code: "bad_rule"; readonly rule: string }

@@ -1,9 +1,10 @@
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { resolveLocalSpan } from "@/lib/kernel/clock-change"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type BookingFields, type BookingRefusal, MAX_BOOKING_MINUTES } from "../schema"
 import { expandRule, type RuleOccurrence } from "./recurrence"
 import { spokenSlot } from "./slot"
-import { wallBetween, wallOf } from "./wall"
+import { wallBetween, wallOf, wallPlus } from "./wall"
 
 export type SeriesTimes = { occurrences: RuleOccurrence[]; minutes: number }
 
@@ -25,8 +26,13 @@ export function seriesTimes(
   if (!found.ok) return found
   // The form has asked which of two equal times is meant on the first day.
   const first = spokenSlot(input, zone)
-  const occurrences = found.value.map((occurrence) =>
-    first.ok && occurrence.recurrenceId === startsLocal ? { ...occurrence, ...first.value } : occurrence,
-  )
+  const occurrences = found.value.map((occurrence): RuleOccurrence => {
+    if (first.ok && occurrence.recurrenceId === startsLocal) return { ...occurrence, ...first.value }
+    const [day = "", from = ""] = occurrence.recurrenceId.split("T")
+    const [endDay = "", to = ""] = wallPlus(occurrence.recurrenceId, minutes).split("T")
+    const span = resolveLocalSpan({ day, from, endDay, to }, zone)
+    if (span.ok) return occurrence
+    return span.refusal.code === "time_repeated" ? { ...occurrence, repeated: true } : { ...occurrence, gap: true }
+  })
   return accept({ occurrences, minutes })
 }

@@ -183,3 +183,18 @@ test("a meeting moved by hand since the last file stays, until the file is chose
   expect(await take(renamed, FILE_COUNTS)).toMatchObject({ value: { update: 1 } })
   expect(await startsAt()).toEqual(new Date("2027-01-15T01:00:00Z"))
 })
+
+test("a time without a zone that occurs twice is asked about", async () => {
+  const own = await event()
+  await db().event.update({
+    where: { id: own.eventId },
+    data: { zone: "Europe/London", startsOn: "2027-10-31", endsOn: "2027-10-31" },
+  })
+  const night = file(entry("DTSTART:20271031T013000", "DTEND:20271031T030000"))
+  const { questions, rows } = await seenSchedule(own.actor, own.eventId, night, {})
+  expect(questions).toMatchObject([{ code: "time_repeated" }])
+  expect(rows).toMatchObject([{ status: "waiting" }])
+  await takeSchedule(own.actor, own.eventId, night, { [questions[0]?.key ?? ""]: "afterClockChange" })
+  const from = Date.parse("2027-10-31T01:30Z") / 60_000
+  expect(await meetingPlansOf(own.eventId)).toMatchObject([{ from, to: from + 90 }])
+})

@@ -4,7 +4,8 @@ import { useTranslations } from "next-intl"
 import { type ReactElement, type ReactNode, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
-import { DayAndTimeField } from "@/components/ui/when-field"
+import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
+import { isUnresolvedField } from "@/lib/kernel/clock-change"
 import { instantOfField } from "@/lib/kernel/zoned"
 import type { PublishDraftInput } from "@/lib/session/itineraries/schema"
 import { publishDraftAction } from "./actions"
@@ -22,13 +23,18 @@ export function PublishDraftForm({ draft, zone, isBlocked, children }: Props): R
   return (
     <>
       <div className="max-w-xs">
-        <DayAndTimeField label={t("answerBy")} value={deadline} onChange={(value) => setDeadline(value)} />
+        <ZonedDayAndTimeField
+          zone={zone}
+          label={t("answerBy")}
+          value={deadline}
+          onChange={(value) => setDeadline(value)}
+        />
       </div>
       <div className="flex flex-wrap gap-2">
         <Button
           tone="primary"
           busy={busy}
-          disabled={isBlocked}
+          disabled={isBlocked || isUnresolvedField(deadline, zone)}
           onClick={() => run({ ...draft, answerBy: instantOfField(deadline, zone) })}
         >
           {t("direct.publish")}

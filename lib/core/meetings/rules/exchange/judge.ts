@@ -1,13 +1,18 @@
 import type { Importer, Judged } from "@/lib/core/imports/rules/judge"
 import type { Reshaped } from "@/lib/core/imports/schema/list"
+import { resolveLocalTime } from "@/lib/kernel/clock-change"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
+import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { askRoom, assumedRoomsNote } from "../import/ask-room"
 import type { SCHEDULE_COLUMNS, SheetContext } from "../import/fields"
 import type { Situation } from "../import/judge"
 import { SCHEDULE } from "../import/list"
+import { askRepeatedTime } from "../import/repeated-time"
 import type { ScheduleRow } from "../import/sheets"
 import { changeOf, showTimes, takesChange, titlesNote } from "../import/verdicts"
+import { isZone } from "./local-time"
 import { matchedRoomTitle } from "./match-rooms"
 import { type ProgrammeContext, type ProgrammePlan, planProgramme } from "./plan-programme"
 import { MAX_MEETINGS, type ProgrammeMeeting, type ProgrammeRead } from "./programme"
@@ -26,6 +31,24 @@ const mended = (meeting: ProgrammeMeeting, { values }: ScheduleRow): ProgrammeMe
   room: textOf(values.room),
   note: textOf(values.note),
 })
+
+/** Asks about a time without a zone that the clocks repeat. With a zone, RFC 5545 §3.3.5 says that it is the first. */
+function withChosenTimes(meeting: ProgrammeMeeting, row: ScheduleRow, zone: Zone): ProgrammeMeeting {
+  if (!meeting.floating) return meeting
+  const choose = (minutes: number): number => {
+    const day = dayOf(fromMinutes(minutes), zone)
+    const time = timeOf(fromMinutes(minutes), zone)
+    if (resolveLocalTime(day, time, zone).ok) return minutes
+    const which = askRepeatedTime((doubt) => row.ask("title", doubt, meeting.title), String(meeting.line), day, time)
+    const chosen = resolveLocalTime(day, time + which, zone)
+    return chosen.ok ? chosen.value : minutes
+  }
+  const from = choose(meeting.from)
+  const to = meeting.floating === "both" ? choose(meeting.to) : from + meeting.to - meeting.from
+  if (to <= from && !row.isStopped)
+    row.note(null, "exchange.faults.ends_before_start", "error", { title: meeting.title })
+  return { ...meeting, from, to }
+}
 
 /** The answers about rooms that the office does not have, as `planProgramme` takes them. */
 function roomChoices(
@@ -50,6 +73,7 @@ export function programmeImporter(
   context: Context,
 ): Importer<SheetContext, typeof SCHEDULE_COLUMNS, ProgrammePlan> {
   const meetings = faults.length > 0 ? [] : programme.meetings
+  const zone = programme.zone && isZone(programme.zone) ? programme.zone : context.event.zone
   const unread = [...faults, ...programme.left]
   const reshaped: Reshaped = {
     fields: FIELDS,
@@ -64,7 +88,9 @@ export function programmeImporter(
       all[meetings.length + at]?.note(null, `exchange.faults.${code}`, "error", data)
     const read = meetings.flatMap((meeting, at) => {
       const row = all[at]
-      return row && row.status === undefined ? [{ row, meeting: mended(meeting, row) }] : []
+      if (!row || row.status !== undefined) return []
+      const timed = withChosenTimes(mended(meeting, row), row, zone)
+      return meeting.floating && row.isStopped ? [] : [{ row, meeting: timed }]
     })
     const rows = read.map(({ row }) => row)
     const accepted = { ...programme, meetings: read.map(({ meeting }) => meeting) }

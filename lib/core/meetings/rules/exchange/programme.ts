@@ -32,6 +32,8 @@ export type ProgrammeMeeting = {
   cancelled: boolean
   /** UID of the recurring entry this belongs to; null for a single meeting. */
   series: string | null
+  /** Which times a calendar gave without a zone. With "start", the end follows from a length. */
+  floating?: "start" | "both"
 }
 
 /** Something that was interpreted, or is no meeting. Shown before importing. `from`, `to`: days such as 2027-01-12. */

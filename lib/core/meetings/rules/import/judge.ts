@@ -16,6 +16,7 @@ import { roomKey } from "./find-room"
 import { planImport, type ScheduleImport } from "./plan-import"
 import type { Asks, ScheduleContext } from "./read-row"
 import { readSchedule } from "./read-schedule"
+import { askRepeatedTime } from "./repeated-time"
 import type { ScheduleProblem } from "./schema"
 import { type ScheduleRow, type ScheduleSheets, scheduleSheets } from "./sheets"
 import { changeOf, showTimes, takesChange, titlesNote } from "./verdicts"
@@ -95,15 +96,8 @@ function asksOf({ rowAt }: ScheduleSheets, house: House, ask: Ask, newRooms: Map
     },
     repeated(place, day, time) {
       const row = rowAt(place)
-      const doubt: Doubt = {
-        key: `time_repeated:${place.sheet}:${place.row}:${day}T${time}`,
-        code: "time_repeated",
-        data: { day: { day }, time },
-        options: plainOptions("beforeClockChange", "afterClockChange"),
-        lasting: [],
-      }
-      const answer = row?.ask(row.hasColumn("from") ? "from" : "time", doubt, textOf(row.values.title))
-      return answer === "afterClockChange" ? "B" : "A"
+      const askRow: Ask = (doubt) => row?.ask(row.hasColumn("from") ? "from" : "time", doubt, textOf(row.values.title))
+      return askRepeatedTime(askRow, `${place.sheet}:${place.row}`, day, time)
     },
     order: () => (ask(DATE_ORDER) === "dateFirst" ? "date" : "month"),
   }

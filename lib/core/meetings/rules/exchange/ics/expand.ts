@@ -49,6 +49,8 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
     cancelled,
     series,
   }
+  const hasOwnEnd = "end" in entry.length && entry.rules.length + entry.added.length === 0
+  if (start.floating) first.floating = hasOwnEnd ? "both" : "start"
   return [first, ...others.map((name, index) => ({ ...first, id: `${id}#${index + 2}`, room: name, people: [] }))]
 }
 
