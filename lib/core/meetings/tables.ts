@@ -64,6 +64,8 @@ export const meetingTables = {
     ref: prose(),
     participationId: cascading(perhaps("Participation")),
     position: whole,
+    agendaItems: code(z.array(z.int32().min(1)).max(200).default([])),
+    arrivalMinutes: count,
   }),
   AgendaItem: planTable({
     id,

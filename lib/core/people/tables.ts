@@ -31,6 +31,7 @@ export const peopleTables = {
       phone: contact(),
       email: contact(),
       keptColumns: personal(keptColumns),
+      isPlaceholder: flag,
     },
     {
       belongsTo: "office",
@@ -61,6 +62,7 @@ export const peopleTables = {
       remark: personal(),
       imported: personal(anyRecord),
       keptColumns: personal(keptColumns),
+      tasksOnly: flag,
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),
     },
     {

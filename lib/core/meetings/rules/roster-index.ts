@@ -1,3 +1,4 @@
+import { isTasksOnly } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { oncePer } from "@/lib/kernel/recent"
 
@@ -16,8 +17,6 @@ export type RosterIndex = {
 
 const STANDING_CHAIR = "常务主席"
 const HEAD = "团长"
-/** The duty of staff who are listed only to own tasks. They attend only where they are named. */
-export const TASKS_ONLY = { "zh-CN": "仅负责任务", en: "Tasks only" }
 
 const put = (map: Map<string, number[]>, key: string, value: number): void => {
   if (key === "") return
@@ -40,7 +39,7 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
     numberOf.set(person.id, number)
     // Substitutes take part only where somebody is represented: lib/core/presence.
     if (person.standsForId) return
-    if (person.category === "STAFF" && Object.values(TASKS_ONLY).includes(person.duty)) return
+    if (isTasksOnly(person)) return
     put(byCategory, person.category, number)
     put(byGroup, person.groupName, number)
     put(byDuty, person.duty, number)

@@ -29,8 +29,9 @@ async function eventsWithPersonalData(tx: Tx, actor: Actor): Promise<Prisma.Even
 }
 
 const AS_GUEST: Prisma.ParticipationWhereInput = { category: "INVITED", event: { kind: "visit" } }
-/** A filter for everybody but those who are known only as guests of a visit. */
+/** A filter for everybody but placeholders and those who are known only as guests of a visit. */
 export const NO_GUEST: Prisma.PersonWhereInput = {
+  isPlaceholder: false,
   OR: [
     { participations: { none: AS_GUEST } },
     { participations: { some: { NOT: AS_GUEST } } },

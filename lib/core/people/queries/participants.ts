@@ -4,7 +4,7 @@ import type { GroupRow, ListedPerson, Participant } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS, PLANNED_FIELDS } from "../schema/fields"
 
 export type GroupedPerson = ListedPerson &
-  Pick<Participant, "groupId" | "groupShortName" | "groupPosition" | "standsForId">
+  Pick<Participant, "groupId" | "groupShortName" | "groupPosition" | "standsForId" | "entryKind">
 
 /** Where each field is read from. */
 const COLUMNS: Readonly<Record<string, string>> = {
@@ -30,14 +30,21 @@ async function readPeople<Field extends keyof GroupedPerson>(
   ids: readonly string[] | null,
 ): Promise<Pick<GroupedPerson, Field>[]> {
   const columns = Prisma.raw(fields.map((field) => `${COLUMNS[field]} AS "${field}"`).join(", "))
-  const [row] = await tx.$queryRaw<{ people: Pick<GroupedPerson, Field>[] | null }[]>`
-    SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people
+  type Row = { people: Pick<GroupedPerson, Field | "id">[] | null; kinds: Record<string, string> | null }
+  const [row] = await tx.$queryRaw<Row[]>`
+    SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people,
+      json_object_agg(place.id, CASE WHEN person."isPlaceholder" THEN 'placeholder' ELSE 'tasksOnly' END)
+        FILTER (WHERE person."isPlaceholder" OR place."tasksOnly") AS kinds
     FROM "Participation" place
     -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
     JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
     LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
     WHERE place."eventId" = ${eventId} AND (${ids === null} OR place.id = ANY(${ids ?? []}::text[]))`
-  return row?.people ?? []
+  const people = row?.people ?? []
+  const kinds = row?.kinds
+  return kinds
+    ? people.map((person) => (kinds[person.id] ? { ...person, entryKind: kinds[person.id] } : person))
+    : people
 }
 
 const GROUP_FIELDS = ["groupId", "groupShortName", "groupPosition", "standsForId"] as const

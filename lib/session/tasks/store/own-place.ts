@@ -1,11 +1,9 @@
 import { mayManageAccounts } from "@/lib/core/accounts/policy"
 import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
-import { TASKS_ONLY } from "@/lib/core/meetings/rules/roster-index"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant } from "@/lib/core/people/store/edit"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { hasSecretariat, ownerPlaceOf } from "../queries/staff"
@@ -26,10 +24,11 @@ async function listSelf(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<
   const listedId = await ownerPlaceOf(actor, eventId, tx)
   if (listedId) return accept(listedId)
   const { personId, email } = await tx.user.findUniqueOrThrow({ where: { id: actor.id } })
-  const duty = TASKS_ONLY[officeLocale()]
   if (personId) {
-    const enlisted = await enlistPersons(tx, actor, { eventId, people: [{ personId, category: "STAFF", role: duty }] })
-    return enlisted.ok ? accept(await ownerPlaceOf(actor, eventId, tx)) : enlisted
+    const enlisted = await enlistPersons(tx, actor, { eventId, people: [{ personId, category: "STAFF" }] })
+    if (!enlisted.ok) return enlisted
+    const where = { eventId_personId: { eventId, personId } }
+    return accept((await tx.participation.update({ where, data: { tasksOnly: true } })).id)
   }
   const { groupName: _, ...blank } = BLANK_PERSON
   const added = await addParticipant(tx, actor, {
@@ -38,11 +37,10 @@ async function listSelf(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<
     name: actor.name,
     email: email ?? "",
     category: "STAFF",
-    duty,
     groupId: "",
   })
   if (!added.ok) return added
-  const place = await tx.participation.findUniqueOrThrow({ where: { id: added.value.id } })
+  const place = await tx.participation.update({ where: { id: added.value.id }, data: { tasksOnly: true } })
   await tieAccount(tx, actor, actor.id, place.personId)
   return accept(place.id)
 }

@@ -1,0 +1,9 @@
+import type { Participant } from "../schema"
+
+type Entry = Pick<Participant, "entryKind">
+
+/** A place that a unit holds until it gives a name. It has a seat and a card, but is nobody. */
+export const isPlaceholder = (entry: Entry): boolean => entry.entryKind === "placeholder"
+
+/** Somebody who is on the event's list only to own tasks. */
+export const isTasksOnly = (entry: Entry): boolean => entry.entryKind === "tasksOnly"
