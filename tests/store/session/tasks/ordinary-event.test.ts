@@ -6,7 +6,7 @@ import { parseScope } from "@/lib/core/meetings/rules/scope"
 import { db } from "@/lib/platform/db"
 import { cateringPlan } from "@/lib/session/documents/queries/catering"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
-import { ORDINARY_TEMPLATES } from "@/lib/session/tasks/data/ordinary-templates"
+import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
 import { ownerChoices } from "@/lib/session/tasks/queries/staff"
 import { hasTasks, myTasks } from "@/lib/session/tasks/queries/tasks"
 import { taskTemplates } from "@/lib/session/tasks/queries/templates"
@@ -26,6 +26,7 @@ freshDatabase()
 test("a guest of an unpublished event is mailed about a task and finishes it without a result", async () => {
   const { eventId, organiser } = await smallSession("ordinary")
   await saveOfficeProfile(LONDON)
+  expect([...(await taskTemplates(eventId)).keys()]).toEqual(Object.keys(SHIPPED_TEMPLATES))
   await db().event.update({ where: { id: eventId }, data: { settings: initialSettings() } })
   await db().task.deleteMany({ where: { eventId } })
   const person = await db().person.create({ data: { name: "Ann Lee", email: "ann@example.org" } })
@@ -56,7 +57,6 @@ test("a guest of an unpublished event is mailed about a task and finishes it wit
 test("an unlisted organiser owns tasks without attending, and a late guest is catered for", async () => {
   const { eventId, organiser } = await smallSession("alone")
   await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
-  expect([...(await taskTemplates(eventId)).keys()]).toEqual(Object.keys(ORDINARY_TEMPLATES["zh-CN"]))
   const before = accepted(await planToPrint(organiser, eventId, "draft"))
   const staff = await ownerChoices({ ...organiser, name: "Kate Ryan" }, before.access, [])
   const context = {
