@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
+import type { Person, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -8,6 +9,32 @@ import { knownPerson } from "../queries/joinable"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { needsFrom } from "../rules/needs"
 import type { SubstituteValues } from "../schema/fields"
+
+const NOT_IN_DIRECTORY: Prisma.PersonWhereInput = {
+  memberships: { none: {} },
+  users: { none: {} },
+  attendance: { none: {} },
+  veteran: null,
+  driver: null,
+  keptFor: null,
+}
+
+/** The record that an undone approval left behind. It is used again, because erasure would miss a duplicate. */
+const findFormerSubstitute = (
+  tx: Tx,
+  values: Pick<Person, "name" | "post" | "phone" | "email">,
+): Promise<Person | null> =>
+  tx.person.findFirst({
+    where: {
+      ...values,
+      ...NOT_IN_DIRECTORY,
+      unit: "",
+      sex: null,
+      ethnicity: "",
+      keptColumns: { equals: [] },
+      participations: { none: {} },
+    },
+  })
 
 /**
  * Puts a substitute on the event's list, in the group and category of the person they stand for. Somebody of this name
@@ -47,17 +74,16 @@ export async function putSubstitute(
     await tx.participation.updateMany({ where: { ...own, accessNeeds: "" }, data: access })
     const onlySubstitute = {
       participations: { some: own, every: { id: listed.id } },
-      memberships: { none: {} },
-      users: { none: {} },
-      keptFor: null,
+      ...NOT_IN_DIRECTORY,
     }
     await tx.person.updateMany({ where: { ...onlySubstitute, email: "" }, data: { email } })
   }
   if (listed) return accept(listed)
   // An attendee must not be able to redirect the mail of somebody in the directory, so another address makes another person.
   const hasOtherEmail = asksSubstituteDetails && email !== "" && email.toLowerCase() !== known?.email.toLowerCase()
-  const { id: personId } =
-    known && !hasOtherEmail ? known : await tx.person.create({ data: { name, post, phone, email } })
+  const data = { name, post, phone, email }
+  const former = asksSubstituteDetails ? await findFormerSubstitute(tx, data) : null
+  const { id: personId } = (hasOtherEmail ? null : known) ?? former ?? (await tx.person.create({ data }))
   const { id } = await tx.participation.create({
     data: { eventId, personId, groupId, category, standsForId: participationId, diet, ...access },
   })
