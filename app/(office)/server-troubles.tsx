@@ -4,7 +4,6 @@ import { Callout } from "@/components/ui/panel"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { UserActor } from "@/lib/kernel/actor"
 import { health, type Trouble } from "@/lib/platform/health"
-import { BackupKeyReminder } from "./backup-key-reminder"
 
 /** Looked at anew after this time, so that it costs the pages of administrators nothing (milliseconds). */
 const FRESH = 60_000
@@ -48,11 +47,5 @@ async function Troubles() {
 
 /** Tells administrators what needs their attention on the server, on every page of the office. */
 export function ServerTroubles({ actor }: { actor: UserActor }) {
-  if (!mayEditOffice(actor)) return null
-  return (
-    <>
-      <Troubles />
-      <BackupKeyReminder />
-    </>
-  )
+  return mayEditOffice(actor) ? <Troubles /> : null
 }

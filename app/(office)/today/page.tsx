@@ -22,6 +22,7 @@ import { firstSteps } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { lastEventWithStep } from "@/lib/workflows/undo/queries/list"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
+import { BackupKeyReminder } from "../backup-key-reminder"
 import { StepButtons } from "../history/step-buttons"
 import { FirstStepsPanel } from "./_set-up/first-steps"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
@@ -120,6 +121,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           </div>
         )}
       </div>
+      {mayEditOffice(actor) ? <BackupKeyReminder /> : null}
       <WeekStrip found={found} locale={locale} keepsDoors={keepsDoors} />
     </>
   )

@@ -12,12 +12,15 @@ import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people
 import { FIELD_NAMES, type FieldName, fieldOf, NEEDS_FIELDS } from "@/lib/core/people/schema/fields"
 import { FieldChoices, isChosen } from "./field-choices"
 
-/** The sections of the form: the person, the role in this event, and needs, which are personal data. */
-export const FORM_PARTS = {
-  person: FIELD_NAMES.filter((field) => fieldOf(field).owner === "person"),
-  role: FIELD_NAMES.filter((field) => fieldOf(field).owner !== "person" && fieldOf(field).open),
-  needs: NEEDS_FIELDS,
-} as const
+const MAIN_FIELDS: readonly FieldName[] = ["name", "unit", "post", "phone", "category"]
+
+/** The six fields that the form shows at first, the other open ones, and needs, which are personal data. */
+export function formParts(hasDelegations: boolean): Record<"main" | "other" | "needs", readonly FieldName[]> {
+  const main: FieldName[] = [...MAIN_FIELDS, hasDelegations ? "groupName" : "email"]
+  const isOther = (field: FieldName): boolean =>
+    !main.includes(field) && (fieldOf(field).owner === "person" || Boolean(fieldOf(field).open))
+  return { main, other: FIELD_NAMES.filter(isOther), needs: NEEDS_FIELDS }
+}
 
 type Props = {
   fields: readonly FieldName[]

@@ -6,14 +6,16 @@ import { useRef, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { type Draft, draftOf, sentOf, type Typed, withTyped } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
-import { FORM_PARTS, PersonFields } from "./person-fields"
+import { formParts, PersonFields } from "./person-fields"
 
 type Props = {
   eventId: string
@@ -56,6 +58,7 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
       setDraft({ ...draftOf(null), category, groupId })
     } else router.push(list)
   }
+  const parts = formParts(traitsOf(assembly).hasPresidium)
   const part = { draft, wrong, groups, isNew: person === null, change }
   return (
     <form
@@ -69,16 +72,19 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
       className="flex max-w-4xl flex-col gap-4"
     >
       <Panel title={t("form.person")} aside={t("form.personLead")} padded>
-        <PersonFields fields={fieldsShown(FORM_PARTS.person, assembly, inUse)} {...part} />
-      </Panel>
-      <Panel title={t("form.role")} padded>
-        <PersonFields fields={fieldsShown(FORM_PARTS.role, assembly, inUse)} {...part} />
-      </Panel>
-      <Panel title={t("form.needs")} padded>
-        <PersonFields
-          fields={fieldsShown(FORM_PARTS.needs, assembly, person?.accessNeeds ? ["accessNeeds"] : [])}
-          {...part}
-        />
+        <div className="grid gap-3">
+          <PersonFields fields={parts.main} {...part} />
+          <MoreFields
+            label={t("form.more")}
+            defaultOpen={person !== null && parts.needs.some((field) => person[field])}
+          >
+            <PersonFields fields={fieldsShown(parts.other, assembly, inUse)} {...part} />
+            <PersonFields
+              fields={fieldsShown(parts.needs, assembly, person?.accessNeeds ? ["accessNeeds"] : [])}
+              {...part}
+            />
+          </MoreFields>
+        </div>
       </Panel>
       <div className="flex flex-wrap gap-2">
         <Button type="submit" tone="primary" busy={saving.busy}>

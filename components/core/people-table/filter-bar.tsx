@@ -5,11 +5,12 @@ import type { ReactNode } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { More } from "@/components/ui/more"
 import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { NEED_FILTERS } from "@/lib/core/people/rules/roster-view"
 import type { GroupRow } from "@/lib/core/people/schema"
-import { type RosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
+import type { RosterView } from "@/lib/core/people/schema/roster-view"
 import type { useView } from "./use-view"
 
 type Props = {
@@ -24,24 +25,12 @@ type Props = {
   /** The categories that somebody has. */
   categories: readonly string[]
   personal: boolean
-  mayExport: boolean
   /** Tools for the whole list. */
   children?: ReactNode
 }
 
-/** The filter of the list, as a form that also works without scripts, and the export of the current view. */
-export function FilterBar({
-  base,
-  view,
-  address,
-  groups,
-  found,
-  inUse,
-  categories,
-  personal,
-  mayExport,
-  children,
-}: Props) {
+/** The filter of the list, as a form that also works without scripts. */
+export function FilterBar({ base, view, address, groups, found, inUse, categories, personal, children }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const hasPresidium = fieldsShown(["presidiumDuty"], assembly, inUse).length > 0
@@ -76,34 +65,43 @@ export function FilterBar({
         placeholder={t("filter.search")}
         defaultValue={view.search}
       />
-      <Choice name="category" label={t("filter.category")} value={view.category} any={t("filter.allCategories")}>
-        {offeredCategories(assembly, categories).map((category) => (
-          <option key={category} value={category}>
-            {categoryLabel(category, assembly, t)}
-          </option>
-        ))}
-      </Choice>
-      <Choice
-        name="groupId"
-        label={t("filter.group", { assembly })}
-        value={view.groupId}
-        any={t("filter.allGroups", { assembly })}
-      >
-        {groups.map((group) => (
-          <option key={group.id} value={group.id}>
-            {group.name}
-          </option>
-        ))}
-        <option value="-">{t("filter.noGroup")}</option>
-      </Choice>
-      <Choice name="need" label={t("filter.needs")} value={view.need} any={t("filter.anyNeeds")}>
-        {needs.map((need) => (
-          <option key={need} value={need}>
-            {need === "needs" ? t("filter.withNeeds") : t(`filter.${need}`)}
-          </option>
-        ))}
-      </Choice>
-      <CheckField label={t("filter.grouped", { assembly })} name="grouped" value="1" defaultChecked={view.grouped} />
+      <More label={t("filter.label", { count: [view.category, view.groupId, view.need].filter(Boolean).length })}>
+        <div className="grid gap-2 px-3 py-2">
+          <Choice name="category" label={t("filter.category")} value={view.category} any={t("filter.allCategories")}>
+            {offeredCategories(assembly, categories).map((category) => (
+              <option key={category} value={category}>
+                {categoryLabel(category, assembly, t)}
+              </option>
+            ))}
+          </Choice>
+          <Choice
+            name="groupId"
+            label={t("filter.group", { assembly })}
+            value={view.groupId}
+            any={t("filter.allGroups", { assembly })}
+          >
+            {groups.map((group) => (
+              <option key={group.id} value={group.id}>
+                {group.name}
+              </option>
+            ))}
+            <option value="-">{t("filter.noGroup")}</option>
+          </Choice>
+          <Choice name="need" label={t("filter.needs")} value={view.need} any={t("filter.anyNeeds")}>
+            {needs.map((need) => (
+              <option key={need} value={need}>
+                {need === "needs" ? t("filter.withNeeds") : t(`filter.${need}`)}
+              </option>
+            ))}
+          </Choice>
+          <CheckField
+            label={t("filter.grouped", { assembly })}
+            name="grouped"
+            value="1"
+            defaultChecked={view.grouped}
+          />
+        </div>
+      </More>
       <input type="hidden" name="sort" value={view.sort} />
       <input type="hidden" name="desc" value={view.desc ? "1" : ""} />
       <noscript>
@@ -118,11 +116,6 @@ export function FilterBar({
           <Button size="sm" tone="quiet" onClick={clear}>
             {t("filter.clear")}
           </Button>
-        ) : null}
-        {mayExport ? (
-          <a href={`${base}/export?${viewQuery({ ...view, page: 1 })}`} className="whitespace-nowrap text-blue">
-            {t("exportAction")}
-          </a>
         ) : null}
       </span>
     </form>

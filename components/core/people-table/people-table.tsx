@@ -31,15 +31,14 @@ type Props = {
   groups: GroupRow[]
   mayEdit: boolean
   maySeePersonal: boolean
-  mayExport: boolean
   /** Own changes of people that can be taken back. Null when the user may not edit. */
   undoable: Undoable | null
   actions: PeopleActions
 }
 
-/** The event's people: search, filter, sort, group, edit cells, select, change or delete several, export. */
+/** The event's people: search, filter, sort, group, edit cells, select, change or delete several. */
 export function PeopleTable(props: Props) {
-  const { eventId, view, list, groups, mayEdit, maySeePersonal, mayExport, actions } = props
+  const { eventId, view, list, groups, mayEdit, maySeePersonal, actions } = props
   const t = useTranslations("people")
   const base = `/events/${eventId}/people`
   const address = useView(base, view)
@@ -66,10 +65,10 @@ export function PeopleTable(props: Props) {
     onReveal: reveal,
   }
   return (
-    <Panel>
+    <Panel className="!overflow-visible">
       <FilterBar
         categories={Object.keys(list.categories)}
-        {...{ base, view, address, groups, mayExport }}
+        {...{ base, view, address, groups }}
         found={list.found}
         inUse={list.columns}
         personal={maySeePersonal}

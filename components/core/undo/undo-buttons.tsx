@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { MouseEvent, ReactNode } from "react"
+import { type MouseEvent, type ReactNode, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
@@ -16,14 +16,19 @@ export const once = (act: () => void) => (event: MouseEvent) => {
 /** Undo and redo. Their descriptions name the change they would take back or make again. */
 export function UndoButtons({ history, disabled = false }: { history: PageHistory; disabled?: boolean }) {
   const t = useTranslations("undo")
+  // Redo stays once it has appeared, so that it does not vanish under the pointer or the focus.
+  const [showsRedo, setShowsRedo] = useState(false)
+  if (history.canRedo && !showsRedo) setShowsRedo(true)
   return (
     <span className="inline-flex items-center gap-1">
       <Button disabled={disabled || !history.canUndo} title={history.undoLabel} onClick={once(history.undo)}>
         {t("undo")}
       </Button>
-      <Button disabled={disabled || !history.canRedo} title={history.redoLabel} onClick={once(history.redo)}>
-        {t("redo")}
-      </Button>
+      {showsRedo ? (
+        <Button disabled={disabled || !history.canRedo} title={history.redoLabel} onClick={once(history.redo)}>
+          {t("redo")}
+        </Button>
+      ) : null}
       <Link href={history.address} className="ml-1 whitespace-nowrap text-[14px] text-blue">
         {t("title")}
       </Link>

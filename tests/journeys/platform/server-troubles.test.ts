@@ -28,6 +28,9 @@ test("administrators are told on their pages that the nightly back-up failed, an
 test("administrators are asked to keep a copy of the backups' key until one of them confirms it", async () => {
   const admin = await signedIn("admin")
   const reminder = admin.getByText("请另行保管备份密钥")
+  await admin.goto("/directory")
+  expect(await reminder.count()).toBe(0)
+  await admin.goto("/today")
   await reminder.waitFor()
   await lookInBoth(admin, "backup-key")
   await admin.getByRole("button", { name: "已另行保管" }).click()
@@ -35,6 +38,7 @@ test("administrators are asked to keep a copy of the backups' key until one of t
   await reminder.waitFor({ state: "detached" })
   await admin.goto("/admin/audit")
   await admin.getByText("确认备份密钥已另行保管").first().waitFor()
+  await admin.goto("/rooms/settings")
   expect(await reminder.count()).toBe(0)
 })
 

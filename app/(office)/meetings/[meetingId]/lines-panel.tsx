@@ -32,7 +32,7 @@ function LineRow({ line, tasksHref }: { line: Line; tasksHref: string }) {
       <span role="img" aria-label={t(`states.${state}`)} className={classNames("w-4 text-center", colour)}>
         {sign}
       </span>
-      <strong className="w-20 flex-1 sm:flex-none">{label}</strong>
+      <strong className="w-24 flex-1 sm:flex-none">{label}</strong>
       <div className="order-last min-w-0 basis-full pl-7 sm:order-none sm:flex-1 sm:basis-0 sm:pl-0">
         {text}{" "}
         {openTasks > 0 ? (

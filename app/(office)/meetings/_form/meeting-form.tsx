@@ -5,6 +5,7 @@ import { useTranslations } from "next-intl"
 import { type FormEvent, useEffect, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { DayField } from "@/components/ui/when-field"
@@ -20,7 +21,7 @@ import type { MeetingForm as Values } from "@/lib/workflows/small-meetings/schem
 import { correctMeetingAction, holdMeetingAction } from "../actions"
 import { useAnnouncedWords } from "../announced-words"
 import { type FieldErrors, GroupError, useFieldErrors } from "./field-errors"
-import { MoreFields } from "./more-fields"
+import { NoticeFields } from "./more-fields"
 import { PeopleField } from "./people-field"
 import { RoomField } from "./room-field"
 import { type ChangeForm, useKeptForm } from "./use-kept-form"
@@ -172,10 +173,12 @@ export function MeetingForm({ start, choices, corrects }: Props) {
           />
         </Panel>
       </div>
-      <Panel title={t("more")} aside={t("moreAside")} padded>
-        <MoreFields form={form} choices={choices} errors={errors} isNew={!corrects} change={change} />
-      </Panel>
-      <GroupError error={errors.form} />
+      <MoreFields label={t("more")} defaultOpen={start.form.agenda !== "" || start.form.note !== ""}>
+        <Panel padded>
+          <NoticeFields form={form} choices={choices} errors={errors} isNew={!corrects} change={change} />
+        </Panel>
+      </MoreFields>
+      <GroupError error={errors.form ?? errors.owners} />
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <Button type="submit" tone="primary" busy={busy || isSaved}>
           {t(!corrects ? "make" : corrects.isOut ? "saveAndTell" : "save")}

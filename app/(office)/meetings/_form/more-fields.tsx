@@ -6,13 +6,13 @@ import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingForm } from "@/lib/workflows/small-meetings/schema"
-import { type FieldErrors, GroupError } from "./field-errors"
+import type { FieldErrors } from "./field-errors"
 import type { ChangeForm } from "./use-kept-form"
 
 type Props = { form: MeetingForm; choices: FormChoices; errors: FieldErrors; isNew: boolean; change: ChangeForm }
 
 /** What the notice says besides time and place, and who owns the key tasks. All of it may stay as it is. */
-export function MoreFields({ form, choices, errors, isNew, change }: Props) {
+export function NoticeFields({ form, choices, errors, isNew, change }: Props) {
   const t = useTranslations("smallMeetings.form")
   const kinds = useTranslations("tasks.kinds")
   return (
@@ -63,7 +63,6 @@ export function MoreFields({ form, choices, errors, isNew, change }: Props) {
           </SelectField>
         ))}
       </div>
-      <GroupError error={errors.owners} />
       {choices.shares ? (
         <CheckField
           label={t("restricted")}

@@ -4,6 +4,7 @@ import { openTab } from "@/tests/journeys/steps/look"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { clickUnderMore } from "../../steps/more"
 
 useBrowser()
 
@@ -11,10 +12,7 @@ test("a list is exported, the person's page says by whom; the person is erased a
   const eventId = await sample.eventId()
   const id = await sample.participationId(eventId, "欧阳志远")
   const page = await signedIn("zuzhi", `/events/${eventId}/people`)
-  const [list] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("link", { name: "导出当前列表" }).click(),
-  ])
+  const [list] = await Promise.all([page.waitForEvent("download"), clickUnderMore(page, "导出当前列表")])
   expect(list.suggestedFilename()).toMatch(/\.xlsx$/)
 
   await page.goto(`/events/${eventId}/people/${id}`)

@@ -18,6 +18,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
+import { BackupKeyReminder } from "../../../backup-key-reminder"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
 import { chooseAreasAction } from "./actions"
 import { SharingPanel } from "./sharing-panel"
@@ -47,6 +48,7 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
         lead={t("office.lead")}
         actions={isInChina() ? <LinkButton href="/rooms/settings/holidays">{holidays("title")}</LinkButton> : undefined}
       />
+      <BackupKeyReminder />
       <Tabs
         label={shell("topics")}
         tabs={TOPICS.map((key) => ({

@@ -1,7 +1,11 @@
 import { getTranslations } from "next-intl/server"
-import type { ComponentProps, ReactNode } from "react"
+import type { ReactNode } from "react"
+import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
+import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
-import { Tabs } from "@/components/ui/tabs"
+import { openChannels } from "@/lib/core/channels/queries"
+import { offeredChannels } from "@/lib/core/channels/rules"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { isInChina, officeProfile } from "@/lib/kernel/office-profile"
@@ -25,26 +29,34 @@ export type NoticePageProps = {
 
 export const titleOfTab = (page: Page) => async () => ({ title: (await getTranslations("notices"))(`tabs.${page}`) })
 
-/** The pages about notices that this user may open. */
-export async function NoticeTabs({ access: { event, membership }, here }: { access: EventAccess; here: Page }) {
+type MenuProps = { access: EventAccess; here: Page; children?: ReactNode }
+
+/** The other pages about notices that this user may open, and further actions. */
+export async function NoticeMenu({ access: { event, membership }, here, children }: MenuProps) {
   const [actor, t] = await Promise.all([requireActor(), getTranslations("notices")])
   const isPublicOffice = isInChina() && officeProfile().organisation !== "other"
-  const isShown = (page: Page): boolean => isPublicOffice || page === here || (page !== "letters" && page !== "units")
+  const hasChannel = offeredChannels(await openChannels()).length > 0
+  const isOffered: Partial<Record<Page, boolean>> = {
+    letters: isPublicOffice,
+    units: isPublicOffice,
+    deliveries: hasChannel,
+  }
   const pages: Page[] = [
-    "receipts",
     "outlook",
     "letters",
     ...(maySendNotices(actor, membership) ? (["units", "calls", "deliveries", "settings"] as const) : []),
   ]
   return (
-    <Tabs
-      label={t("title")}
-      tabs={pages.filter(isShown).map((page) => ({
-        href: `/events/${event.id}/notices${PAGES[page]}`,
-        label: t(`tabs.${page}`),
-        here: page === here,
-      }))}
-    />
+    <More>
+      {pages
+        .filter((page) => page !== here && isOffered[page] !== false)
+        .map((page) => (
+          <Link key={page} href={`/events/${event.id}/notices${PAGES[page]}`}>
+            {t(`tabs.${page}`)}
+          </Link>
+        ))}
+      {children}
+    </More>
   )
 }
 
@@ -55,11 +67,22 @@ export async function NoticeTabPage({
   lead,
   actions,
   children,
-}: ComponentProps<typeof NoticeTabs> & { lead: string; actions?: ReactNode; children: ReactNode }) {
+}: MenuProps & { lead: string; actions?: ReactNode; children: ReactNode }) {
   return (
     <>
-      <PageHead title={(await titleOfTab(here)()).title} lead={lead} actions={actions} />
-      <NoticeTabs access={access} here={here} />
+      <PageHead
+        title={(await titleOfTab(here)()).title}
+        lead={lead}
+        actions={
+          <>
+            <LinkButton href={`/events/${access.event.id}/notices`}>
+              {(await titleOfTab("receipts")()).title}
+            </LinkButton>
+            <NoticeMenu access={access} here={here} />
+            {actions}
+          </>
+        }
+      />
       <div className="flex flex-col gap-4">{children}</div>
     </>
   )

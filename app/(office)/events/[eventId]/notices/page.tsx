@@ -7,12 +7,10 @@ import { ReceiptList } from "@/components/core/notices/receipt-list"
 import { RequestList } from "@/components/core/notices/request-list"
 import { SentList } from "@/components/core/notices/sent-list"
 import { RemindButton } from "@/components/core/notices/small-buttons"
-import { buttonClass, LinkButton } from "@/components/ui/button"
+import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { EmptyState, Panel } from "@/components/ui/panel"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
-import { openChannels } from "@/lib/core/channels/queries"
-import { offeredChannels } from "@/lib/core/channels/rules"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
@@ -37,7 +35,7 @@ import { UntoldPanel } from "../../../today/untold/untold-panel"
 import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
-import { NoticeTabs } from "./notice-tabs"
+import { NoticeMenu } from "./notice-tabs"
 import { UndoSending } from "./undo-sending"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
@@ -58,16 +56,6 @@ async function requestsFor(
     ? await requestsForDesk(event.id, [...(await closedOf(event.id)).closedIds], clock.now())
     : new Map<string, string>()
   return requestsIn(asked, ownId, await leaveMarks(event), desks, words)
-}
-
-async function NoChannel({ waiting }: { waiting: number }) {
-  if (offeredChannels(await openChannels()).length > 0) return null
-  const t = await getTranslations("notices")
-  return (
-    <Callout tone="amber" title={t("noMail")}>
-      {t("noMailBody")} {waiting > 0 ? t("waiting", { count: waiting }) : null}
-    </Callout>
-  )
 }
 
 async function ChainButton({ href }: { href: string }) {
@@ -122,7 +110,14 @@ export default async function NoticesPage({ params, searchParams }: Props) {
         }
         actions={
           <>
-            <StepButtons area="leave" eventId={eventId} />
+            <NoticeMenu access={access} here="receipts">
+              {phones && receipts.length > 0 ? (
+                <a href={`${base}/phone-list${ofNotice}`} download>
+                  {t("export")}
+                </a>
+              ) : null}
+              <StepButtons area="leave" eventId={eventId} />
+            </NoticeMenu>
             {board.maySend ? (
               <LinkButton tone="primary" href={`/events/${eventId}/notices/new`}>
                 {t("write")}
@@ -131,11 +126,9 @@ export default async function NoticesPage({ params, searchParams }: Props) {
           </>
         }
       />
-      <NoticeTabs access={access} here="receipts" />
       <UntoldPanel actor={actor} now={clock.now()} eventId={eventId} />
       <div className="flex flex-col gap-4">
         <UndoSending eventId={eventId} />
-        <NoChannel waiting={board.waiting} />
         {requests.length > 0 ? (
           <Panel title={t("requests")} aside={requests.length}>
             <RequestList eventId={eventId} requests={requests} mayDecide={board.mayDecide} decide={decideAction} />
@@ -151,11 +144,6 @@ export default async function NoticesPage({ params, searchParams }: Props) {
                   <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
                 ) : null}
                 {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
-                {phones ? (
-                  <a href={`${base}/phone-list${ofNotice}`} download className={buttonClass("plain", "sm")}>
-                    {t("export")}
-                  </a>
-                ) : null}
               </>
             ) : null
           }

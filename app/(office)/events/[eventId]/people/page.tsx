@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PeopleTable } from "@/components/core/people-table/people-table"
 import { LinkButton } from "@/components/ui/button"
+import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { offersFor } from "@/lib/core/directory/queries/offers"
@@ -9,7 +10,7 @@ import { mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
-import { rosterView } from "@/lib/core/people/schema/roster-view"
+import { rosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
 import { replacedCategories } from "@/lib/core/presence/queries/replaced"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
@@ -48,12 +49,21 @@ export default async function PeoplePage({ params, searchParams }: Props) {
         lead={list.total > 0 ? t("lead", { total: list.total, counts }) : undefined}
         actions={
           <>
-            <LinkButton href={`${base}/groups`}>{t("groupsAction", { assembly: assemblyOf(event) })}</LinkButton>
-            <LinkButton href={`${base}/order`}>{t("orderAction")}</LinkButton>
+            <More>
+              {mayEdit ? (
+                <>
+                  <LinkButton href={`${base}/directory`}>{words("event.title")}</LinkButton>
+                  <LinkButton href={`${base}/copy`}>{t("copyAction")}</LinkButton>
+                </>
+              ) : null}
+              <LinkButton href={`${base}/groups`}>{t("groupsAction", { assembly: assemblyOf(event) })}</LinkButton>
+              <LinkButton href={`${base}/order`}>{t("orderAction")}</LinkButton>
+              {mayTakeFiles(actor) && list.total > 0 ? (
+                <a href={`${base}/export?${viewQuery({ ...view, page: 1 })}`}>{t("exportAction")}</a>
+              ) : null}
+            </More>
             {mayEdit ? (
               <>
-                <LinkButton href={`${base}/directory`}>{words("event.title")}</LinkButton>
-                <LinkButton href={`${base}/copy`}>{t("copyAction")}</LinkButton>
                 <LinkButton href={`${base}/new`}>{t("newAction")}</LinkButton>
                 <LinkButton tone="primary" href={`${base}/import`}>
                   {t("importAction")}
@@ -94,7 +104,6 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           groups={groups}
           mayEdit={mayEdit}
           maySeePersonal={maySeePersonal}
-          mayExport={mayTakeFiles(actor)}
           undoable={mayEdit ? await undoableFor(actor, { eventId: event.id, area: "people" }) : null}
           actions={{
             edit: editCellAction,

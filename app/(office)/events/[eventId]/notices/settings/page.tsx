@@ -3,6 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Panel } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { openChannels } from "@/lib/core/channels/queries"
@@ -51,7 +52,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
       }
       actions={
         <>
-          {invitations ? (
+          {invitations && offered.includes("mail") ? (
             <FormDialog
               label={t("inviteNow")}
               lead={t("inviteNowLead")}
@@ -94,55 +95,63 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
           <Panel padded title={t("general")}>
             <FieldGroup least={320}>
               <CheckField name="headsFirst" label={t("headsFirst", { assembly })} defaultChecked={headsFirst} />
-              <CheckField name="invitations" label={t("invitations")} defaultChecked={invitations} />
-              <TextField
-                name="alarmMinutes"
-                label={t("alarmMinutes")}
-                type="number"
-                min={0}
-                max={1440}
-                defaultValue={alarmMinutes}
-              />
+              <div className={offered.includes("mail") ? "contents" : "hidden"}>
+                <CheckField name="invitations" label={t("invitations")} defaultChecked={invitations} />
+                <TextField
+                  name="alarmMinutes"
+                  label={t("alarmMinutes")}
+                  type="number"
+                  min={0}
+                  max={1440}
+                  defaultValue={alarmMinutes}
+                />
+              </div>
             </FieldGroup>
           </Panel>
-          <Panel padded title={t("ladder")} aside={t("ladderLead")}>
-            <FieldGroup least={170}>
-              {[0, 1, 2, 3, 4, 5].map((at) => (
-                <FieldGroup key={at} legend={t("step", { number: at + 1 })}>
-                  <TextField
-                    name={`ladder.${at}.hours`}
-                    label={t("hours")}
-                    type="number"
-                    min={0}
-                    max={720}
-                    defaultValue={ladder[at]?.hours}
-                  />
-                  <SelectField name={`ladder.${at}.step`} label={t("does")} defaultValue={ladder[at]?.step}>
-                    <option value="">{t("unused")}</option>
-                    {optionsFor(CHASE_STEPS, (step) => t(`steps.${step}`))}
-                  </SelectField>
-                </FieldGroup>
-              ))}
-            </FieldGroup>
-          </Panel>
-          <Panel padded title={t("shortTexts")} aside={t("shortLead")}>
-            <FieldGroup least={420}>
-              {SHORT_KINDS.flatMap((kind) =>
-                editedLanguages(kind, shortTexts, locale).map((language) => {
-                  const key = `${kind} ${language}`
-                  return (
+          <MoreFields label={t("ladder")}>
+            <Panel padded title={t("ladder")} aside={t("ladderLead")}>
+              <FieldGroup least={170}>
+                {[0, 1, 2, 3, 4, 5].map((at) => (
+                  <FieldGroup key={at} legend={t("step", { number: at + 1 })}>
                     <TextField
-                      key={key}
-                      name={`shortTexts.${key}`}
-                      label={`${t(`shortKinds.${kind}`)} · ${new Intl.DisplayNames(locale, { type: "language" }).of(languageOf(language))}`}
-                      maxLength={200}
-                      defaultValue={shortTexts[key] || wordsFor(language, "notices")(`short.${kind}`)}
+                      name={`ladder.${at}.hours`}
+                      label={t("hours")}
+                      type="number"
+                      min={0}
+                      max={720}
+                      defaultValue={ladder[at]?.hours}
                     />
-                  )
-                }),
-              )}
-            </FieldGroup>
-          </Panel>
+                    <SelectField name={`ladder.${at}.step`} label={t("does")} defaultValue={ladder[at]?.step}>
+                      <option value="">{t("unused")}</option>
+                      {optionsFor(CHASE_STEPS, (step) => t(`steps.${step}`))}
+                    </SelectField>
+                  </FieldGroup>
+                ))}
+              </FieldGroup>
+            </Panel>
+          </MoreFields>
+          <div hidden={offered.every((kind) => kind === "mail")}>
+            <MoreFields label={t("shortTexts")}>
+              <Panel padded title={t("shortTexts")} aside={t("shortLead")}>
+                <FieldGroup least={420}>
+                  {SHORT_KINDS.flatMap((kind) =>
+                    editedLanguages(kind, shortTexts, locale).map((language) => {
+                      const key = `${kind} ${language}`
+                      return (
+                        <TextField
+                          key={key}
+                          name={`shortTexts.${key}`}
+                          label={`${t(`shortKinds.${kind}`)} · ${new Intl.DisplayNames(locale, { type: "language" }).of(languageOf(language))}`}
+                          maxLength={200}
+                          defaultValue={shortTexts[key] || wordsFor(language, "notices")(`short.${kind}`)}
+                        />
+                      )
+                    }),
+                  )}
+                </FieldGroup>
+              </Panel>
+            </MoreFields>
+          </div>
         </ActionForm>
       ) : null}
     </NoticeTabPage>
