@@ -5,6 +5,7 @@ import { Link } from "@/components/ui/link"
 import { byCause } from "@/lib/core/findings/rules/groups"
 import type { Cure, Finding } from "@/lib/core/findings/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
+import { FirstFindings } from "./first-findings"
 import { UnwaiveButton, WaiveButton, type WaiverActions } from "./waive-button"
 import { WaivedBy, type Waiver } from "./waived-by"
 
@@ -30,8 +31,8 @@ type Props = {
 export function FindingList({ event, lines, editable = false, explained = false, waiving }: Props) {
   const seen = new Set<string>()
   return (
-    <ul className="m-0 list-none p-0">
-      {byCause(lines, ({ finding }) => finding).map(([line, ...alike]) => {
+    <FirstFindings
+      items={byCause(lines, ({ finding }) => finding).map(([line, ...alike]) => {
         if (!line) return null
         const { code, key } = line.finding
         const isFirst = !seen.has(code)
@@ -48,7 +49,7 @@ export function FindingList({ event, lines, editable = false, explained = false,
           />
         )
       })}
-    </ul>
+    />
   )
 }
 

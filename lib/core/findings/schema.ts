@@ -83,7 +83,7 @@ export type Found<Code extends string = string> = {
   readonly mendedAt?: MendPage
   /** What that page opens: the id of a letter, or a name to look for in the list. */
   readonly subject?: string
-  /** It still asks for something when its meetings have closed. All other findings end then. */
+  /** It still asks for something when its meetings are over. All other findings end then. */
   readonly outlastsClose?: boolean
   /** Computed only when the finding is shown with its cures. */
   readonly cures?: () => readonly Cure[]

@@ -98,6 +98,6 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
     find: ({ plan, now, day }) =>
       scheduledOf(plan.meetings)
         .filter(({ id, to }) => day.open.includes(id) && to + CLOSED_WITHIN < now)
-        .map((meeting) => ({ meeting })),
+        .map((meeting) => ({ meeting, outlastsClose: true })),
   },
 })

@@ -7,6 +7,7 @@ import {
   hitForAll,
   type NowPart,
 } from "@/lib/core/findings/rules/details"
+import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import { defineChecks } from "@/lib/core/findings/rules/find"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
 import type { PlanPart } from "@/lib/core/meetings/checks"
@@ -58,7 +59,8 @@ type Part = PlanPart & SaidPart & EventPart & NowPart & ClosedPart & { readonly 
 /** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
 type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
 
-const openIn = oncePer(({ plan, work, closedIds = [] }: Part): Open[] => {
+const openIn = oncePer(({ plan, work, closedIds, now }: Part): Open[] => {
+  const endedIds = endedMeetingIds({ plan, closedIds, now })
   const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
   const all = work.map((task) => ({
     task,
@@ -66,7 +68,7 @@ const openIn = oncePer(({ plan, work, closedIds = [] }: Part): Open[] => {
     due: dueOf(task),
   }))
   return all.filter(
-    ({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting) && !hasLapsed(task, closedIds),
+    ({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting) && !hasLapsed(task, endedIds),
   )
 })
 

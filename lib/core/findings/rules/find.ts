@@ -1,6 +1,6 @@
 import { byGravity, isShown, milder, SEVERITY_CHOICES, type Severity, type SeverityChoice } from "@/lib/kernel/severity"
 import { type Check, type CheckSet, type Finding, type Found, OFFICE_PRACTICE } from "../schema"
-import type { ClosedPart } from "./details"
+import { type EndedPart, endedMeetingIds } from "./ended"
 
 /** Code of a check → the severity chosen by the office or an event. */
 export type ChosenSeverities = Readonly<Partial<Record<string, SeverityChoice>>>
@@ -33,25 +33,27 @@ const byTime = (a: Finding, b: Finding): number =>
   (a.at ?? Number.POSITIVE_INFINITY) - (b.at ?? Number.POSITIVE_INFINITY) || 0
 
 /**
- * Runs the checks on a snapshot. Hidden findings are left out, and so are those that concern only closed meetings.
+ * Runs the checks on a snapshot. Hidden findings are left out, and so are those that concern only meetings that are over.
+ * A conflict stays until its meetings are closed, so that a schedule with past dates is not reported as free of conflicts.
  * The gravest come first, then by time. Checks that need a missing part of the snapshot are skipped.
  */
 export function findAll<Snapshot extends object>(
   sets: readonly CheckSet<Snapshot>[],
-  snapshot: Partial<Snapshot> & ClosedPart,
+  snapshot: Partial<Snapshot> & EndedPart,
   chosen: ChosenSeverities,
 ): Finding[] {
   const isWhole = (part: Partial<Snapshot>, needs: readonly (keyof Snapshot)[]): part is Snapshot =>
     needs.every((need) => part[need] !== undefined)
-  const hasEnded = ({ meetingIds, outlastsClose }: Found): boolean =>
-    !outlastsClose && meetingIds.length > 0 && meetingIds.every((id) => snapshot.closedIds?.includes(id))
+  const endedIds = endedMeetingIds(snapshot)
+  const isObsolete = ({ meetingIds, outlastsClose }: Found, overIds: readonly string[] = []): boolean =>
+    !outlastsClose && meetingIds.length > 0 && meetingIds.every((id) => overIds.includes(id))
   const findings = sets.flatMap((set) => {
     if (!isWhole(snapshot, set.needs)) return []
     return set.find(snapshot).flatMap((found): Finding[] => {
       const check = set.checks[found.code]
       if (!check) throw new Error(`${set.noun} finds “${found.code}” but has no such check`)
       const severity = milder(severityOf(found, check, chosen), gravestOf(set))
-      if (!isShown(severity) || hasEnded(found)) return []
+      if (!isShown(severity) || isObsolete(found, set.judgeSaving ? snapshot.closedIds : endedIds)) return []
       const { atMost: _, outlastsClose: __, ...finding } = found
       const source = found.source ?? check.source ?? OFFICE_PRACTICE
       const mendedAt = found.mendedAt ?? check.mendedAt

@@ -11,6 +11,9 @@ export const byCause = <T>(all: readonly T[], findingOf: (item: T) => Waivable):
   }).values(),
 ]
 
+/** A list shows this many findings, and the rest on request. */
+export const OPEN_FINDINGS = 7
+
 /** So many findings of one cause are still read one by one where they are worked off. */
 const FEW = 3
 

@@ -31,8 +31,6 @@ export type NoticeBoard = {
   event: { id: string; title: string; zone: string }
   notices: NoticeHead[]
   failed: FailedMail[]
-  /** Mails waiting to be sent. */
-  waiting: number
   maySend: boolean
   mayDecide: boolean
 }
@@ -67,11 +65,9 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
         take: 200,
       })
     : []
-  const waiting = await db().outboxMessage.count({ where: { ...ofEvent, sentAt: null, failedAt: null } })
   return {
     event: { id: event.id, title: event.title, zone: event.zone },
     notices,
-    waiting,
     maySend,
     mayDecide: mayDecidePresence(actor, membership),
     failed: failed.flatMap((row) => {

@@ -35,6 +35,16 @@ const boothChecks = defineChecks({
       })),
 })
 
+test.each([
+  { now: 659, judgeSaving: false, closedIds: [], found: 1 },
+  { now: 660, judgeSaving: false, closedIds: [], found: 0 },
+  { now: 660, judgeSaving: true, closedIds: [], found: 1 },
+  { now: 659, judgeSaving: true, closedIds: ["a"], found: 0 },
+])("preparations end with the meeting, conflicts when it is closed: %o", ({ now, judgeSaving, closedIds, found }) => {
+  const plan = { meetings: [{ id: "a", title: "a", note: "同传", roomId: null, from: 540, to: 660 }] }
+  expect(findAll([{ ...boothChecks, judgeSaving }], { plan, now, closedIds }, {})).toHaveLength(found)
+})
+
 test("the gravest comes first, at every level, then by time", () => {
   const graded = defineChecks({
     noun: "graded",

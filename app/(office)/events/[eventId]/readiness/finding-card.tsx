@@ -1,5 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { FirstFindings } from "@/components/core/findings/first-findings"
 import { UnwaiveButton, WaiveButton } from "@/components/core/findings/waive-button"
 import { WaivedBy } from "@/components/core/findings/waived-by"
 import { PhoneToCall } from "@/components/core/people-table/phone-to-call"
@@ -139,20 +140,22 @@ export function FindingCards(props: CardsProps) {
   const findings = useTranslations("findings")
   const lines = linesByCause(props.findings)
   return (
-    <ul className="m-0 list-none p-0">
-      {lines.slice(0, SHOWN).map(({ finding, others }) => (
-        <FindingCard key={finding.key} {...props} finding={finding}>
-          {others.length > 0 ? (
-            <CauseLink {...props} cause={finding.cause}>
-              {findings("alike", { count: others.length })}
-            </CauseLink>
-          ) : null}
-        </FindingCard>
-      ))}
+    <>
+      <FirstFindings
+        items={lines.slice(0, SHOWN).map(({ finding, others }) => (
+          <FindingCard key={finding.key} {...props} finding={finding}>
+            {others.length > 0 ? (
+              <CauseLink {...props} cause={finding.cause}>
+                {findings("alike", { count: others.length })}
+              </CauseLink>
+            ) : null}
+          </FindingCard>
+        ))}
+      />
       {lines.length > SHOWN ? (
-        <li className="px-4 py-2 text-ink-2">{t("moreOnPaper", { count: lines.length - SHOWN })}</li>
+        <p className="m-0 px-4 py-2 text-ink-2">{t("moreOnPaper", { count: lines.length - SHOWN })}</p>
       ) : null}
-    </ul>
+    </>
   )
 }
 
