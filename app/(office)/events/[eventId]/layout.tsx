@@ -5,6 +5,7 @@ import type { ReactNode } from "react"
 import { AssemblyProvider } from "@/components/core/events/assembly"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { containedMeeting } from "@/lib/core/events/queries/container"
+import { loadWhomToAsk } from "@/lib/core/events/queries/sharing"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit, OFFICE_ID } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
@@ -25,7 +26,8 @@ export default async function EventLayout({ children, params }: Props) {
   const { eventId } = await params
   if (eventId === OFFICE_ID) redirect("/duty")
   const access = await eventFor(actor, eventId)
-  if (!access) notFound()
+  // The overview of a colleague's event says whom to ask. Each other page answers "not found" itself.
+  if (!access) return (await loadWhomToAsk(actor, { id: eventId })) ? <PlainFrame>{children}</PlainFrame> : notFound()
   const page = <AssemblyProvider assembly={assemblyOf(access.event)}>{children}</AssemblyProvider>
   if (isVisit(access.event))
     return <PlainFrame wayBack={{ href: `/visits/${eventId}`, title: access.event.title }}>{page}</PlainFrame>

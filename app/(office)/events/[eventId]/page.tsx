@@ -6,6 +6,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { containedMeeting } from "@/lib/core/events/queries/container"
+import { loadWhomToAsk } from "@/lib/core/events/queries/sharing"
 import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { isVisit } from "@/lib/core/events/schema"
@@ -21,6 +22,7 @@ import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { type Overview, overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { guideFor } from "@/lib/workflows/start/queries/guide"
+import { WhomToAsk } from "../../whom-to-ask"
 import { DayStrip } from "./_overview/day-strip"
 import { DoorsPanel } from "./_overview/doors-panel"
 import { DuePanel } from "./_overview/due-panel"
@@ -55,7 +57,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
     overviewFor(actor, eventId, clock.now(), eventDays),
     getTranslations("overview"),
   ])
-  if (!found) notFound()
+  if (!found) return <WhomToAsk {...((await loadWhomToAsk(actor, { id: eventId })) ?? notFound())} />
   if (isVisit(found.event)) redirect(`/visits/${eventId}`)
   const small = await containedMeeting(eventId)
   if (small) redirect(`/meetings/${small.id}`)

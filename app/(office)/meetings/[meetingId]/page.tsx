@@ -7,6 +7,7 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import { loadWhomToAsk } from "@/lib/core/events/queries/sharing"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -16,6 +17,7 @@ import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { meetingHead } from "@/lib/workflows/small-meetings/queries/list"
 import { hasGoneOut } from "@/lib/workflows/small-meetings/queries/meeting"
 import { MeetingStateControl } from "../../events/[eventId]/meeting-state/control"
+import { WhomToAsk } from "../../whom-to-ask"
 import { LinesPanel } from "./lines-panel"
 import { NoticePanel } from "./notice-panel"
 import { PapersPanel } from "./papers-panel"
@@ -38,7 +40,8 @@ export default async function MeetingPage({ params }: Params) {
     getTranslations("meetingPage"),
     getTranslations("meetingState.closedNote"),
   ])
-  if (!head || !page) notFound()
+  if (!head || !page)
+    return <WhomToAsk {...((await loadWhomToAsk(actor, { meetings: { some: { id: meetingId } } })) ?? notFound())} />
   const { event, membership, isClosed } = page
   const small = isSmallMeeting(event)
   const isOut = await hasGoneOut(event.id)

@@ -3,7 +3,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { maySeeShared } from "../policy"
-import { visibleEvents } from "./list"
+import { knownEvents, visibleEvents } from "./list"
 import { runnersOf } from "./runners"
 
 /** A filter for the small meetings whose titles stand on boards and doors. Only an office that shares can restrict one. */
@@ -22,6 +22,19 @@ export async function runByOthers(actor: Actor, eventIds: readonly string[]): Pr
   const own = await db().event.findMany({ where: { id, ...visibleEvents(actor) }, select: { id: true } })
   const others = id.in.filter((eventId) => !own.some((event) => event.id === eventId))
   return runnersOf(others)
+}
+
+/** The title of an event on the office's calendar that the actor cannot open, and who runs it. Null for a restricted one. */
+export async function loadWhomToAsk(
+  actor: Actor,
+  where: Prisma.EventWhereInput,
+): Promise<{ title: string; names: string[] } | null> {
+  const event = await db().event.findFirst({
+    where: { AND: [where, knownEvents(actor)], kind: { in: ["event", "meeting"] } },
+    select: { id: true, title: true },
+  })
+  const names = event && (await runByOthers(actor, [event.id])).get(event.id)
+  return event && names ? { title: event.title, names } : null
 }
 
 /** Whether an event is restricted to its members. Null in an office that does not share, where all are. Callers check the right. */

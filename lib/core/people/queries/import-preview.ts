@@ -7,7 +7,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
-import type { FileNote } from "@/lib/kernel/file-note"
+import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
@@ -39,6 +39,13 @@ async function regroupedBy(tx: Tx, { people }: EventWrites, event: EventHead): P
   return [{ code, data: { count: ids.length, seated: seated.length } }]
 }
 
+/** Names the new people without a sex in an event that has hotels, where they could not share a room. */
+async function missingSex(tx: Tx, { people }: EventWrites, eventId: string): Promise<FileNote[]> {
+  const names = people.flatMap(({ listed, personId, values }) => (listed || personId || values.sex ? [] : values.name))
+  const lodges = names.length > 0 && (await tx.hotel.count({ where: { eventId } })) > 0
+  return lodges ? listing("people_without_sex", names) : []
+}
+
 /** Compares a file with the event as stored in `tx`. Callers check permissions. Refuses as `planImport`. */
 export async function plannedImport(
   tx: Tx,
@@ -54,7 +61,14 @@ export async function plannedImport(
     const entries = entriesOf(rows, { category: "DEPUTY", isStated: true, assembly })
     const names = entries.map(({ values }) => values.name)
     const judged = planEventPeople(entries, { ...(await situationOf(tx, actor, event, names)), groups, words })
-    return { ...judged, notes: [...judged.notes, ...(await regroupedBy(tx, judged.writes, event))] }
+    return {
+      ...judged,
+      notes: [
+        ...judged.notes,
+        ...(await regroupedBy(tx, judged.writes, event)),
+        ...(await missingSex(tx, judged.writes, event.id)),
+      ],
+    }
   }
   return planImport(tx, { list: { ...list, words }, context: { groups, hasGroups: true, assembly }, judge }, input)
 }

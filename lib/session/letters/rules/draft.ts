@@ -20,7 +20,7 @@ import { eventLines } from "@/lib/session/itineraries/rules/event-lines"
 import type { LetterContent, LetterKind } from "../schema"
 import { type letterContent, PLANNED_PARTS } from "../schema"
 import { noticePeriod } from "./notice-period"
-import { attendeeLines, requirementLines } from "./small-meeting"
+import { attendeeLines, bodyInTitle, requirementLines } from "./small-meeting"
 // Official papers are written in Chinese, whatever the user's language.
 
 export type LetterContext = PlanPart & EventPart
@@ -168,7 +168,7 @@ export function draftedLetter(
   const [title = "", basis] = OPENINGS[kind].map((text) => text.replace("～", () => name))
   const planned = plannedParts(context, meetingId)
   const small = isSmallMeeting(context.event) ? context.plan.meetings[0] : undefined
-  const attendees = attendeeLines(context.plan.participants, body)
+  const attendees = attendeeLines(context.plan.participants, body || bodyInTitle(whole))
   const observers = attendees.find((line) => line.startsWith("列席")) ?? ANY_OBSERVERS
   return {
     kind,

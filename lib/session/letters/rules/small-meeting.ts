@@ -1,3 +1,4 @@
+import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import type { Participant } from "@/lib/core/people/schema"
 import { enumerated, phrases } from "@/lib/kernel/listed"
 import { withoutNumber } from "@/lib/kernel/official/typed-list"
@@ -20,13 +21,21 @@ export const requirementLines = (typed: string, earlyMinutes: number): string[] 
 const LONGEST_UNITS = 500
 
 /** People by their units, or by their posts where they have none. A letter's text names nobody. */
-function byUnits(people: readonly Participant[]): string {
+function byUnits(listed: readonly Participant[]): string {
+  // A list with one column for both has the post at the end of the unit.
+  const people = listed.map(({ unit, post }) =>
+    kindOfWord(unit) === "post" ? { unit: "", post: unit } : { unit, post },
+  )
   const units = [...new Set(people.map(({ unit }) => unit))].filter(Boolean)
   if (enumerated(units).length > LONGEST_UNITS) return "各有关单位同志"
   const posts = new Set(people.flatMap(({ unit, post }) => (unit ? [] : post)))
   const named = [enumerated([...posts].filter(Boolean)), units.length > 0 ? `${enumerated(units)}有关同志` : ""]
   return phrases(named, "zh-CN") + (posts.has("") ? (named.some(Boolean) ? "及其他有关人员" : "有关人员") : "")
 }
+
+/** The body whose own meeting a title names, as in 县人大常委会第九次会议, or "". */
+export const bodyInTitle = (title: string): string =>
+  /^(.{0,40}(?:常委会|委员会|领导小组|[董理监]事会))(?:\d{4}年)?(?:第.{1,5}次)?(?:全体)?会议$/.exec(title)?.[1] ?? ""
 
 /** Who comes to a small meeting, a line for each category. `body`: the name of the body whose meeting it is, or "". */
 export function attendeeLines(participants: readonly Participant[], body: string): string[] {

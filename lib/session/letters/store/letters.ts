@@ -98,7 +98,12 @@ export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z
     // Putting off or calling off a whole event concerns everybody, whatever the last version changed.
     const differences = kind === "change" || meetingId ? changed : undefined
     const body = await tx.body.findFirst({ where: { events: { some: { id: eventId } } }, select: { name: true } })
-    const drafted = draftedLetter(kind, meetingId, pageData.ground, body?.name)
+    const invited = await tx.eventBody.findMany({
+      where: { eventId, category: null, body: { kind: { not: "list" } } },
+      include: { body: true },
+    })
+    const bodyName = body?.name ?? (invited.length === 1 ? invited[0]?.body.name : undefined)
+    const drafted = draftedLetter(kind, meetingId, pageData.ground, bodyName)
     return writeDraft(tx, actor, pageData, { ...drafted, ...differences })
   })
 

@@ -34,6 +34,18 @@ test.each([
   expect(readDecision(text, { saidOn: "2026-12-30", ownDays: [], units }).units).toEqual(expected)
 })
 
+test.each([
+  ["审查和批准县本级预算调整方案", "批准了县本级预算调整方案"],
+  ["审查、批准2025年县级决算（草案）", "批准了2025年县级决算（草案）"],
+  ["听取和审议县政府关于环境状况的报告", "表决通过了县政府关于环境状况的报告"],
+  ["讨论通过《议事规则》", "表决通过了《议事规则》"],
+  ["表决关于批准决算的决议", "表决通过了关于批准决算的决议"],
+  ["通过表决办法", "表决通过了表决办法"],
+  ["表决审议意见", "表决通过了审议意见"],
+])("the vote on %s has one verb", (title, expected) => {
+  expect(voteInProse({ title, result: "赞成9票。通过。" })).toBe(`会议以赞成9票，${expected}。`)
+})
+
 test("votes and elections are sentences", () => {
   expect(voteInProse({ title: "表决免去王伟的职务", result: "赞成1票，反对9票，弃权0票。未获通过。" })).toBe(
     "会议对免去王伟的职务的事项进行了表决，赞成1票、反对9票、弃权0票，未获通过。",

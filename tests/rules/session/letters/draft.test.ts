@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { draftedLetter, staleParts } from "@/lib/session/letters/rules/draft"
+import { attendeeLines, bodyInTitle } from "@/lib/session/letters/rules/small-meeting"
 import { letterContent } from "@/lib/session/letters/schema"
 import { cleanEvent } from "@/tests/rules/workflows/readiness/clean-event"
 
@@ -33,4 +34,13 @@ test.each([
   clean.event.settings.attendance.body = body
   const { basis } = draftedLetter("meeting", null, { ...clean, event: { ...clean.event, title } })
   expect(basis).toBe(`${opening}${title}。现将有关事项通知如下：`)
+})
+
+test.each([
+  ["县第十八届人大常委会第九次会议", "出席：县第十八届人大常委会组成人员"],
+  ["县安全生产委员会2027年第一次全体会议", "出席：县安全生产委员会组成人员"],
+  ["企业家座谈会", "出席：云溪茶业有限公司总经理，县财政局有关同志"],
+])("who attends %s", (title, expected) => {
+  const people = ["云溪茶业有限公司总经理", "县财政局"].map((unit) => ({ category: "DEPUTY", unit, post: "" }))
+  expect(attendeeLines(people, bodyInTitle(title))).toEqual([expected])
 })

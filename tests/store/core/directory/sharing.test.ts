@@ -8,6 +8,7 @@ import { importPeople } from "@/lib/core/directory/store/import-people"
 import { removeMember } from "@/lib/core/directory/store/members"
 import { addPerson, deletePerson } from "@/lib/core/directory/store/people"
 import { chooseSharing } from "@/lib/core/directory/store/sharing"
+import { loadWhomToAsk } from "@/lib/core/events/queries/sharing"
 import { restrictEvent } from "@/lib/core/events/store/restrict"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -73,6 +74,11 @@ it("shows a colleague nothing until the administrator shares, and then all that 
   expect(await namesFor(second)).toEqual(["周海燕", "李四", "赵一"].sort())
   expect(preview.people).toBe((await namesFor(second)).length + 1)
   expect(await meetingsFor(second)).toEqual([["常委会第九次会议", ["周海燕"]]])
+  expect(await loadWhomToAsk(second, { bodyId: committee.bodyId })).toEqual({
+    title: "常委会第九次会议",
+    names: ["周海燕"],
+  })
+  expect(await loadWhomToAsk(second, { id: closed.eventId })).toBeNull()
   expect((await todayFor(second, MONDAY)).leaders).toMatchObject([
     { name: "赵一", blocks: [{ title: "常委会第九次会议" }] },
   ])

@@ -282,3 +282,13 @@ describe("what was entered by hand since the last import", () => {
     expect((await dutiesIn(next)).乙二).toEqual(["", "县长"])
   })
 })
+
+it("names new people without a sex once the event has a hotel", async () => {
+  const file = { name: "列席.csv", bytes: Buffer.from("姓名,性别\n欧阳松,男\n司马青,\n") }
+  const input = { eventId: await makeEvent({ user: organiser }), file, answers: {} }
+  expect((await previewImport(organiser, input)).value.notes).toEqual([])
+  await db().hotel.create({ data: { eventId: input.eventId, name: "云溪宾馆" } })
+  expect((await previewImport(organiser, input)).value.notes).toMatchObject([
+    { code: "people_without_sex", data: { names: { list: ["司马青"] } } },
+  ])
+})

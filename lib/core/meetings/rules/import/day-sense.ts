@@ -117,10 +117,10 @@ export function senseOf(
   const count = dates.filter(({ part }) => part.kind === "short").length
   if (year && count > 0 && year.from !== "given")
     notes.push({ code: "year_assumed", data: { year: year.near.slice(0, 4), count, source: year.from } })
-  if (first && dates.some(({ part }) => part.kind === "open")) notes.push({ code: "date_order", data: { first } })
   const isOpen = dates.some(
     ({ part }) => part.kind === "open" && part.first !== part.second && Math.max(part.first, part.second) <= 12,
   )
+  if (first && isOpen) notes.push({ code: "date_order", data: { first } })
   return {
     sense: {
       near: year?.near ?? null,

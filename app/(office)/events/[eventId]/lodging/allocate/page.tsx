@@ -57,6 +57,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
   const { skip, take, total, page, pages } = pageOf(found.length, view.page)
   const address = `/events/${event.id}/lodging/allocate`
   const other = scope === "all" ? "rest" : "all"
+  const causes = [...shortages.values()].map(({ cause }) => cause)
   return (
     <LodgingFrame
       pageData={pageData}
@@ -76,7 +77,17 @@ export default async function AllocatePage(props: LodgingPageProps) {
         {toldCount > 0 ? ` ${t("proposal.tells", { count: toldCount })}` : null}
       </Callout>
       {shortages.size > 0 ? (
-        <Panel title={t("proposal.left")} aside={t("proposal.leftLead")}>
+        <Panel
+          title={t("proposal.left")}
+          aside={causes.some((cause) => cause !== "no_sex") ? t("proposal.leftLead") : null}
+          actions={
+            causes.includes("no_sex") ? (
+              <LinkButton size="sm" href={`/events/${event.id}/lodging/needs`}>
+                {t("proposal.enterSex")}
+              </LinkButton>
+            ) : null
+          }
+        >
           <List
             fixed
             label={t("proposal.left")}
