@@ -2,6 +2,7 @@ import type { HomeLine } from "@/components/session/itinerary/person-lines"
 import { delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import type { MeetingStates } from "@/lib/core/meeting-state/schema"
+import { NO_STATE } from "@/lib/core/meeting-state/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { type Asked, ownRequests } from "@/lib/core/presence/queries/asked"
 import { meetingsCameTo } from "@/lib/day/attendance/queries/own"
@@ -89,5 +90,12 @@ export async function homeOf(holder: Holder, locale: Locale, now: Date): Promise
   const { zone } = await officeSettingsOf()
   // The cards of a standing link lead to the person's other pages.
   const lines = (await linesOfHolder(standing, zone, now)).filter(({ section }) => section !== "own")
-  return { ...holder, now, zone, events, lines: lines.map((line) => worded(line, { address, locale, zone, now })) }
+  const shown = lines.map((line) => worded(line, { address, locale, zone, now }))
+  for (const { link, ...place } of holder.taskPlaces) {
+    const tasks = await linesOfPerson({ ...place, now: toMinutes(now), meetings: [], stateOf: () => NO_STATE }, [
+      "tasks",
+    ])
+    shown.push(...tasks.map((line) => worded(line, { address: `/p/${link}`, locale, zone, now })))
+  }
+  return { ...holder, now, zone, events, lines: shown }
 }

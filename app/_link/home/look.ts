@@ -33,7 +33,7 @@ export async function chooseLook(address: string, request: Request): Promise<Res
   if (isLocale(language)) {
     response.cookies.set(LOCALE_COOKIE, language, keep)
     const holder = await holderAt(address, clock.now())
-    const [place] = holder?.places ?? []
+    const place = holder?.places[0] ?? holder?.taskPlaces[0]
     if (holder?.standing?.personId) await choosePersonLanguage(holder.standing.personId, language)
     else if (place) await chooseDelegateLanguage(place, language)
   }

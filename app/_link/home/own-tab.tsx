@@ -2,7 +2,6 @@ import type { ReactNode } from "react"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { carsInUse } from "@/lib/cars/cars/queries/own"
 import type { LinkCard } from "@/lib/core/contracts/link-cards"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { isDeputy } from "@/lib/deputies/deputy-record/queries/deputies"
 import { wordsFor } from "@/lib/platform/messages"
@@ -44,9 +43,7 @@ export async function pagesOfEvent({ standing }: Home, own: OwnEvent, { t, local
   const isStaff = part.category === "STAFF"
   const participations = { some: { id: delegate.participationId } }
   const titles = {
-    tasks:
-      (isStaff || (!eventTraits(part.event).hasSecretariat && (await hasTasks(delegate.participationId)))) &&
-      wordsFor(locale, "tasks")("mine.tasks"),
+    tasks: (isStaff || (await hasTasks(delegate.participationId))) && wordsFor(locale, "tasks")("mine.tasks"),
     day:
       (isStaff || delegate.keepsDuty) &&
       (isOffice ? !off.includes("duty") && wordsFor(locale, "duty")("office.own") : t("onTheDay")),

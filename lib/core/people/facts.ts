@@ -27,6 +27,7 @@ const reads = {
     "wheelchair",
     "nearExit",
     "companions",
+    "tasksOnly",
   ],
   PrintedBadge: "all",
 } as const satisfies Reads<Source>
@@ -51,7 +52,8 @@ function facts(
 ): { participants: readonly Participant[]; list: ListFacts } {
   const persons = byId(Person)
   const groups = byId(Group)
-  const listed = sortedBy(Participation, ({ id, category, groupId, listNumber }) => [
+  const attending = Participation.filter(({ tasksOnly }) => !tasksOnly)
+  const listed = sortedBy(attending, ({ id, category, groupId, listNumber }) => [
     CATEGORIES.indexOf(category),
     groups.get(groupId ?? "")?.position,
     listNumber,

@@ -25,6 +25,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import { midnightOf } from "@/lib/kernel/zoned"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
 import { dueOf } from "./rules/order"
+import { type OwnersPart, ownerNameIn } from "./rules/owner-name"
 import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS, taskAssembly } from "./rules/task"
 import type { TaskRecord } from "./schema"
 
@@ -55,7 +56,12 @@ export const taskChecks = defineChecks({
   },
 })
 
-type Part = PlanPart & SaidPart & EventPart & NowPart & ClosedPart & { readonly work: readonly TaskRecord[] }
+type Part = PlanPart &
+  SaidPart &
+  EventPart &
+  NowPart &
+  ClosedPart &
+  OwnersPart & { readonly work: readonly TaskRecord[] }
 /** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
 type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
 
@@ -71,11 +77,6 @@ const openIn = oncePer(({ plan, work, closedIds, now }: Part): Open[] => {
     ({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting) && !hasLapsed(task, endedIds),
   )
 })
-
-function ownerNameIn({ plan }: Part, id: string | null): string {
-  const { people, numberOf } = indexRoster(plan.participants)
-  return people[numberOf.get(id ?? "") ?? -1]?.name ?? ""
-}
 
 /** Whether somebody is on leave when a task is due. */
 const awayIn = oncePer((plan: Part["plan"]) => {

@@ -1,18 +1,30 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { peopleTables } from "@/lib/core/people/tables"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Rows } from "@/lib/kernel/tables/table"
 import { soonestFirst } from "./rules/order"
+import type { OwnersPart } from "./rules/owner-name"
 import type { TaskRecord } from "./schema"
 import type { taskTables } from "./tables"
 
-type Source = Rows<typeof taskTables>
-const reads = { Task: "all", TaskHelper: "all" } as const satisfies Reads<Source>
+type Source = Rows<typeof taskTables> & Rows<typeof peopleTables>
+const reads = {
+  Task: "all",
+  TaskHelper: "all",
+  Participation: ["id", "personId", "tasksOnly"],
+  Person: ["id", "name"],
+} as const satisfies Reads<Source>
 
 /** Keys of findings are made of instants, so these must be written alike whatever the zone of the database. */
 const inUtc = (instant: string | null): string | null => instant && new Date(instant).toISOString()
 
 /** The checks of key tasks read `tasks`, and those of all work `work`. */
-function facts({ Task, TaskHelper }: RowsRead<Source, typeof reads>): Record<"tasks" | "work", readonly TaskRecord[]> {
+function facts({
+  Task,
+  TaskHelper,
+  Participation,
+  Person,
+}: RowsRead<Source, typeof reads>): Record<"tasks" | "work", readonly TaskRecord[]> & OwnersPart {
   const helpers = groupedBy(TaskHelper, ({ taskId }) => taskId)
   const work = soonestFirst(
     Task.map((task) => ({
@@ -24,7 +36,10 @@ function facts({ Task, TaskHelper }: RowsRead<Source, typeof reads>): Record<"ta
       helperIds: (helpers.get(task.id) ?? []).map(({ participationId }) => participationId).sort(),
     })),
   )
-  return { tasks: work, work }
+  const unlistedOwners = Participation.filter(({ tasksOnly }) => tasksOnly).map(
+    ({ id, personId }) => [id, Person.find((person) => person.id === personId)?.name] as const,
+  )
+  return { tasks: work, work, unlistedOwners: Object.fromEntries(unlistedOwners) }
 }
 
 export const taskFacts = { reads, of: facts }

@@ -1,6 +1,8 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { type LinkedPlace, personalLinksOf } from "@/lib/core/directory/store/standing-addresses"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
 import { currentEventIds } from "./queries"
 
 /** Whose home an address opens. Without a standing link it is that of one event. A unit has no places. */
@@ -10,20 +12,33 @@ export type Holder = {
   readonly name: string
   readonly standing: OpenedLink | null
   readonly places: readonly LinkedPlace[]
+  /** Places of which only the tasks are shown, because the holder does not attend or the event is not announced yet. */
+  readonly taskPlaces: readonly LinkedPlace[]
 }
 
 /** Null for an address that opens nothing. `eventId`: a standing link's place in this event alone. No personal link is noted as opened. */
 export async function holderAt(home: string, now: Date, eventId?: string): Promise<Holder | null> {
   const token = home.slice("/p/".length)
   if (home.startsWith("/p/")) {
-    const delegate = await delegateByToken(token, { polled: true })
+    const delegate = await delegateByToken(token, { polled: true, forTasks: true })
     if (!delegate) return null
     const { name, participationId } = delegate
-    return { home, name, standing: null, places: [{ link: token, eventId: delegate.eventId, participationId }] }
+    const own = [{ link: token, eventId: delegate.eventId, participationId }]
+    return {
+      home,
+      name,
+      standing: null,
+      places: delegate.tasksOnly ? [] : own,
+      taskPlaces: delegate.tasksOnly ? own : [],
+    }
   }
   const standing = await standingLinkByToken(token)
   if (!standing) return null
   const { personId, name } = standing
   const eventIds = personId === null ? [] : eventId ? [eventId] : await currentEventIds(personId, now)
-  return { home, name, standing, places: eventIds.length > 0 ? await personalLinksOf(standing, eventIds) : [] }
+  const places = eventIds.length > 0 ? await personalLinksOf(standing, eventIds) : []
+  const others = eventIds.filter((id) => id !== OFFICE_ID && !places.some((place) => place.eventId === id))
+  const withTasks = { event: { archivedAt: null }, ownedTasks: { some: STILL_TO_DO } }
+  const taskPlaces = others.length > 0 ? await personalLinksOf(standing, others, withTasks) : []
+  return { home, name, standing, places, taskPlaces }
 }

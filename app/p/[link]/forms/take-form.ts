@@ -16,7 +16,9 @@ export async function takeForm(
   fields: () => Promise<unknown>,
 ): Promise<Response> {
   const take = FORMS.get(form)
-  const delegate = take && (await delegateByToken(link, { polled: PAGE_OF_FORM[form] === "/unit" }))
+  const delegate =
+    take &&
+    (await delegateByToken(link, { polled: PAGE_OF_FORM[form] === "/unit", forTasks: PAGE_OF_FORM[form] === "/tasks" }))
   if (!take || !delegate) return gonePage()
   const given = await fields()
   const outcome = await followingAbsences(take)(delegate, given)

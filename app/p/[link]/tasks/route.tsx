@@ -62,7 +62,7 @@ function FinishForm({
 }
 
 async function tasksPage(link: string, search: URLSearchParams): Promise<Response> {
-  const delegate = await delegateByToken(link)
+  const delegate = await delegateByToken(link, { forTasks: true })
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return gonePage()
   const words = await ownWords()

@@ -13,12 +13,14 @@ export type LinkedDelegate = DelegateActor & {
   readonly language: Locale
   readonly keepsDuty?: boolean
   readonly actsForUnit?: boolean
+  readonly tasksOnly?: boolean
 }
 
 type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
   language: string
   lastOpenedAt: Date | null
   hasNews: boolean
+  tasksOnly: boolean
   nth: number
 }
 
@@ -27,7 +29,7 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
 const linkRow = readTogether<string, LinkRow>(
   (tx, hashes) => tx.$queryRaw`
     ${PREPARED} SELECT ask.nth::int, link.id AS "linkId", link."participationId", link."seenVersion", link.language,
-      link."lastOpenedAt", place."eventId", person.name, EXISTS (
+      link."lastOpenedAt", place."eventId", place."tasksOnly", person.name, EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
       ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
@@ -40,18 +42,21 @@ const linkRow = readTogether<string, LinkRow>(
 /**
  * The delegate who belongs to a personal link; null for unknown and revoked tokens alike, and while the event is
  * archived. Looked up by hash, so that response times reveal nothing about similar tokens. Notes that the link was
- * opened, unless it is `polled` by a calendar program.
+ * opened, unless it is `polled` by a calendar program. The link of somebody who only owns tasks works only `forTasks`.
  */
-export async function delegateByToken(token: string, { polled = false } = {}): Promise<LinkedDelegate | null> {
+export async function delegateByToken(
+  token: string,
+  { polled = false, forTasks = false } = {},
+): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
   const row = await linkRow(db(), linkTokenHash(token))
-  if (!row) return null
-  const { nth: _, lastOpenedAt, hasNews, language, ...delegate } = row
+  if (!row || (row.tasksOnly && !forTasks)) return null
+  const { nth: _, lastOpenedAt, hasNews, language, tasksOnly, ...delegate } = row
   const now = clock.now()
   // The office waits to hear who has seen a notice. Other visits are noted now and then.
   const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS
   if (due && !polled) await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
-  return { kind: "delegate", ...delegate, language: readerLocale(language) }
+  return { kind: "delegate", ...delegate, ...(tasksOnly && { tasksOnly }), language: readerLocale(language) }
 }
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */

@@ -26,7 +26,10 @@ export async function openOffers(tx: Tx, actor: Actor, event: { id: string; star
     where: { body: { takenBy: { some: { eventId } } }, ...holdsOn(event.startsOn) },
     orderBy: { id: "asc" },
   })
-  const places = await tx.participation.findMany({ where: { eventId }, select: { personId: true, category: true } })
+  const places = await tx.participation.findMany({
+    where: { eventId, tasksOnly: false },
+    select: { personId: true, category: true },
+  })
   return taken.flatMap(({ id: eventBodyId, bodyId, category, known, body, event: { bodyId: ownId, kind } }) => {
     const taking = { category, ownBody: bodyId === ownId }
     const elsewhere = new Set(members.filter((member) => member.bodyId !== bodyId).map(({ personId }) => personId))

@@ -63,6 +63,7 @@ async function eventsPage(actor: Actor, personId: string, page: number, q: strin
   const where = {
     personId,
     NOT: TAKEN_OFF,
+    tasksOnly: false,
     event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } },
   }
   const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)

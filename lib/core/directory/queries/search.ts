@@ -13,7 +13,7 @@ export async function search({ actor, event, query, locale, best }: SearchQuesti
   const t = wordsFor(locale, "directory")
   const [found, bodies] = await Promise.all([findPersons(actor, query, MOST), shownBodies(actor)])
   const listed = await db().participation.findMany({
-    where: { eventId: event?.id ?? "", personId: { in: found.map(({ personId }) => personId) } },
+    where: { eventId: event?.id ?? "", tasksOnly: false, personId: { in: found.map(({ personId }) => personId) } },
     select: { personId: true },
   })
   const people = found.filter(({ personId, near }) => !near && !listed.some((place) => place.personId === personId))

@@ -114,6 +114,7 @@ function opened(link: OpenedLink): Prisma.ParticipationWhereInput {
 /** A filter for the places that a person's home shows: those in announced events, and in the office unless they have left its duty. */
 export const placesOnHome = (): Prisma.ParticipationWhereInput => ({
   event: { archivedAt: null },
+  tasksOnly: false,
   OR: [
     { event: { versions: { some: { number: { not: null } } } } },
     { event: { visit: { cancelledAt: null } } },
@@ -123,8 +124,8 @@ export const placesOnHome = (): Prisma.ParticipationWhereInput => ({
 })
 
 /** The same, for the holder of one link. */
-export const placesOfLink = (link: OpenedLink): Prisma.ParticipationWhereInput => ({
-  AND: [placesOnHome(), opened(link), link.reach ? { eventId: { in: link.reach } } : {}],
+export const placesOfLink = (link: OpenedLink, shown = placesOnHome()): Prisma.ParticipationWhereInput => ({
+  AND: [shown, opened(link), link.reach ? { eventId: { in: link.reach } } : {}],
 })
 
 /** As many events as the page of a link lists. */
@@ -134,7 +135,7 @@ const LISTED = 60
 export async function eventsOfLink(link: OpenedLink, eventId?: string) {
   const concerned = link.personId ? opened(link) : { OR: [opened(link), { person: { unit: link.name } }] }
   const events = await db().event.findMany({
-    where: { AND: [announcedTo(link, concerned), { id: eventId ?? { not: OFFICE_ID } }] },
+    where: { AND: [announcedTo(link, { ...concerned, tasksOnly: false }), { id: eventId ?? { not: OFFICE_ID } }] },
     select: {
       id: true,
       title: true,

@@ -6,6 +6,7 @@ import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { groupKey, shortNameOf } from "@/lib/core/people/rules/groups"
 import { type Category, groupKindOf } from "@/lib/core/people/schema"
 import { inParts } from "@/lib/core/people/store/in-parts"
+import { insertParticipations } from "@/lib/core/people/store/insert"
 import { leaderOrderOn } from "@/lib/core/rank/queries/leaders"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -60,7 +61,7 @@ export async function enlistPersons(
   })
   if (persons.length !== wanted.size) return refuse({ code: "no_such_person" })
   const listed = await tx.participation.findMany({
-    where: { eventId },
+    where: { eventId, tasksOnly: false },
     select: { id: true, personId: true, listNumber: true },
   })
   const ids = new Map(listed.filter(({ personId }) => wanted.has(personId)).map(({ id, personId }) => [personId, id]))
@@ -78,14 +79,14 @@ export async function enlistPersons(
     const listNumber = last + index + 1
     return { id: newId(), eventId, personId, category, duty, rank, groupId: groupOf(person), listNumber, imported }
   })
-  for (const part of inParts(rows)) await tx.participation.createMany({ data: part })
+  const stored = await insertParticipations(tx, eventId, rows)
   await writeAudit(tx, actor, {
     eventId,
     action: "people.enlist",
     subject: { kind: "event", id: eventId, title: opened.value.event.title },
     after: { names: persons.filter(({ id }) => !ids.has(id)).map(({ name }) => name) },
   })
-  for (const { id, personId } of rows) ids.set(personId, id)
+  for (const { id, personId } of stored) ids.set(personId, id)
   return accept({ added: rows.length, ids })
 }
 

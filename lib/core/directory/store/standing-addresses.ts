@@ -49,9 +49,13 @@ export async function standingAddresses(
 export type LinkedPlace = { readonly link: string; readonly eventId: string; readonly participationId: string }
 
 /** The personal links that belong to a standing link, in those of these events that it opens. Missing ones are made. */
-export async function personalLinksOf(link: OpenedLink, eventIds: readonly string[]): Promise<LinkedPlace[]> {
+export async function personalLinksOf(
+  link: OpenedLink,
+  eventIds: readonly string[],
+  shown = placesOnHome(),
+): Promise<LinkedPlace[]> {
   const places = await db().participation.findMany({
-    where: { ...placesOfLink(link), eventId: { in: [...eventIds] } },
+    where: { ...placesOfLink(link, shown), eventId: { in: [...eventIds] } },
     select: { id: true, eventId: true, links: { where: { revokedAt: null }, orderBy: { createdAt: "asc" } } },
     orderBy: [{ event: { startsOn: "asc" } }, { eventId: "asc" }],
   })

@@ -52,7 +52,11 @@ export async function eventsOf(
     },
   })
   const where = { eventId: { in: rows.map(({ id }) => id) } }
-  const people = await db().participation.groupBy({ by: ["eventId"], where, _count: true })
+  const people = await db().participation.groupBy({
+    by: ["eventId"],
+    where: { ...where, tasksOnly: false },
+    _count: true,
+  })
   const meetings = await db().meeting.groupBy({ by: ["eventId"], where, _count: true })
   const peopleOf = new Map(people.map(({ eventId, _count }) => [eventId, _count]))
   const meetingsOf = new Map(meetings.map(({ eventId, _count }) => [eventId, _count]))

@@ -22,7 +22,7 @@ const closedMeetings = (tx: Tx, eventId: string): Promise<ClosedMeeting[]> => tx
 
 async function listedIds(tx: Tx, eventId: string): Promise<string[]> {
   const [row] = await tx.$queryRaw<{ ids: string[] }[]>`
-    SELECT ARRAY(SELECT id FROM "Participation" WHERE "eventId" = ${eventId}) AS ids`
+    SELECT ARRAY(SELECT id FROM "Participation" WHERE "eventId" = ${eventId} AND NOT "tasksOnly") AS ids`
   return row?.ids ?? []
 }
 

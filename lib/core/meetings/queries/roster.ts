@@ -27,7 +27,7 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
   const assembly = assemblyOf(event)
   if (!eventTraits(event).hasOpenSessions) return { groups, participants, assembly }
   const rows = await tx.participation.findMany({
-    where: { eventId, standsForId: null },
+    where: { eventId, tasksOnly: false, standsForId: null },
     select: { id: true, keptColumns: true },
     orderBy: [{ listNumber: "asc" }, { id: "asc" }],
   })

@@ -91,7 +91,7 @@ export async function createNotice(
     }
   }
   // The group hears only of what goes to most people.
-  const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id } }))
+  const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id, tasksOnly: false } }))
   const key = noticeRound(notice.id)
   const urgentBy = draft.urgent ? actor.name : undefined
   const { mails } = await tellPeople(

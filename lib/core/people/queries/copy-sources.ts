@@ -39,7 +39,10 @@ export async function copySources(actor: Actor, eventId: string, from: string | 
     .map(({ id, title }) => ({ id, title }))
   const chosen = events.find(({ id }) => id === from)?.id ?? null
   if (chosen === null) return { events, from: null, people: [] }
-  const existing = await db().participation.findMany({ where: { eventId }, select: { personId: true } })
+  const existing = await db().participation.findMany({
+    where: { eventId, tasksOnly: false },
+    select: { personId: true },
+  })
   const listed = new Set(existing.map(({ personId }) => personId))
   const people = (await listedPeople(chosen)).map(({ id, personId, name, category, groupName, unit, post }) => {
     return { id, name, category, groupName, unit, post, already: listed.has(personId) }

@@ -19,7 +19,11 @@ export async function groupListFor(
     select: GROUP_COLUMNS,
     orderBy: [{ kind: "asc" }, { position: "asc" }, { id: "asc" }],
   })
-  const people = await db().participation.groupBy({ by: ["groupId"], where: { eventId }, _count: true })
+  const people = await db().participation.groupBy({
+    by: ["groupId"],
+    where: { eventId, tasksOnly: false },
+    _count: true,
+  })
   const sizes = new Map(people.map(({ groupId, _count }) => [groupId, _count]))
   const groups = rows.map((group) => ({ ...group, people: sizes.get(group.id) ?? 0 }))
   return { groups, mayEdit: mayEditArea(actor, access.membership, "people") }

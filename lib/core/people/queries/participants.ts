@@ -21,7 +21,7 @@ const COLUMNS: Readonly<Record<string, string>> = {
 
 /**
  * Reads these fields of participants as one JSON value. Almost every page reads people, and the client's own joins and rows
- * take many times as long for 3,000 of them.
+ * take many times as long for 3,000 of them. Somebody who only owns tasks is read only when asked for by id.
  */
 async function readPeople<Field extends keyof GroupedPerson>(
   fields: readonly Field[],
@@ -39,7 +39,7 @@ async function readPeople<Field extends keyof GroupedPerson>(
     -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
     JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
     LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
-    WHERE place."eventId" = ${eventId} AND (${ids === null} OR place.id = ANY(${ids ?? []}::text[]))`
+    WHERE place."eventId" = ${eventId} AND (${ids === null} AND NOT place."tasksOnly" OR place.id = ANY(${ids ?? []}::text[]))`
   const people = row?.people ?? []
   const kinds = row?.kinds
   return kinds

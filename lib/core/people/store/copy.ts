@@ -12,7 +12,7 @@ import { saidBy } from "../rules/import/changes"
 import { groupKindOf } from "../schema"
 import { FIELD_NAMES } from "../schema/fields"
 import type { EditRefusal } from "./edit"
-import { inParts } from "./in-parts"
+import { insertParticipations } from "./insert"
 import { participationData } from "./person-data"
 
 /**
@@ -28,7 +28,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
     const people = await listedPeople(input.fromEventId, tx, input.ids)
     if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
     const existing = await tx.participation.findMany({
-      where: { eventId: input.eventId },
+      where: { eventId: input.eventId, tasksOnly: false },
       select: { personId: true, listNumber: true },
     })
     const listed = new Set(existing.map(({ personId }) => personId))
@@ -51,7 +51,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
         groupId: groups.find((g) => g.kind === groupKindOf(person.category) && g.name === person.groupName)?.id ?? null,
         listNumber: ++listNumber,
       }))
-    for (const part of inParts(rows)) await tx.participation.createMany({ data: part })
+    await insertParticipations(tx, input.eventId, rows)
     await writeAudit(tx, actor, {
       eventId: input.eventId,
       action: "people.copy",

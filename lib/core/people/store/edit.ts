@@ -8,11 +8,13 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
+import { findTaskOwner } from "../queries/task-owner"
 import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
+import { insertParticipation } from "./insert"
 import { keepListed, keepPatch } from "./keep"
 import { participationData, personData } from "./person-data"
 import { askAboutVote, watchGroups } from "./regrouped"
@@ -56,8 +58,14 @@ export async function addParticipant(
   const values = cleaned.value
   const { eventId } = input
   if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
-  const known = await knownPerson(tx, actor, eventId, values)
-  if (known && (await tx.participation.findFirst({ where: { eventId, personId: known.id }, select: { id: true } })))
+  const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values))
+  if (
+    known &&
+    (await tx.participation.findFirst({
+      where: { eventId, personId: known.id, tasksOnly: false },
+      select: { id: true },
+    }))
+  )
     return refuse({ code: "already_listed", name: values.name })
   const kept = known !== null && (await keptElsewhere(tx, actor, eventId, [known.id])).has(known.id)
   const person = known ?? (await tx.person.create({ data: personData(values) }))
@@ -73,9 +81,7 @@ export async function addParticipant(
     ])
   }
   const groupId = values.groupId || null
-  const row = await tx.participation.create({
-    data: { eventId, personId: person.id, groupId, ...participationData(values) },
-  })
+  const row = await insertParticipation(tx, { eventId, personId: person.id, groupId, ...participationData(values) })
   const subject = { kind: "participation", id: row.id, title: values.name }
   await writeAudit(tx, actor, { eventId, action: "people.create", subject, after: { ...values } })
   // Details that were changed for other events, too, would stay behind.

@@ -9,6 +9,7 @@ import { knownPerson } from "../queries/joinable"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { needsFrom } from "../rules/needs"
 import type { SubstituteValues } from "../schema/fields"
+import { insertParticipation } from "./insert"
 
 const NOT_IN_DIRECTORY: Prisma.PersonWhereInput = {
   memberships: { none: {} },
@@ -64,7 +65,10 @@ export async function putSubstitute(
   const { asksSubstituteDetails } = ASSEMBLIES[eventSettings.parse(event.settings).eventType]
   const known = await knownPerson(tx, actor, eventId, { name, phone })
   const same = known ? { personId: known.id } : { standsForId: participationId, person: { name } }
-  const listed = await tx.participation.findFirst({ where: { eventId, ...same }, select: { id: true } })
+  const listed = await tx.participation.findFirst({
+    where: { eventId, ...same, tasksOnly: false },
+    select: { id: true },
+  })
   const { wheelchair, nearExit } = needsFrom(accessNeeds)
   const access = { accessNeeds, ...(wheelchair && { wheelchair }), ...(nearExit && { nearExit }) }
   if (listed && asksSubstituteDetails) {
@@ -84,8 +88,14 @@ export async function putSubstitute(
   const data = { name, post, phone, email }
   const former = asksSubstituteDetails ? await findFormerSubstitute(tx, data) : null
   const { id: personId } = (hasOtherEmail ? null : known) ?? former ?? (await tx.person.create({ data }))
-  const { id } = await tx.participation.create({
-    data: { eventId, personId, groupId, category, standsForId: participationId, diet, ...access },
+  const { id } = await insertParticipation(tx, {
+    eventId,
+    personId,
+    groupId,
+    category,
+    standsForId: participationId,
+    diet,
+    ...access,
   })
   const subject = { kind: "participation", id, title: name }
   await writeAudit(tx, actor, {

@@ -6,6 +6,7 @@ import type { EventWrites, PlaceWrite } from "../rules/import/event-plan"
 import type { PersonWrite } from "../rules/import/plan"
 import { groupKindOf, type PersonValues } from "../schema"
 import { inParts } from "./in-parts"
+import { insertParticipations } from "./insert"
 import { participationData, personData } from "./person-data"
 import { type ChangedDetails, tellOtherEvents } from "./shared-details"
 
@@ -94,7 +95,7 @@ async function writeCreates(
       keptColumns: keptColumns ?? [],
     }),
   )
-  for (const part of inParts(participations)) await tx.participation.createMany({ data: part })
+  await insertParticipations(tx, eventId, participations)
 }
 
 async function writeUpdates(

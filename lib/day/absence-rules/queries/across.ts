@@ -88,7 +88,7 @@ export async function bodyAttendance(
   const ofYear = { bodyId, startsOn: { lte: `${year}-12-31` }, endsOn: { gte: `${year}-01-01` } }
   const concerned = [
     { memberships: { some: { bodyId } } },
-    { participations: { some: { event: ofYear, NOT: TAKEN_OFF } } },
+    { participations: { some: { event: ofYear, NOT: TAKEN_OFF, tasksOnly: false } } },
   ]
   const persons = await db().person.findMany({
     where: { OR: concerned, AND: await joinablePersons(db(), actor) },

@@ -23,7 +23,7 @@ const say = wordsOf("bookings")
 async function placesDuring(tx: Tx, { personId, from, to }: TimeAway): Promise<{ id: string; eventId: string }[]> {
   const meetings = { where: { cancelledAt: null, startsAt: { gte: from, lt: to } }, select: { id: true } }
   const places = await tx.participation.findMany({
-    where: { personId, event: { archivedAt: null, id: { not: OFFICE_ID } } },
+    where: { personId, tasksOnly: false, event: { archivedAt: null, id: { not: OFFICE_ID } } },
     include: { event: { include: { meetings } } },
     orderBy: { eventId: "asc" },
   })

@@ -43,7 +43,7 @@ export async function chainNoticeFor(
   const asked = asking.at(-1)?.notice ?? { id: first.noticeId, title: first.noticeTitle }
   const askingIds = new Map(asking.map(({ id, participationId }) => [participationId, id]))
   const places = await tx.participation.findMany({
-    where: { eventId },
+    where: { eventId, tasksOnly: false },
     select: { id: true, person: { select: { post: true } } },
   })
   const posts = new Map(places.map(({ id, person }) => [id, person.post]))

@@ -61,8 +61,12 @@ export const receipts = collection({
 
 /** The id of a person's place in an event. Callers check permissions. */
 export const placeIn = async (eventId: string, personId: string): Promise<string | undefined> =>
-  (await db().participation.findUnique({ where: { eventId_personId: { eventId, personId } }, select: { id: true } }))
-    ?.id
+  (
+    await db().participation.findUnique({
+      where: { eventId_personId: { eventId, personId }, tasksOnly: false },
+      select: { id: true },
+    })
+  )?.id
 
 /** Everybody who is expected at a meeting or has an entry. Refusals: no_such_record, not_allowed, meeting_not_published. */
 export async function attendanceAt(

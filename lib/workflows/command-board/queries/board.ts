@@ -2,7 +2,6 @@ import { mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
-import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
 import { dutyNow } from "@/lib/day/duty/rules/on-duty"
 import { DUTY_ROLES } from "@/lib/day/duty/schema"
@@ -12,6 +11,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { Recent } from "@/lib/kernel/recent"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { hasLapsed, isCalledOff } from "@/lib/session/tasks/rules/task"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { isRed } from "@/lib/workflows/readiness/rules/board"
@@ -25,7 +25,7 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
   const [rooms, { snapshot, rows }] = await Promise.all([roomsNow(event, now), readinessIn(event)])
   // An event without shifts of its own is covered by the office's duty.
   const ofOffice = snapshot.duty.shifts.length === 0 ? await officeDutyUntil(THE_PROGRAM, now, minute + 1) : []
-  const nameOf = (id: string | null = null): string => listedAs(snapshot.plan.participants, id)?.name ?? ""
+  const nameOf = (id: string | null = null): string => ownerNameIn(snapshot, id)
   const meetings = new Map(snapshot.plan.meetings.map((meeting) => [meeting.id, meeting]))
   const { closedIds } = await closedOf(event.id)
   const overdue = snapshot.work

@@ -4,7 +4,6 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
-import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import { barredAt } from "@/lib/core/presence/rules/mandates"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -13,6 +12,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { asHeld } from "@/lib/session/itineraries/queries/as-held"
+import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { MEETING_LINES } from "@/lib/workflows/nouns/answers/meeting-lines"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
@@ -96,7 +96,7 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
     .map((line) => (isClosed && FIXED_AREAS.includes(line.area ?? "") ? { ...line, action: null } : line))
     .map(({ ownerId, findings: [gravest, ...others], ...line }) => ({
       ...line,
-      owner: listedAs(snapshot.plan.participants, ownerId ?? "")?.name ?? "",
+      owner: ownerNameIn(snapshot, ownerId),
       finding: gravest && {
         text: words.finding({ ...gravest, about: undefined }),
         href:

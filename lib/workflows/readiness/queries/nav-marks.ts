@@ -24,7 +24,7 @@ export async function eventCounts(
   if (!mayReadFindings(actor)) return {}
   const eventId = event.id
   const [people, late, unanswered, { findings }] = await Promise.all([
-    db().participation.count({ where: { eventId } }),
+    db().participation.count({ where: { eventId, tasksOnly: false } }),
     db().task.count({ where: { eventId, ...STILL_TO_DO, OR: [{ dueAt: { lt: now } }, { ownerId: null }] } }),
     unansweredCount(eventId),
     findingStream(event),

@@ -2,12 +2,12 @@ import { mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { worksFor } from "@/lib/core/events/rules/lead-time"
 import type { EventHead } from "@/lib/core/events/schema"
-import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { reachedIn } from "@/lib/core/notices/queries/receipts"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { unannouncedIn } from "@/lib/session/itineraries/queries/unannounced"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
+import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { readinessRows } from "../rules/board"
 import { gatesOf } from "../rules/gates"
 import { findingStream } from "./stream"
@@ -38,11 +38,10 @@ export async function readinessFor(actor: Actor, eventId: string) {
     db().waiver.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
   ])
   const covered = new Set(board.findings.flatMap(({ waived }) => waived?.findingKey ?? []))
-  const { people, numberOf } = indexRoster(board.snapshot.plan.participants)
   return {
     ...access,
     ...board,
-    nameOf: (id: string | null): string => people[numberOf.get(id ?? "") ?? -1]?.name ?? "",
+    nameOf: (id: string | null): string => ownerNameIn(board.snapshot, id),
     unusedWaivers: waivers.filter(({ findingKey }) => !covered.has(findingKey)),
   }
 }

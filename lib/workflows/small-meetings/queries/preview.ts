@@ -111,7 +111,10 @@ export async function previewMeeting(
   const own = input.meetingId === "" ? null : await smallMeetingFor(actor, input.meetingId)
   const day = calendarDay.safeParse(input.day).data ?? dayOf(now, settings.zone)
   const listed = own?.mayRun
-    ? await db().participation.findMany({ where: { eventId: own.event.id }, select: { personId: true } })
+    ? await db().participation.findMany({
+        where: { eventId: own.event.id, tasksOnly: false },
+        select: { personId: true },
+      })
     : []
   const invited = await invitedBy(actor, input, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
   if (!invited.ok) return invited

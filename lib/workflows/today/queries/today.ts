@@ -30,7 +30,7 @@ async function eventsAhead(actor: UserActor, today: string, parts: readonly Toda
   return Promise.all(
     events.map(async (event) => {
       const [people, progress] = await Promise.all([
-        db().participation.count({ where: { eventId: event.id } }),
+        db().participation.count({ where: { eventId: event.id, tasksOnly: false } }),
         Promise.all(parts.flatMap((part) => part.progress?.(actor, event.id) ?? [])),
       ])
       const done = progress.reduce((sum, part) => sum + part.done, 0)

@@ -42,7 +42,10 @@ async function enterReceipt(
     async (tx, event): Promise<Outcome<string>> => {
       const scope = scopeOfPart(part, event)
       if (!scope) return refuse({ code: "no_such_day" })
-      const place = await tx.participation.findFirst({ where: { eventId: event.id, personId }, select: { id: true } })
+      const place = await tx.participation.findFirst({
+        where: { eventId: event.id, tasksOnly: false, personId },
+        select: { id: true },
+      })
       const person = place && (await lockPresence(tx, event.id, place.id))
       if (!person) return refuse({ code: "no_such_person" })
       const asking = [
