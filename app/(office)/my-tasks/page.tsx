@@ -44,7 +44,7 @@ export default async function MyTasksPage() {
         })}
         actions={found.tasks.length > 0 ? <PrintButton label={t("mine.print")} /> : null}
       />
-      {found.events.map(({ eventId, participationId, shortTitle, zone, tasks, provisionalYears }) => {
+      {found.events.map(({ eventId, participationId, shortTitle, zone, tasks, provisionalYears, seesEvent }) => {
         const waiting = tasks.filter(({ ownerId, status }) => ownerId === participationId && status === "OPEN").length
         const rank = ({ ownerId, status }: TaskDto) => (status === "DONE" ? 2 : Number(ownerId !== participationId))
         const buttons = (
@@ -59,10 +59,14 @@ export default async function MyTasksPage() {
                 input={{ eventId }}
               />
             ) : null}
-            <FileLink size="sm" href={paperAddress(eventId, "tasks", { paper: "notebook", of: participationId })}>
-              {t("paper.notebook")}
-            </FileLink>
-            <OwnPageButton eventId={eventId} />
+            {seesEvent ? (
+              <>
+                <FileLink size="sm" href={paperAddress(eventId, "tasks", { paper: "notebook", of: participationId })}>
+                  {t("paper.notebook")}
+                </FileLink>
+                <OwnPageButton eventId={eventId} />
+              </>
+            ) : null}
           </>
         )
         return (

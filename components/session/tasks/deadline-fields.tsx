@@ -1,9 +1,10 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import { useState } from "react"
+import { type ReactNode, useState } from "react"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Provisional } from "@/components/ui/provisional"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
@@ -32,9 +33,12 @@ export type TypedDeadline = {
 export function DeadlineFields({
   scene: { zone, meetings, leadGround },
   given,
+  children,
 }: {
   scene: TaskScene
   given: TaskRecord
+  /** Further optional fields of the form. */
+  children: ReactNode
 }) {
   const t = useTranslations("tasks")
   const locale = useLocale()
@@ -53,62 +57,69 @@ export function DeadlineFields({
   const [time, setTime] = useState(due ? formTime(due, zone) : USUAL_DUE_TIME)
   const offered = meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
   return (
-    <FieldGroup least={230}>
-      <SelectField
-        name="meetingId"
-        label={t("fields.meeting")}
-        value={meetingId}
-        onChange={({ target }) => setMeetingId(target.value)}
-      >
-        <option value="">{t("wholeEvent")}</option>
-        {namedOptions(offered.map(({ id, title }) => ({ id, name: title })))}
-      </SelectField>
-      <SelectField
-        name="stage"
-        label={t("fields.stage")}
-        value={stage}
-        onChange={({ target }) => setStage(target.value as typeof stage)}
-      >
-        {optionsFor(TASK_STAGES, (value) => t(`stages.${value}`))}
-      </SelectField>
-      {done ? null : (
+    <>
+      <FieldGroup least={230}>
         <SelectField
-          name="counting"
-          label={t("leadTime.counting")}
-          value={unit}
-          onChange={({ target }) => setChosen(target.value as Counting)}
+          name="meetingId"
+          label={t("fields.meeting")}
+          value={meetingId}
+          onChange={({ target }) => setMeetingId(target.value)}
         >
-          {optionsFor(countings, (value) => t(`leadTime.countings.${value}`))}
+          <option value="">{t("wholeEvent")}</option>
+          {namedOptions(offered.map(({ id, title }) => ({ id, name: title })))}
         </SelectField>
-      )}
-      {unit === "date" ? (
-        <>
-          <DayField name="day" label={t("fields.dueDay")} value={day} onChange={setDay} />
-          <ZonedTimeField day={day} zone={zone} label={t("fields.dueTime")} value={time} onChange={setTime} />
-          <input type="hidden" name="time" value={time} />
-        </>
-      ) : (
-        <TextField
-          name="amount"
-          type="number"
-          required
-          min={unit === "days" ? 1 : 0}
-          max={MOST_LEAD[unit]}
-          label={t("leadTime.amount", { stage, unit })}
-          hint={
-            lead && (
-              <>
-                {counted
-                  ? t("leadTime.gives", { due: dueText({ dueAt: counted.toISOString() }, zone, locale) })
-                  : t("leadTime.untimed")}
-                <Provisional years={leadYears({ ...lead, meetingId: meetingId || null }, leadGround)} />
-              </>
-            )
-          }
-          value={amount}
-          onChange={({ target }) => setAmount(target.value)}
-        />
-      )}
-    </FieldGroup>
+        {unit === "date" ? (
+          <>
+            <DayField name="day" label={t("fields.dueDay")} value={day} onChange={setDay} />
+            <ZonedTimeField day={day} zone={zone} label={t("fields.dueTime")} value={time} onChange={setTime} />
+            <input type="hidden" name="time" value={time} />
+          </>
+        ) : (
+          <TextField
+            name="amount"
+            type="number"
+            required
+            min={unit === "days" ? 1 : 0}
+            max={MOST_LEAD[unit]}
+            label={t("leadTime.amount", { stage, unit })}
+            hint={
+              lead && (
+                <>
+                  {counted
+                    ? t("leadTime.gives", { due: dueText({ dueAt: counted.toISOString() }, zone, locale) })
+                    : t("leadTime.untimed")}
+                  <Provisional years={leadYears({ ...lead, meetingId: meetingId || null }, leadGround)} />
+                </>
+              )
+            }
+            value={amount}
+            onChange={({ target }) => setAmount(target.value)}
+          />
+        )}
+      </FieldGroup>
+      <MoreFields>
+        <FieldGroup least={230}>
+          <SelectField
+            name="stage"
+            label={t("fields.stage")}
+            value={stage}
+            onChange={({ target }) => setStage(target.value as typeof stage)}
+          >
+            {optionsFor(TASK_STAGES, (value) => t(`stages.${value}`))}
+          </SelectField>
+          {done ? null : (
+            <SelectField
+              name="counting"
+              label={t("leadTime.counting")}
+              value={unit}
+              onChange={({ target }) => setChosen(target.value as Counting)}
+            >
+              {optionsFor(countings, (value) => t(`leadTime.countings.${value}`))}
+            </SelectField>
+          )}
+        </FieldGroup>
+        {children}
+      </MoreFields>
+    </>
   )
 }

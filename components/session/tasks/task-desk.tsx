@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useState } from "react"
+import { type ReactNode, useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { useHistory } from "@/components/core/undo/use-history"
@@ -10,6 +10,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
+import { More } from "@/components/ui/more"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
@@ -18,9 +19,9 @@ import { useList } from "@/components/ui/use-list"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { TaskDto } from "@/lib/session/tasks/schema"
-import { UNLISTED_SELF } from "@/lib/session/tasks/schema/choices"
 import { CalledOff } from "./called-off"
 import { filteredTasks, SHOWS, type Show, type TaskFilter } from "./filter"
+import { OwnerPicker } from "./owner-picker"
 import { QuickAdd } from "./quick-add"
 import { TaskForm } from "./task-form"
 import { TaskTable } from "./task-table"
@@ -36,12 +37,9 @@ function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { sc
   const t = useTranslations("tasks")
   const list = useList()
   const [fromId, setFrom] = useState("")
-  const [toId, setTo] = useState("")
+  const [successor, setSuccessor] = useState("")
   const theirs = [...tasks, ...calledOff].filter(({ ownerId, status }) => ownerId === fromId && status !== "DONE")
-  const heirs = groupedBy(
-    theirs,
-    ({ backupName }) => staff.find(({ id }) => id === toId)?.name ?? (backupName || t("nobody")),
-  )
+  const heirs = groupedBy(theirs, ({ backupName }) => successor || backupName || t("nobody"))
   return (
     <FormDialog
       label={t("handOver.title")}
@@ -60,13 +58,13 @@ function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { sc
         onChange={([person]) => setFrom(person?.id ?? "")}
         required
       />
-      <Picker
+      <OwnerPicker
+        eventId={eventId}
         name="toId"
         label={t("handOver.to")}
         empty={t("handOver.toBackups")}
         from={staff}
-        value={[toId]}
-        onChange={([person]) => setTo(person?.id ?? "")}
+        onChange={([person]) => setSuccessor(person?.name ?? "")}
         hint={list([...heirs].map(([name, own]) => t("handOver.gets", { name, count: own.length })))}
       />
       <TextField name="reason" label={t("handOver.reason")} required minLength={2} maxLength={200} />
@@ -74,11 +72,18 @@ function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { sc
   )
 }
 
-/** All tasks of an event, in five views. */
-export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undoable | null }) {
+/** All tasks of an event. Other views and filters appear on request. `links`: further entries for the More menu. */
+export function TaskDesk({
+  scene,
+  undoable,
+  links,
+}: {
+  scene: TaskScene
+  links: ReactNode
+  undoable: Undoable | null
+}) {
   const t = useTranslations("tasks")
-  const { eventId, tasks, missing, editable, actions, now } = scene
-  const staff = scene.staff.filter(({ id }) => id !== UNLISTED_SELF)
+  const { eventId, tasks, missing, editable, actions, now, staff } = scene
   const [filter, setFilter] = useTaskFilter()
   const [view, setView] = useAddressChoice<keyof typeof VIEWS>("view", "table", VIEW_NAMES)
   const [form, setForm] = useState<TaskDto | "new" | null>(null)
@@ -92,13 +97,27 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
     now,
   )
   const View = VIEWS[view]
-  const buttons = editable && (
+  const [showsTools, setShowsTools] = useState(view !== "table" || filter.ownerId !== "")
+  const buttons = (
     <>
-      <UndoButtons history={history} />
-      <HandOver scene={{ ...scene, staff }} />
-      <Button tone="primary" onClick={() => setForm("new")}>
-        {t("new")}
-      </Button>
+      {tasks.length > 0 ? (
+        <SelectField
+          hideLabel
+          label={t("show")}
+          value={filter.show}
+          onChange={({ target }) => put({ show: target.value as Show })}
+          className="w-32"
+        >
+          {optionsFor(SHOWS, (value) => t(`filters.${value}`))}
+        </SelectField>
+      ) : null}
+      {editable ? <UndoButtons history={history} /> : null}
+      {editable ? <Button onClick={() => setForm("new")}>{t("new")}</Button> : null}
+      <More>
+        {showsTools ? null : <Button onClick={() => setShowsTools(true)}>{t("showTools")}</Button>}
+        {editable ? <HandOver scene={scene} /> : null}
+        {links}
+      </More>
     </>
   )
   return (
@@ -116,46 +135,46 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
           {t("missingBody")}
         </Callout>
       ) : null}
-      {editable ? <QuickAdd scene={scene} /> : null}
-      <Panel title={t("list")} aside={t("shown", { shown: shown.length, all: tasks.length })} actions={buttons}>
-        <div className="flex flex-wrap items-end gap-3 border-line-2 border-b px-4 py-2">
-          <Segmented
-            label={t("view")}
-            value={view}
-            onChange={setView}
-            options={VIEW_NAMES.map((value) => ({ value, label: t(`views.${value}`) }))}
-          />
-          <SelectField
-            label={t("show")}
-            value={filter.show}
-            onChange={({ target }) => put({ show: target.value as Show })}
-            className="w-32"
-          >
-            {optionsFor(SHOWS, (value) => t(`filters.${value}`))}
-          </SelectField>
-          <Picker
-            label={t("person")}
-            empty={t("everybody")}
-            from={staff}
-            value={[filter.ownerId]}
-            onChange={([owner]) => put({ ownerId: owner?.id ?? "" })}
-            className="w-44"
-          />
-          <TextField
-            label={t("search")}
-            value={filter.query}
-            onChange={({ target }) => put({ query: target.value })}
-            className="w-44"
-          />
-          {filter.ownerId ? (
-            <a className="py-1.5 text-[14px] text-blue" href={`/events/${eventId}/tasks/person/${filter.ownerId}`}>
-              {t("personSheet")}
-            </a>
-          ) : null}
-        </div>
+      {editable ? <QuickAdd primary scene={scene} /> : null}
+      <Panel
+        className="overflow-visible!"
+        title={t("list")}
+        aside={t("shown", { shown: shown.length, all: tasks.length })}
+        actions={buttons}
+      >
+        {showsTools ? (
+          <div className="flex flex-wrap items-end gap-3 border-line-2 border-b px-4 py-2">
+            <Segmented
+              label={t("view")}
+              value={view}
+              onChange={setView}
+              options={VIEW_NAMES.map((value) => ({ value, label: t(`views.${value}`) }))}
+            />
+
+            <Picker
+              label={t("person")}
+              empty={t("everybody")}
+              from={staff}
+              value={[filter.ownerId]}
+              onChange={([owner]) => put({ ownerId: owner?.id ?? "" })}
+              className="w-44"
+            />
+            <TextField
+              label={t("search")}
+              value={filter.query}
+              onChange={({ target }) => put({ query: target.value })}
+              className="w-44"
+            />
+            {filter.ownerId ? (
+              <a className="py-1.5 text-[14px] text-blue" href={`/events/${eventId}/tasks/person/${filter.ownerId}`}>
+                {t("personSheet")}
+              </a>
+            ) : null}
+          </div>
+        ) : null}
         <CalledOff scene={scene} onEdit={setForm} />
         {shown.length > 0 ? (
-          <View scene={scene} shown={shown} onEdit={setForm} />
+          <View scene={scene} shown={shown} showsTools={showsTools} onEdit={setForm} />
         ) : (
           <EmptyState title={t(tasks.length === 0 ? "none" : "noneShown")}>
             {tasks.length === 0 ? t("noneBody", { assembly: scene.assembly }) : null}

@@ -3,7 +3,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import type { z } from "zod"
-import { Picker } from "@/components/core/directory/picker"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
@@ -17,8 +16,8 @@ import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
 import { blankTask } from "@/lib/session/tasks/rules/task"
 import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
 import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
-import { AddColleague } from "./add-colleague"
 import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
+import { OwnerPicker } from "./owner-picker"
 import type { TaskScene } from "./types"
 
 type Typed = Omit<z.input<typeof createTaskInput>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
@@ -116,37 +115,46 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
           defaultValue={given.standard}
           maxLength={1000}
         />
-        <FieldGroup least={230}>
-          <Picker name="ownerId" label={t("fields.owner")} empty={t("noOwner")} from={staff} given={[given.ownerId]} />
-          <Picker
-            name="backupId"
-            label={t("fields.backup")}
-            empty={t("nobody")}
+        <OwnerPicker
+          eventId={eventId}
+          name="ownerId"
+          label={t("fields.owner")}
+          empty={t("noOwner")}
+          from={staff}
+          given={[given.ownerId]}
+        />
+        <DeadlineFields scene={scene} given={given}>
+          <FieldGroup least={230}>
+            <OwnerPicker
+              eventId={eventId}
+              name="backupId"
+              label={t("fields.backup")}
+              empty={t("nobody")}
+              from={staff}
+              given={[given.backupId]}
+            />
+            <OwnerPicker
+              eventId={eventId}
+              name="leaderId"
+              label={t("fields.leader", { assembly: scene.assembly })}
+              empty={t("nobody")}
+              from={leaders}
+              given={[given.leaderId]}
+            />
+          </FieldGroup>
+          <OwnerPicker
+            eventId={eventId}
+            many
+            name="helperIds[]"
+            label={t("fields.helpers")}
             from={staff}
-            given={[given.backupId]}
-          />
-          <Picker
-            name="leaderId"
-            label={t("fields.leader", { assembly: scene.assembly })}
-            empty={t("nobody")}
-            from={leaders}
-            given={[given.leaderId]}
-          />
-        </FieldGroup>
-        <AddColleague scene={scene} />
-        <DeadlineFields scene={scene} given={given} />
-        <KindFields given={given} />
-        <Folded title={t("fields.helpers")} count={given.helperIds.length}>
-          <TickGroups
-            name="helperIds"
-            legend={t("fields.helpers")}
-            things={staff.map(({ id, name, unit }) => ({ id, name, group: unit || "—" }))}
             given={given.helperIds}
           />
-        </Folded>
-        <Folded title={t("fields.after")} count={afterIds.length}>
-          <TickGroups name="afterIds" legend={t("fields.after")} things={others} given={afterIds} least={250} />
-        </Folded>
+          <KindFields given={given} />
+          <Folded title={t("fields.after")} count={afterIds.length}>
+            <TickGroups name="afterIds" legend={t("fields.after")} things={others} given={afterIds} least={250} />
+          </Folded>
+        </DeadlineFields>
       </ActionForm>
     </Dialog>
   )

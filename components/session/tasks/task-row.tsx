@@ -1,12 +1,12 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
-import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { useAction } from "@/components/ui/use-action"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
+import { OwnerPicker } from "./owner-picker"
 import { TaskBadge, TaskSteps, TaskWords } from "./task-parts"
 import type { TaskScene } from "./types"
 
@@ -31,7 +31,8 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
       <TaskWords task={task} />
       <div className="w-40">
         {task.status !== "DONE" && editable ? (
-          <Picker
+          <OwnerPicker
+            eventId={task.eventId}
             label={t("ownerOf", { title: task.title })}
             hideLabel
             empty={t("noOwner")}

@@ -2,7 +2,6 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
-import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
@@ -14,10 +13,16 @@ import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayLabel } from "@/lib/kernel/zoned"
 import type { TaskDto } from "@/lib/session/tasks/schema"
+import { OwnerPicker } from "./owner-picker"
 import { TaskRow } from "./task-row"
 import type { TaskScene } from "./types"
 
-export type TaskViewProps = { scene: TaskScene; shown: readonly TaskDto[]; onEdit: (task: TaskDto) => void }
+export type TaskViewProps = {
+  scene: TaskScene
+  shown: readonly TaskDto[]
+  onEdit: (task: TaskDto) => void
+  showsTools?: boolean
+}
 const GROUPINGS = ["day", "area", "person"] as const
 const PAGE = 60
 
@@ -35,7 +40,8 @@ function ChosenTasks({
   const common = { action: actions.edit, onDone, lead: t("bulk.count", { count: taskIds.length }) }
   return (
     <>
-      <Picker
+      <OwnerPicker
+        eventId={eventId}
         label={t("assignChosen", { count: taskIds.length })}
         empty={t("chooseOwner")}
         from={staff}
@@ -45,8 +51,20 @@ function ChosenTasks({
       />
       <FormDialog {...common} label={t("bulk.edit")} submit={t("save")} done={t("saved")} fixed={{ eventId, taskIds }}>
         <FieldGroup least={220}>
-          <Picker name="backupId" label={t("fields.backup")} empty={t("bulk.same")} from={staff} />
-          <Picker name="leaderId" label={t("fields.leader", { assembly })} empty={t("bulk.same")} from={leaders} />
+          <OwnerPicker
+            eventId={eventId}
+            name="backupId"
+            label={t("fields.backup")}
+            empty={t("bulk.same")}
+            from={staff}
+          />
+          <OwnerPicker
+            eventId={eventId}
+            name="leaderId"
+            label={t("fields.leader", { assembly })}
+            empty={t("bulk.same")}
+            from={leaders}
+          />
           <SelectField name="area" label={t("fields.area")}>
             {optionsFor(["", ...WORK_AREAS], (area) => (area ? t(`areas.${area}`) : t("bulk.same")))}
           </SelectField>
@@ -71,7 +89,7 @@ function ChosenTasks({
 }
 
 /** 任务分解表: tasks by day, area or person, to be changed one by one or together. */
-export function TaskTable({ scene, shown, onEdit }: TaskViewProps) {
+export function TaskTable({ scene, shown, onEdit, showsTools }: TaskViewProps) {
   const t = useTranslations("tasks")
   const locale = useLocale()
   const [by, setBy] = useAddressChoice("by", "day" as (typeof GROUPINGS)[number], GROUPINGS)
@@ -90,20 +108,22 @@ export function TaskTable({ scene, shown, onEdit }: TaskViewProps) {
     setTicked(new Set(ticked.has(id) ? chosen.filter((other) => other !== id) : [...chosen, id]))
   return (
     <>
-      <div className="flex flex-wrap items-end gap-3 px-4 py-2">
-        {scene.editable ? (
+      <div className="flex flex-wrap items-end gap-3 px-4 py-2 empty:hidden">
+        {scene.editable && (showsTools || chosen.length > 0) ? (
           <CheckField
             label={t("bulk.all", { count: shown.length })}
             checked={chosen.length === shown.length}
             onChange={({ target }) => setTicked(new Set(target.checked ? shown.map(({ id }) => id) : []))}
           />
         ) : null}
-        <Segmented
-          label={t("groupBy")}
-          value={by}
-          onChange={setBy}
-          options={GROUPINGS.map((value) => ({ value, label: t(`by.${value}`) }))}
-        />
+        {showsTools ? (
+          <Segmented
+            label={t("groupBy")}
+            value={by}
+            onChange={setBy}
+            options={GROUPINGS.map((value) => ({ value, label: t(`by.${value}`) }))}
+          />
+        ) : null}
         {chosen.length > 0 ? <ChosenTasks scene={scene} taskIds={chosen} onDone={() => setTicked(new Set())} /> : null}
       </div>
       {[...groupedBy([...all.values()].flat().slice(0, most), heading)].map(([name, tasks]) => (

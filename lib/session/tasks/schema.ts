@@ -120,7 +120,12 @@ export type FinishTaskInput = z.output<typeof finishTaskInput>
 export const templateInput = z.object({ eventId: idInput })
 export type TemplateInput = z.output<typeof templateInput>
 const templateName = z.string().trim().min(1).max(40)
-export const applyTemplateInput = templateInput.extend({ name: templateName, meetingId: someId.default(null) })
+/** Without `all`, only the essential tasks are added. */
+export const applyTemplateInput = templateInput.extend({
+  name: templateName,
+  all: z.boolean().optional(),
+  meetingId: someId.default(null),
+})
 /** Without a file the office's template of this name is removed. */
 export const removeTemplateInput = templateInput.extend({ name: templateName })
 export const templateFileInput = templateInput.extend({
@@ -154,3 +159,14 @@ export type TaskDto = TaskRecord & {
   doneBy: string
   revision: number
 }
+
+/** Somebody who can be given a task. `id` is a participation id or an `unlistedId`. */
+export const ownerChoice = z.object({
+  id: z.string(),
+  name: z.string(),
+  unit: z.string(),
+  post: z.string(),
+  searchKey: z.string().optional(),
+  isSelf: z.boolean().optional(),
+})
+export type OwnerChoice = z.output<typeof ownerChoice>

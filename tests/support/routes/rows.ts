@@ -148,6 +148,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /api/check-in/pair": { stranger: 400 },
   "POST /api/check-in/sync": { stranger: 401 },
   "GET /p/[link]/check-in": { stranger: 404, params: { link } },
+  "GET /events/[eventId]/tasks/owners": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/tasks": {
     stranger: 401,
     params: { eventId },

@@ -31,6 +31,7 @@ import { NextPanel } from "./_overview/next-panel"
 import { OutdatedPrints } from "./_overview/outdated-prints"
 import { ReceiptsPanel } from "./_overview/receipts-panel"
 import { ShortOverview } from "./_overview/short-overview"
+import { TaskLine } from "./tasks/task-line"
 
 async function describeEvent(found: Overview, daysLeft: number): Promise<string> {
   const t = await getTranslations("overview")
@@ -149,7 +150,11 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
             {found.receipts.total > 0 ? (
               <ReceiptsPanel base={base} receipts={found.receipts} slowest={found.slowest} />
             ) : null}
-            {found.due.length > 0 ? <DuePanel base={base} zone={event.zone} tasks={found.due} now={now} /> : null}
+            {found.due.length > 0 || found.mayPlanTasks ? (
+              <DuePanel base={base} zone={event.zone} tasks={found.due} now={now}>
+                {found.mayPlanTasks && found.stage !== "archived" ? <TaskLine event={event} /> : null}
+              </DuePanel>
+            ) : null}
             {version?.since && version.since.changes > 0 ? (
               <p className="m-0 text-[14px] text-ink-2">
                 {t("changesSince", { number: version.number, ...version.since })}

@@ -19,6 +19,7 @@ import { hasGoneOut } from "@/lib/workflows/small-meetings/queries/meeting"
 import { MeetingStateControl } from "../../events/[eventId]/meeting-state/control"
 import { WhomToAsk } from "../../whom-to-ask"
 import { LinesPanel } from "./lines-panel"
+import { MeetingTasks } from "./meeting-tasks"
 import { NoticePanel } from "./notice-panel"
 import { PapersPanel } from "./papers-panel"
 import { SidePanels } from "./side-panels"
@@ -82,6 +83,7 @@ export default async function MeetingPage({ params }: Params) {
           {isOut ? null : <NoticePanel meetingId={meetingId} />}
           <LinesPanel page={page} />
           {isOut ? <NoticePanel meetingId={meetingId} /> : null}
+          {small && !cancelled ? <MeetingTasks actor={actor} eventId={event.id} /> : null}
         </div>
         <div className="grid min-w-0 gap-4">
           <PapersPanel actor={actor} page={page} />

@@ -1,4 +1,5 @@
-import type { Prisma, Tx } from "@/lib/platform/db"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Tx } from "@/lib/platform/db"
 
 const DETAILS = ["phone", "email", "unit"] as const
 

@@ -1,4 +1,5 @@
-import type { Prisma, Tx } from "@/lib/platform/db"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Tx } from "@/lib/platform/db"
 import { inParts } from "./in-parts"
 
 type NewParticipation = Prisma.ParticipationCreateManyInput & { id: string }

@@ -13,7 +13,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { mayPlanTasks, mayReadTasks } from "@/lib/session/tasks/policy"
-import { staffChoices } from "@/lib/session/tasks/queries/staff"
+import { hasSecretariat, staffChoices } from "@/lib/session/tasks/queries/staff"
 import { checkTaskPeople } from "@/lib/session/tasks/store/write"
 import { incidentFactsOf } from "../queries"
 import { contingencyRows } from "../rules"
@@ -38,13 +38,14 @@ export async function writeVersion(
   { now, locale }: PrintMoment,
   before?: Contingency,
 ): Promise<Outcome<null>> {
-  const known = await checkTaskPeople(
-    tx,
-    eventId,
-    [fields.ownerId, fields.backupId].flatMap((id) => id ?? []),
-    [],
-  )
+  const workers = [fields.ownerId, fields.backupId].flatMap((id) => id ?? [])
+  const known = await checkTaskPeople(tx, eventId, workers)
   if (!known.ok) return known
+  // Whoever prepares a small meeting often takes part in it too.
+  const outsiders = await tx.participation.count({
+    where: { id: { in: workers }, category: { not: "STAFF" }, event: { kind: { not: "meeting" } } },
+  })
+  if (outsiders > 0 && (await hasSecretariat(eventId, tx))) return refuse({ code: "owner_not_staff" })
   const id = before?.id ?? newId()
   const version = (before?.version ?? 0) + 1
   const { nameOf } = await staffChoices(eventId, [], tx)

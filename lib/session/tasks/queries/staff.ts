@@ -1,5 +1,4 @@
-import { mayEditArea } from "@/lib/core/events/policy"
-import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
 import { type Assembly, eventTraits, usualEventType } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -10,14 +9,13 @@ import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
-import { actorId, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
+import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { taskAssembly } from "../rules/task"
-import { UNLISTED_SELF } from "../schema/choices"
 
 /** `unit` is the work group or delegation, and `post` the duty in it. */
-type StaffChoice = Candidate & { readonly unit: string; readonly post: string; readonly isSelf?: boolean }
+type StaffChoice = Candidate & { readonly unit: string; readonly post: string }
 
 /** `taskAssembly` by the event's id. */
 export async function loadTaskAssembly(eventId: string, tx: Tx = db()): Promise<Assembly> {
@@ -25,7 +23,7 @@ export async function loadTaskAssembly(eventId: string, tx: Tx = db()): Promise<
   return access ? taskAssembly(access.event) : usualEventType()
 }
 
-/** False when anybody on the event's list may own a task. */
+/** True when the event's work is done by its staff rather than by any participant. */
 export async function hasSecretariat(eventId: string, tx: Tx = db()): Promise<boolean> {
   const access = await eventFor(THE_PROGRAM, eventId, tx)
   return access === null || eventTraits(access.event).hasSecretariat
@@ -38,7 +36,11 @@ export async function staffChoices(eventId: string, named: readonly (string | nu
   const wanted = await tx.participation.findMany({
     where: {
       eventId,
-      OR: staffOnly ? [{ category: "STAFF" }, { rank: { not: null } }, { id: { in: ids } }] : undefined,
+      person: { isPlaceholder: false },
+      OR: [
+        { id: { in: ids } },
+        { tasksOnly: false, OR: staffOnly ? [{ category: "STAFF" }, { rank: { not: null } }] : undefined },
+      ],
     },
     select: { id: true },
   })
@@ -85,28 +87,4 @@ export async function eventOfHelper(
     eventId === OFFICE_ID ? servingOffice() : { OR: [{ category: "STAFF" as const }, { shifts: { some: {} } }] }
   const works = await tx.participation.count({ where: { id, ...working } })
   return works > 0 ? ((await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null) : null
-}
-
-/** The user's own place, or that of their only namesake while neither is linked. "" without one. */
-export async function ownerPlaceOf(actor: UserActor, eventId: string, tx: Tx = db()): Promise<string> {
-  const { personId } = await tx.user.findUniqueOrThrow({ where: { id: actor.id }, select: { personId: true } })
-  const [place, another] = await tx.participation.findMany({
-    where: { eventId, ...(personId ? { personId } : { person: { name: actor.name, users: { none: {} } } }) },
-    select: { id: true },
-  })
-  return place && !another ? place.id : ""
-}
-
-/** `staff` with the user marked, or added if they may list themselves. A secretariat's staff stays as it is. */
-export async function ownerChoices(
-  actor: Actor,
-  { event, membership }: EventAccess,
-  staff: StaffChoice[],
-): Promise<StaffChoice[]> {
-  if (actor.kind !== "user" || eventTraits(event).hasSecretariat) return staff
-  const ownId = await ownerPlaceOf(actor, event.id)
-  if (ownId || !mayEditArea(actor, membership, "people"))
-    return staff.map((person) => (person.id === ownId ? { ...person, isSelf: true } : person))
-  const { name } = actor
-  return [{ id: UNLISTED_SELF, name, unit: "", post: "", searchKey: knownSearchKey(name), isSelf: true }, ...staff]
 }

@@ -1,15 +1,15 @@
 import { mayReadOfficeDuty } from "@/lib/core/events/policy"
-import { eventFor } from "@/lib/core/events/queries/access"
+import { eventFor, eventOrOfficeFor } from "@/lib/core/events/queries/access"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { type Actor, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
+import { type Actor, actorId, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { mayReadTasks } from "../policy"
-import { keyTaskGaps } from "../rules/key-tasks"
-import { isCalledOff, peopleOfTask, worksOn } from "../rules/task"
+import { keyTaskGaps, type MeetingForTasks } from "../rules/key-tasks"
+import { isCalledOff, peopleOfTask, workersOf, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
 import { loadTaskAssembly, staffChoices } from "./staff"
 
@@ -39,6 +39,16 @@ export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonl
   return JSON.parse(row?.tasks ?? "[]") as StoredTask[]
 }
 
+/** The meetings to which a task can belong. Callers check permissions. */
+export async function loadTaskMeetings(eventId: string): Promise<MeetingForTasks[]> {
+  const rows = await db().meeting.findMany({
+    where: { eventId },
+    select: { id: true, title: true, kind: true, startsAt: true, cancelledAt: true },
+    orderBy: [{ startsAt: { sort: "asc", nulls: "last" } }, { position: "asc" }],
+  })
+  return rows.map(({ cancelledAt, ...meeting }) => ({ ...meeting, cancelled: cancelledAt !== null }))
+}
+
 /** Who answers for which area. Callers check permissions. */
 export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaLeadRow[]> =>
   (await tx.areaLead.findMany({ where: { eventId }, omit: { eventId: true } })) as AreaLeadRow[]
@@ -48,19 +58,14 @@ export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaL
  * `tasks`, but in `calledOff`. Callers check permissions.
  */
 export async function taskPageData(eventId: string) {
-  const [assembly, records, rows, files] = await Promise.all([
+  const [assembly, records, meetings, files] = await Promise.all([
     loadTaskAssembly(eventId),
     taskRecords(eventId),
-    db().meeting.findMany({
-      where: { eventId },
-      select: { id: true, title: true, kind: true, startsAt: true, cancelledAt: true },
-      orderBy: [{ startsAt: { sort: "asc", nulls: "last" } }, { position: "asc" }],
-    }),
+    loadTaskMeetings(eventId),
     db().taskFile.findMany({ where: { task: { eventId } }, omit: { bytes: true }, orderBy: { id: "asc" } }),
   ])
   const { nameOf, staff, leaders } = await staffChoices(eventId, records.flatMap(peopleOfTask))
   const groups = new Map(leaders.map(({ id, unit }) => [id, unit]))
-  const meetings = rows.map((meeting) => ({ ...meeting, cancelled: meeting.cancelledAt !== null }))
   const meetingsById = new Map(meetings.map((meeting) => [meeting.id, meeting]))
   const meetingOf = ({ meetingId }: TaskRecord) => meetingsById.get(meetingId ?? "")
   const filesOf = groupedBy(files, ({ taskId }) => taskId)
@@ -78,11 +83,13 @@ export async function taskPageData(eventId: string) {
       files: filesOf.get(task.id) ?? [],
     }),
   )
+  const workers = new Set(records.flatMap(workersOf))
+  const staffIds = new Set(staff.map(({ id }) => id))
   const gaps = traitsOf(assembly).hasSecretariat ? keyTaskGaps(meetings, tasks) : []
   return {
     tasks: tasks.filter((task) => !isCalledOff(task, meetingOf(task))),
     calledOff: tasks.filter((task) => isCalledOff(task, meetingOf(task))),
-    staff,
+    staff: [...staff, ...leaders.filter(({ id }) => workers.has(id) && !staffIds.has(id))],
     leaders,
     missing: gaps.filter(({ missing }) => missing).length,
     meetings: meetings.map(({ id, title, cancelled }) => ({ id, title, cancelled })),
@@ -105,18 +112,11 @@ export async function tasksOfPerson(actor: Actor, eventId: string, participation
 const WITH_TASKS = [{ ownedTasks: { some: {} } }, { helpedTasks: { some: {} } }, { backedTasks: { some: {} } }]
 
 /** The places in running events of the person linked to an account, where they have tasks. Null when none is linked. */
-export async function placesWithTasks(actor: UserActor) {
-  const user = await db().user.findUnique({ where: { id: actor.id }, select: { personId: true } })
+export async function placesWithTasks(actor: UserActor, tx: Tx = db()) {
+  const user = await tx.user.findUnique({ where: { id: actor.id }, select: { personId: true } })
   if (!user?.personId) return null
-  const event = {
-    archivedAt: null,
-    ...(actor.role === "ADMINISTRATOR"
-      ? {}
-      : {
-          OR: [{ members: { some: { userId: actor.id } } }, ...(mayReadOfficeDuty(actor) ? [{ kind: "office" }] : [])],
-        }),
-  }
-  return db().participation.findMany({
+  const event = { archivedAt: null, ...(!mayReadOfficeDuty(actor) && { kind: { not: "office" } }) }
+  return tx.participation.findMany({
     where: { personId: user.personId, event, OR: WITH_TASKS },
     select: { id: true, eventId: true, event: { select: { shortTitle: true, zone: true } } },
     orderBy: { event: { startsOn: "desc" } },
@@ -146,6 +146,7 @@ export async function myTasks(actor: UserActor) {
         ...event,
         eventId,
         participationId: id,
+        seesEvent: (await eventOrOfficeFor(actor, eventId)) !== null,
         tasks,
         provisionalYears: await provisionalYearsIn(eventId, tasks),
       }
@@ -156,6 +157,8 @@ export async function myTasks(actor: UserActor) {
 
 /** A file of a task. Null when the actor may not see it. */
 export async function taskFileFor(actor: Actor, eventId: string, id: string) {
-  const allowed = mayReadTasks(actor) && (await eventFor(actor, eventId))
-  return allowed ? db().taskFile.findFirst({ where: { id, task: { eventId } } }) : null
+  if (!mayReadTasks(actor)) return null
+  const own = { person: { users: { some: { id: actorId(actor) } } } }
+  const task = (await eventFor(actor, eventId)) ? { eventId } : { eventId, owner: own }
+  return db().taskFile.findFirst({ where: { id, task } })
 }

@@ -1,5 +1,5 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
-import { eventIn } from "@/lib/core/events/queries/current"
+import { closedIn } from "@/lib/core/events/queries/closed"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { daysLater } from "@/lib/kernel/zoned"
@@ -17,12 +17,14 @@ const NAMED = 3
 
 /** The user's own tasks that are due soon, and those that they have yet to accept. Of a closed meeting, only what follows it. */
 export const waiting: Waiting = async ({ actor, now, locale, zone, personId, events }) => {
-  if (personId === null || events.size === 0 || !mayReadTasks(actor)) return []
+  if (personId === null || !mayReadTasks(actor)) return []
   const soon = daysLater(now, DAYS_AHEAD, zone)
+  // An owner need not be a member of the event.
+  const foreign = { archivedAt: null, kind: { not: "office" }, members: { none: { userId: actor.id } } }
   const undone = await db().task.findMany({
     where: {
       ...STILL_TO_DO,
-      eventId: { in: [...events.keys()] },
+      event: { OR: [{ id: { in: [...events.keys()] } }, ...(actor.role === "ADMINISTRATOR" ? [] : [foreign])] },
       owner: { personId },
       OR: [{ status: "OPEN" }, { dueAt: { lte: soon } }],
     },
@@ -35,17 +37,22 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
       standard: true,
       status: true,
       dueAt: true,
+      event: { select: { shortTitle: true } },
     },
     orderBy: [{ dueAt: "asc" }, { id: "asc" }],
   })
   if (undone.length === 0) return []
-  const tasks = undone.filter((task) => !hasLapsed(task, eventIn(events, task.eventId).closedIds))
+  const foreignIds = undone.map(({ eventId }) => eventId).filter((id) => !events.has(id))
+  const closed = foreignIds.length > 0 ? await closedIn(foreignIds) : null
+  const tasks = undone.filter(
+    (task) => !hasLapsed(task, (events.get(task.eventId) ?? closed?.(task.eventId))?.closedIds ?? []),
+  )
   const t = wordsFor(locale, "tasks")
   const common = { kind: t("waiting.kind"), href: "/my-tasks", marks: "myTasks" }
   const due = tasks
     .filter(({ dueAt }) => dueAt !== null && dueAt <= soon)
-    .map(({ id, eventId, title: sentence, standard, dueAt }): WaitingItem => {
-      const detail = standard || eventIn(events, eventId).shortTitle
+    .map(({ id, eventId, title: sentence, standard, dueAt, event }): WaitingItem => {
+      const detail = standard || event.shortTitle
       return { ...common, code: "task_due", id, due: dueAt, sentence, detail, button: t("waiting.work"), eventId }
     })
   const assigned = groupedBy(
@@ -59,7 +66,7 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
       ...common,
       code: "tasks_to_accept",
       id: `${eventId} ${open.length}`,
-      due: open[0]?.dueAt ?? eventIn(events, eventId).due,
+      due: open[0]?.dueAt ?? events.get(eventId)?.due ?? now,
       sentence: t("waiting.toAccept", { count: open.length }),
       detail: listed(
         open.slice(0, NAMED).map(({ title }) => title),

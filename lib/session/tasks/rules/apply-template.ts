@@ -8,6 +8,7 @@ import { usesChineseScript } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import type { Sentence } from "@/lib/kernel/sentence"
+import { sortedBy } from "@/lib/kernel/tables/rows"
 import { phraseOf } from "@/lib/kernel/when/find"
 import type { TaskRecord } from "../schema"
 import { isOverdue } from "./key-tasks"
@@ -25,8 +26,16 @@ type Ground = {
   readonly only: MeetingPlan | null
   readonly existing: readonly TaskRecord[]
   readonly now: Date
+  /** Limits the result to the tasks with these identities. */
+  readonly wanted?: ReadonlySet<string>
   readonly makeId: () => string
 }
+
+/** The most tasks that a template gives unless all are asked for. */
+const ESSENTIAL_TASKS = 25
+
+const identity = (meetingId: string | null, { kind, title }: Pick<TaskRecord, "kind" | "title">): string =>
+  `${meetingId} ${kind === "OTHER" ? title : kind}`
 
 function scopeName(scope: string): string {
   if (scope === "meeting") return templateWords().meeting
@@ -70,8 +79,6 @@ export function tasksOfTemplate(
   items: readonly TemplateItem[],
   context: Ground,
 ): { tasks: TaskRecord[]; notes: Sentence[] } {
-  const identity = (meetingId: string | null, { kind, title }: Pick<TaskRecord, "kind" | "title">) =>
-    `${meetingId} ${kind === "OTHER" ? title : kind}`
   const known = new Map(context.existing.map((task) => [identity(task.meetingId, task), task]))
   const fresh = new Map<TaskRecord, TemplateItem>()
   const untimed = new Set<string>()
@@ -91,6 +98,7 @@ export function tasksOfTemplate(
       const deadline = deadlineFor(meetingId)
       if (!deadline) untimed.add((meeting ?? item).title)
       if (!deadline || known.has(identity(meetingId, item))) continue
+      if (context.wanted && !context.wanted.has(identity(meetingId, item))) continue
       const task = {
         ...blankTask(context.makeId(), item.kind),
         ...pick(item, ["area", "title", "standard", "proof", "priority"]),
@@ -122,4 +130,27 @@ export function tasksOfTemplate(
       list.length > 0 ? { key: `template.${key}`, values: { names: { list } } } : [],
     ),
   }
+}
+
+/**
+ * `tasksOfTemplate` for the essential tasks only: key tasks, then by priority, with staffed areas and the whole event first.
+ * Tasks that the event already has count towards the limit, so applying it again adds nothing.
+ */
+export function essentialTasksOfTemplate(
+  items: readonly TemplateItem[],
+  context: Ground,
+  staffedAreas: readonly string[],
+): ReturnType<typeof tasksOfTemplate> {
+  const key = (task: TaskRecord): string => identity(task.meetingId, task)
+  const existing = new Set(context.existing.map(key))
+  const ranked = sortedBy(tasksOfTemplate(items, { ...context, existing: [] }).tasks, (task) => [
+    Number(task.kind === "OTHER"),
+    task.priority,
+    Number(!staffedAreas.includes(task.area)),
+    Number(task.meetingId !== null),
+    task.position,
+  ]).map(key)
+  const { tasks, notes } = tasksOfTemplate(items, { ...context, wanted: new Set(ranked.slice(0, ESSENTIAL_TASKS)) })
+  const count = ranked.slice(ESSENTIAL_TASKS).filter((id) => !existing.has(id)).length
+  return { tasks, notes: count > 0 ? [{ key: "template.further", values: { count } }, ...notes] : notes }
 }

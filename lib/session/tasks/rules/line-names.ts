@@ -1,8 +1,9 @@
 import { folded } from "@/lib/core/names/rules/folded"
 import { isTitle } from "@/lib/core/names/rules/latin-names"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { oncePer } from "@/lib/kernel/recent"
 
-type Person = { readonly id: string; readonly name: string }
+export type LinePerson = { readonly id: string; readonly name: string }
 /** A name in a line, with everybody it can mean. */
 type Mention = { readonly at: number; readonly end: number; readonly ids: string[]; readonly isFull: boolean }
 export type LinePeople = { readonly title: string; readonly ownerId: string | null; readonly helperIds: string[] }
@@ -19,13 +20,17 @@ const OPENING = /^[\s,:]*(?:please\s+)?(?:(ask|tell|get)\s+)?(?:(?:dr|prof|mrs?|
 const ADDRESSED = /^\s*(?:[:,–—-]\s*(?:please\s)?|(?:to|will|should|must|please|needs to|has to)\s)/i
 const JOIN = /^\s*(?:,|,? ?and|&|with)\s*$/i
 
-/** Full names and first names, as whole words. */
-function mentionsIn(line: string, people: readonly Person[]): Mention[] {
-  const names = people.map(({ id, name }) => {
+const foldNames = oncePer((people: readonly LinePerson[]) =>
+  people.map(({ id, name }) => {
     const parts = splitAnnotation(name).name.split(" ")
     const plain = parts.slice(parts.findIndex((word) => !isTitle(word)))
     return { id, full: folded(plain.join(" ")), first: folded(plain[0] ?? "") }
-  })
+  }),
+)
+
+/** Full names and first names, as whole words. */
+function mentionsIn(line: string, people: readonly LinePerson[]): Mention[] {
+  const names = foldNames(people)
   const words = [...line.matchAll(WORD)].map(({ 0: word, index }) => ({ at: index, end: index + word.length }))
   const mentions: Mention[] = []
   for (const [index, { at, end: firstEnd }] of words.entries()) {
@@ -42,8 +47,12 @@ function mentionsIn(line: string, people: readonly Person[]): Mention[] {
   return mentions
 }
 
+/** Everybody whose full or first name is this text. */
+export const idsNamed = (text: string, people: readonly LinePerson[]): string[] =>
+  mentionsIn(text, people).find(({ end, at }) => at === 0 && end === text.length)?.ids ?? []
+
 /** The full names in a line as they are written. Nothing in them is a date (Theresa May). */
-export const fullNamesIn = (line: string, people: readonly Person[]): string[] =>
+export const fullNamesIn = (line: string, people: readonly LinePerson[]): string[] =>
   mentionsIn(line, people).flatMap(({ at, end, isFull }) => (isFull ? line.slice(at, end) : []))
 
 const asTitle = (text: string): string =>
@@ -56,7 +65,7 @@ const asTitle = (text: string): string =>
  * The owner and title of an English line, which has a line break where its deadline stood. A name that opens the line, or stands apart at
  * its end, is the owner's. Any other name is asked about and stays in the title.
  */
-export function readEnglishPeople(line: string, people: readonly Person[], choose: ChooseOwner): LinePeople {
+export function readEnglishPeople(line: string, people: readonly LinePerson[], choose: ChooseOwner): LinePeople {
   const mentions = mentionsIn(line, people)
   const [first, ...others] = mentions
   const last = mentions.at(-1)

@@ -7,6 +7,7 @@ import type { TaskRecord } from "../schema"
 import { areaOfTitle, areasCalled } from "./area-words"
 import { deadlinesOfTime, timesOfLine } from "./line-deadline"
 import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
+import { type PeopleReader, readOwner, takeOwnerTag } from "./line-owner"
 
 type Ground = {
   readonly now: Date
@@ -118,7 +119,7 @@ function readChinesePeople(text: string, context: Ground, choose: ChooseOwner): 
     line = line.replace(name, " ")
   const title = line
     .replace(/^\s*[请由让]\s/, "")
-    .replace(/^[\s、,，]*(?:负责(?!人))?|(?<![\s、,，])[\s、,，]+$/g, "")
+    .replace(/^(?:\s*同志(?!们))?(?:\s*[于在]\n)?[\s、,，:：]*(?:负责(?!人))?|(?<![\s、,，])[\s、,，]+$/g, "")
     .replaceAll(CUT, "")
     .replace(/\s+/g, " ")
     .trim()
@@ -133,7 +134,8 @@ function readChinesePeople(text: string, context: Ground, choose: ChooseOwner): 
  * takes the answers in `chosen`.
  */
 export function readTaskLine(typed: string, context: Ground, chosen: LineChoices = {}): ReadLine {
-  let line = plainSigns(typed)
+  const tag = takeOwnerTag(plainSigns(typed), context.staff, (word) => meetingsCalled(word, context).length > 0)
+  let line = tag?.line ?? plainSigns(typed)
   const questions: ReadLine["questions"][number][] = []
   const unknown: string[] = []
   const take = (pattern: RegExp): string[] => {
@@ -179,9 +181,11 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
 
   const choose: ChooseOwner = (ids) => settle("owner", ids)
   const staff = staffWithPronoun(line, context)
-  const { title, ownerId, helperIds } = isChinese
-    ? readChinesePeople(line, { ...context, staff }, choose)
-    : readEnglishPeople(line, staff, choose)
+  const read: PeopleReader = isChinese
+    ? (text, among, decide) => readChinesePeople(text, { ...context, staff: among }, decide)
+    : readEnglishPeople
+  const { title, ownerId, helperIds, unknown: unusedTag } = readOwner(line, tag, staff, read, choose)
+  if (unusedTag) unknown.push(unusedTag)
   return {
     questions,
     unknown: [...unknown, ...unreadTimes],

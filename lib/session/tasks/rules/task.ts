@@ -16,6 +16,12 @@ export const peopleOfTask = (task: TaskRecord): string[] => [
   ...(task.leaderId ? [task.leaderId] : []),
 ]
 
+export const peopleOfLead = ({ ownerId, backupId, leaderId }: AreaLeadRow): (string | null)[] => [
+  ownerId,
+  backupId,
+  leaderId,
+]
+
 /** True for an unfinished task of a cancelled meeting. Nobody has to do it until the meeting is restored. */
 export const isCalledOff = (
   { status }: Pick<TaskRecord, "status">,

@@ -11,5 +11,15 @@ export const MOST_LEAD_MINUTES = 366 * 24 * 60
 export const TASK_FILE_LIMITS = { limitMb: 8, most: 5, linkMb: 60 } as const
 /** What `pictureType` knows, as a file field asks for it. */
 export const PICTURE_TYPES = "image/jpeg,image/png,image/webp"
-/** Stands for the participation id of a user who is not on the event's list yet. */
-export const UNLISTED_SELF = "self"
+/** Who can be given a task without being on the event's list: an account, a person of the directory, or a new name. */
+const UNLISTED_KINDS = ["user", "person", "new"] as const
+export type UnlistedOwner = { readonly kind: (typeof UNLISTED_KINDS)[number]; readonly key: string }
+
+/** What forms send in place of a participation id. `key` is an id, or the new name. */
+export const unlistedId = (kind: UnlistedOwner["kind"], key: string): string => `${kind}:${key}`
+
+/** Null for a participation id. */
+export function parseUnlistedId(id: string): UnlistedOwner | null {
+  const kind = UNLISTED_KINDS.find((name) => id.startsWith(`${name}:`))
+  return kind ? { kind, key: id.slice(kind.length + 1) } : null
+}

@@ -144,12 +144,12 @@ export const cardTasks: Responder = {
     }
   },
   async undo(undoing, kept) {
-    const { tx, actor, event, now, published } = undoing
+    const { tx, actor, event, now } = undoing
     const tasks = await taskRecords(event.id, tx, keptIds.parse(kept))
     const drop = tasks.filter(({ status }) => status !== "DONE").map(({ id }) => id)
     const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })
     if (!dropped.ok) return dropped
-    const untouched = !published && tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
+    const untouched = tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
     const back = untouched ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
     const raised = await raise(undoing, back)
     return raised.ok ? accept({ ...saidOf(back, event.zone), kept: raised.value }) : raised

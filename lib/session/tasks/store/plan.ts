@@ -12,7 +12,7 @@ import { daysLater } from "@/lib/kernel/zoned"
 import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
 import { missingKeyTasks } from "../rules/key-tasks"
-import { blankTask, changedTask, taskAssembly, withAreaLead, workersOf, worksOn } from "../rules/task"
+import { blankTask, changedTask, peopleOfLead, taskAssembly, withAreaLead, worksOn } from "../rules/task"
 import {
   type AssignOwnerInput,
   type areaLeadsInput,
@@ -24,6 +24,7 @@ import {
   type TemplateInput,
   type UpdateTaskInput,
 } from "../schema"
+import { resolveOwner, resolveOwners } from "./owners"
 import { checkTaskPeople, type OpenTasks, planTasks } from "./write"
 
 const NO_SUCH_TASK = refuse({ code: "no_such_task" })
@@ -94,8 +95,14 @@ export const deleteTask = (actor: Actor, { eventId, taskId }: TaskInput) =>
  * 移交: takes somebody off all their unfinished tasks and areas. What they own goes to `toId`, or else to each task's backup. Refuses
  * tasks_without_backup with their titles, and nothing_to_hand_over.
  */
-export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z.output<typeof handOverInput>) =>
+export const handOverTasks = (
+  actor: Actor,
+  { eventId, fromId, toId: chosenId, reason }: z.output<typeof handOverInput>,
+) =>
   planTasks(actor, eventId, "task.hand_over", async ({ tx, tasks, now }) => {
+    const successor = chosenId ? await resolveOwner(tx, actor, eventId, chosenId) : accept(null)
+    if (!successor.ok) return successor
+    const toId = successor.value
     const theirs = tasks.filter((task) => task.status !== "DONE" && worksOn(task, fromId))
     if (theirs.length === 0 || toId === fromId) return refuse({ code: "nothing_to_hand_over" })
     const stranded = theirs.filter(({ ownerId, backupId }) => ownerId === fromId && !(toId ?? backupId))
@@ -114,7 +121,7 @@ export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z
         now,
       )
     })
-    const known = await checkTaskPeople(tx, eventId, toId ? [toId] : [], [])
+    const known = await checkTaskPeople(tx, eventId, [toId])
     if (!known.ok) return known
     // Otherwise the board would go on naming them as the one to call.
     for (const lead of await areaLeadsOf(eventId, tx)) {
@@ -130,14 +137,12 @@ export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z
   })
 
 /** 板块分工: names who answers for each area, and gives them the empty places of its unfinished tasks. */
-export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof areaLeadsInput>) =>
+export const saveAreaLeads = (actor: Actor, { eventId, leads: chosen }: z.output<typeof areaLeadsInput>) =>
   planTasks(actor, eventId, "task.assign", async ({ tx, event, tasks, now }) => {
-    const known = await checkTaskPeople(
-      tx,
-      eventId,
-      leads.flatMap((lead) => workersOf({ ...lead, helperIds: [] })),
-      leads.flatMap(({ leaderId }) => leaderId ?? []),
-    )
+    const resolved = await resolveOwners(tx, actor, eventId, chosen)
+    if (!resolved.ok) return resolved
+    const leads = resolved.value
+    const known = await checkTaskPeople(tx, eventId, leads.flatMap(peopleOfLead))
     if (!known.ok) return known
     await tx.areaLead.deleteMany({ where: { eventId } })
     await tx.areaLead.createMany({ data: leads.map((lead) => ({ ...lead, eventId })), skipDuplicates: true })

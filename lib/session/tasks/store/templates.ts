@@ -15,7 +15,7 @@ import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
 import { plannedTemplate, type TemplateFile } from "../queries/template-import"
 import { taskTemplates } from "../queries/templates"
-import { tasksOfTemplate } from "../rules/apply-template"
+import { essentialTasksOfTemplate, tasksOfTemplate } from "../rules/apply-template"
 import { taskAssembly, withAreaLead } from "../rules/task"
 import { templateItems } from "../rules/template-table"
 import type { applyTemplateInput, removeTemplateInput } from "../schema"
@@ -23,7 +23,7 @@ import { rowSteps } from "./template-steps"
 import { planTasks } from "./write"
 
 /** Adds what a template has and the event lacks, for the people of each area. `notes`: what could not be done as written. Refuses no_such_template. */
-export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.output<typeof applyTemplateInput>) =>
+export const applyTemplate = (actor: Actor, { eventId, name, meetingId, all }: z.output<typeof applyTemplateInput>) =>
   planTasks<{ notes: Sentence[] }>(actor, eventId, "task.template", async ({ tx, event, tasks: existing, now }) => {
     const template = (await taskTemplates(eventId, tx)).get(name)
     if (!template) return refuse({ code: "no_such_template" })
@@ -33,7 +33,9 @@ export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.outp
     const { ownDays, kindNames } = await officeSettingsOf(tx)
     const leads = await areaLeadsOf(eventId, tx)
     const { items, notes } = templateItems(template.rows, taskAssembly(event))
-    const made = tasksOfTemplate(items, { event, ownDays, kindNames, meetings, only, existing, now, makeId: newId })
+    const context = { event, ownDays, kindNames, meetings, only, existing, now, makeId: newId }
+    const staffed = leads.filter(({ ownerId }) => ownerId).map(({ area }) => area)
+    const made = all ? tasksOfTemplate(items, context) : essentialTasksOfTemplate(items, context, staffed)
     return accept({
       put: made.tasks.map((task) => withAreaLead(task, leads, now)),
       told: { notes: [...notes, ...made.notes] },

@@ -1,6 +1,7 @@
 import { noteKnownPages } from "@/lib/core/accounts/store/known-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { eventOrOfficeFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { endHandLines } from "@/lib/core/notices/store/hand-ends"
@@ -16,7 +17,7 @@ import { checkEvidence } from "../rules/evidence"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
-import { workerIn } from "./worker"
+import { taskWorkerIn } from "./worker"
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 
@@ -26,7 +27,7 @@ async function openTask(
   actor: Actor,
   { eventId, taskId: id }: TaskInput,
 ): Promise<Outcome<{ task: Prisma.TaskModel; event: EventHead }>> {
-  const worker = await workerIn(tx, actor, eventId)
+  const worker = await taskWorkerIn(tx, actor, eventId)
   if (!worker.ok) return worker
   const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
   if (!task) return refuse({ code: "no_such_task" })
@@ -74,7 +75,7 @@ export const acceptTask = (actor: Actor, input: TaskInput, now: Date) =>
 /** Accepts all tasks of an event that the actor owns and still has to do. */
 export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateInput, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const worker = await workerIn(tx, actor, eventId)
+    const worker = await taskWorkerIn(tx, actor, eventId)
     if (!worker.ok) return worker
     const data = { status: "ACCEPTED", acceptedAt: now, revision: { increment: 1 } } as const
     const tasks = await tx.task.updateManyAndReturn({
@@ -174,7 +175,7 @@ export const reopenTask = (actor: Actor, input: TaskInput) =>
 /** The path of the user's own page of tasks in an event, which has their calendar. Refuses no_such_task when they have none there. */
 export async function ownTaskPage(actor: UserActor, { eventId }: TemplateInput): Promise<Outcome<{ path: string }>> {
   const place = (await placesWithTasks(actor))?.find((candidate) => candidate.eventId === eventId)
-  if (!place) return refuse({ code: "no_such_task" })
+  if (!place || !(await eventOrOfficeFor(actor, eventId))) return refuse({ code: "no_such_task" })
   const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])
   await noteKnownPages(db(), actor, [place.id])
   return links.ok ? accept({ path: `${links.value[0]?.path}/tasks` }) : links

@@ -10,13 +10,12 @@ import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { hasSecretariat } from "../queries/staff"
 import { taskRecords } from "../queries/tasks"
 import { circleAmong } from "../rules/dependencies"
-import { peopleOfTask, workersOf } from "../rules/task"
+import { peopleOfTask } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
-import { withSelfListed } from "./own-place"
+import { resolveOwners } from "./owners"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
 export type TaskChange = {
@@ -32,7 +31,7 @@ export type OpenTasks = {
   readonly now: Date
 }
 export type TaskRefusal =
-  | { readonly code: "no_such_meeting" | "no_such_person" | "no_such_task" | "owner_not_staff" }
+  | { readonly code: "no_such_meeting" | "no_such_person" | "no_such_task" }
   | { readonly code: "tasks_in_circle"; readonly names: readonly string[] }
   | { readonly code: "too_many_tasks"; readonly most: number }
 
@@ -54,24 +53,15 @@ const AUDITED = [
   "result",
 ] as const
 
-/** Refuses people who are not of this event, and `workers` who are not of its secretariat, where it has one. */
+/** Refuses placeholders, and people who are not of this event. */
 export async function checkTaskPeople(
   tx: Tx,
   eventId: string,
-  workers: readonly string[],
-  others: readonly string[],
+  people: readonly (string | null)[],
 ): Promise<Outcome<null, TaskRefusal>> {
-  const ids = [...new Set([...workers, ...others])]
-  const found = await tx.participation.findMany({
-    where: { id: { in: ids }, eventId },
-    select: { id: true, category: true, event: { select: { kind: true } } },
-  })
-  if (found.length !== ids.length) return refuse({ code: "no_such_person" })
-  // Whoever prepares a small meeting often takes part in it too.
-  const hasOutsider = found.some(
-    ({ id, category, event }) => category !== "STAFF" && event.kind !== "meeting" && workers.includes(id),
-  )
-  return hasOutsider && (await hasSecretariat(eventId, tx)) ? refuse({ code: "owner_not_staff" }) : accept(null)
+  const ids = [...new Set(people.filter((id) => id !== null))]
+  const found = await tx.participation.count({ where: { id: { in: ids }, eventId, person: { isPlaceholder: false } } })
+  return found === ids.length ? accept(null) : refuse({ code: "no_such_person" })
 }
 
 async function checkChange(
@@ -85,7 +75,7 @@ async function checkChange(
   if (all.length > MOST_TASKS) return refuse({ code: "too_many_tasks", most: MOST_TASKS })
   const circle = circleAmong(all)
   if (circle.length > 0) return refuse({ code: "tasks_in_circle", names: circle.map(({ title }) => title) })
-  return checkTaskPeople(tx, event.id, after.flatMap(workersOf), after.flatMap(peopleOfTask))
+  return checkTaskPeople(tx, event.id, after.flatMap(peopleOfTask))
 }
 
 /** Every change to the plan of tasks is written here, with its audit rows and its step for undo. Returns how many tasks changed. */
@@ -163,7 +153,7 @@ export const planTasks = <Told extends object = object>(
     if (!open.ok) return open
     const change = await decide(open.value)
     if (!change.ok) return change
-    const put = await withSelfListed(tx, actor, eventId, change.value.put ?? [])
+    const put = await resolveOwners(tx, actor, eventId, change.value.put ?? [])
     if (!put.ok) return put
     const written = await writeTasks(open.value, actor, action, { ...change.value, put: put.value })
     return written.ok ? accept({ ...(change.value.told as Told), tasks: written.value }) : written

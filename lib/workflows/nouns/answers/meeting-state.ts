@@ -7,7 +7,7 @@ import * as materials from "@/lib/day/materials/store/meeting-state"
 import * as runSheet from "@/lib/day/run-sheet/store/meeting-state"
 import * as votes from "@/lib/day/votes/store/meeting-state"
 import * as polls from "@/lib/deputies/polls/store/meeting-state"
-import * as tasks from "@/lib/session/tasks/queries/meeting-state"
+import * as tasks from "@/lib/session/tasks/store/meeting-state"
 
 /** What a noun has open when a meeting is closed, and what it does when the state of a meeting changes. */
 export const MEETING_STATES: ByNoun<MeetingStateAnswers> = {

@@ -15,7 +15,7 @@ import { blocksPublishing } from "@/lib/kernel/severity"
 import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
-import { ownerChoices } from "@/lib/session/tasks/queries/staff"
+import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { type AtTheDoor, atTheDoor } from "../rules/at-the-door"
@@ -118,7 +118,7 @@ export async function overviewFor(
     /** The delegations with most missing answers. */
     slowest: mostOpen(tallies, SLOWEST),
     taskCounts: { open: tasksOpen.length, overdue: tasksOpen.filter((task) => isOverdue(task, now)).length },
-    taskChoices: { staff: await ownerChoices(actor, access, tasks?.staff ?? []), meetings: tasks?.meetings ?? [] },
+    mayPlanTasks: mayPlanTasks(actor, membership),
     due: tasksOpen.slice(0, DUE_SHOWN),
     version: published
       ? {

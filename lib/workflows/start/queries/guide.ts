@@ -23,7 +23,7 @@ import { sessionsToFillIn } from "@/lib/seating/rules/change/fill-in"
 import { LONGEST_TOP_TABLE, seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
-import { KEY_TASK_AREAS } from "@/lib/session/tasks/rules/task"
+import { KEY_TASK_AREAS, peopleOfLead } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { type Delegation, delegationsOf, needsSeats, peopleToRank } from "../rules/gaps"
@@ -71,7 +71,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   const [situations, leads, { staff }] = await Promise.all([
     situationsIn({ eventId, meetings, participants }, null, db()),
     areaLeadsOf(eventId),
-    staffChoices(eventId),
+    areaLeadsOf(eventId).then((rows) => staffChoices(eventId, rows.flatMap(peopleOfLead))),
   ])
   const findings = all.filter(({ waived }) => waived === null)
   const blockers = findings.filter((finding) => blocksPublishing(finding) && !isUnowned(finding))

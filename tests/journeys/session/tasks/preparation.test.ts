@@ -13,6 +13,7 @@ import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { clickUnderMore, openMoreFields, underMore } from "@/tests/journeys/steps/more"
 import { fillField } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
@@ -33,6 +34,7 @@ async function applyWithOwners(page: Page, base: string): Promise<void> {
   await pressButton(page, "保存分工")
   await seeText(page, "分工已保存")
   await pressButton(page, "生成任务")
+  await page.getByLabel("生成全部任务").check()
   await page.getByRole("dialog").locator("[type=submit]").click()
   await seeText(page, /已生成 \d{3} 项任务/)
   await page.reload()
@@ -58,12 +60,13 @@ test("tasks come from a template and from a line, are handed over, printed and a
   await expect
     .poll(added, { timeout: 30_000 })
     .toEqual([{ ownerId: await staffId("苏波"), dueAt: new Date("2027-01-12T07:00:00Z") }])
-  await pressButton(page, "移交任务")
+  await clickUnderMore(page, "移交任务")
   await page.getByRole("dialog").locator("form").waitFor()
   await lookAt(page, "hand-over")
   const toId = await staffId("崔雨英")
   await sendDialog(page, { fromId: await staffId("苏波"), toId, reason: "生病住院" })
   expect(await added()).toMatchObject([{ ownerId: toId }])
+  await underMore(page, "分派表")
   for (const [at, paper] of ["会务工作任务分解表", "分派表", "随身任务本"].entries())
     expect(await readPaper(page, paper, `tasks-${at}`)).toContain("擦净备用桌牌")
   for (const view of ["table", "board", "calendar", "load", "path"]) {
@@ -144,8 +147,10 @@ test("a meeting's row turns green when its check list is done, with the photogra
   const page = await signedIn("zuzhi")
   await page.goto(`/events/${eventId}/tasks`)
   await pressButton(page, "新建任务")
+  await openMoreFields(page)
   await sendDialog(page, { title: "做好会议记录", meetingId, ownerId: await staffId("贾蓉"), area: "people" })
   await pressButton(page, "新建任务")
+  await openMoreFields(page)
   await sendDialog(page, {
     title: "查看安全出口",
     meetingId,

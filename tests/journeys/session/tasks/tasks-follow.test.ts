@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { openMoreFields } from "@/tests/journeys/steps/more"
 import { sendAndCheck } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
@@ -42,6 +43,7 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
     ["借用钥匙", "贾蓉 会前1个工作日 @第二次全体会议"],
   )
   await pressButton(page, "新建任务")
+  await openMoreFields(page)
   const form = page.getByRole("dialog")
   await form.getByLabel("所属会议").selectOption(meetingId)
   await form.getByLabel("期限确定方式").selectOption("hours")
@@ -110,6 +112,7 @@ test.each([true, false])(
     const ownerId = await staffId("崔雨英")
     const page = await signedIn("zuzhi", `/events/${eventId}/tasks`)
     await pressButton(page, "新建任务")
+    await openMoreFields(page)
     await sendDialog(page, { title, ownerId, proof: "photo" })
     const { path } = await phoneOf(eventId, ownerId)
     const phone = await openPage({ viewport: PHONE, javaScriptEnabled })

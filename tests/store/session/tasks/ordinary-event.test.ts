@@ -7,7 +7,7 @@ import { db } from "@/lib/platform/db"
 import { cateringPlan } from "@/lib/session/documents/queries/catering"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
 import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
-import { ownerChoices } from "@/lib/session/tasks/queries/staff"
+import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { hasTasks, myTasks } from "@/lib/session/tasks/queries/tasks"
 import { taskTemplates } from "@/lib/session/tasks/queries/templates"
 import { readTaskLine } from "@/lib/session/tasks/rules/line"
@@ -19,7 +19,6 @@ import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
-import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
 
@@ -58,7 +57,8 @@ test("an unlisted organiser owns tasks without attending, and a late guest is ca
   const { eventId, organiser } = await smallSession("alone")
   await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
   const before = accepted(await planToPrint(organiser, eventId, "draft"))
-  const staff = await ownerChoices({ ...organiser, name: "Kate Ryan" }, before.access, [])
+  await db().user.update({ where: { id: organiser.id }, data: { displayName: "Kate Ryan" } })
+  const staff = (await loadOwnerChoices(organiser, eventId)) ?? []
   const context = {
     staff,
     meetings: [],
@@ -83,19 +83,4 @@ test("an unlisted organiser owns tasks without attending, and a late guest is ca
   const everyone = resolveScope(parseScope("Everyone", { groups: [], participants: people }).items, people, ["ATTEND"])
   expect(everyone).toContain(guest.id)
   expect(everyone).not.toContain(tasks[0]?.ownerId)
-})
-
-test("only an administrator is linked to the namesake to whom they give a task", async () => {
-  const { eventId, organiser } = await smallSession("namesake")
-  await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
-  for (const [actor, count] of [
-    [organiser, 0],
-    [await makeUser("first", "ADMINISTRATOR"), 1],
-  ] as const) {
-    const person = await db().person.create({ data: { name: actor.name } })
-    const owner = await db().participation.create({ data: { eventId, personId: person.id, category: "DEPUTY" } })
-    const task = { kind: "OTHER", title: "Print", standard: "", meetingId: null, priority: 2, dueAt: null } as const
-    accepted(await createTask(actor, { ...task, eventId, ownerId: owner.id }))
-    expect((await myTasks(actor)).tasks).toHaveLength(count)
-  }
 })

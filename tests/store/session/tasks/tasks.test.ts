@@ -86,14 +86,17 @@ describe("who may plan tasks", () => {
     expect(code(await createTask(who(), ask(null)))).toBe(expected)
   })
 
-  it("refuses an owner who is not on the staff and one of another event", async () => {
-    expect(code(await createTask(organiser, ask(deputyId)))).toBe("owner_not_staff")
+  it("refuses an owner who is not of this event", async () => {
     expect(code(await createTask(organiser, ask("nobody")))).toBe("no_such_person")
+  })
+
+  it("takes a deputy as an owner", async () => {
+    expect(code(await createTask(organiser, ask(deputyId)))).toBe("ok")
   })
 
   it("leaves no trace of a refused write", async () => {
     const before = await db().event.findUniqueOrThrow({ where: { id: eventId } })
-    await createTask(organiser, ask(deputyId))
+    await createTask(organiser, ask("nobody"))
     const after = await db().event.findUniqueOrThrow({ where: { id: eventId } })
     expect(after.draftRevision).toBe(before.draftRevision)
   })

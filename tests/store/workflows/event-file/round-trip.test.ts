@@ -45,7 +45,7 @@ beforeAll(async () => {
   const sample = await sampleAboutToBePublished()
   organiser = sample.organiser
   eventId = sample.eventId
-  accepted(await applyTemplate(organiser, { eventId, name: "人民代表大会会议", meetingId: null }))
+  accepted(await applyTemplate(organiser, { eventId, name: "人民代表大会会议", meetingId: null, all: true }))
   text = String(await exported(true))
 }, 120_000)
 

@@ -1,4 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
+import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { TitleText } from "@/components/ui/title-text"
@@ -13,12 +14,14 @@ export function DuePanel({
   zone,
   tasks,
   now,
+  children,
 }: {
   /** The path of the event. */
   base: string
   zone: Zone
   tasks: readonly TaskDto[]
   now: Date
+  children: ReactNode
 }) {
   const t = useTranslations("overview")
   const words = useTranslations("tasks")
@@ -34,6 +37,7 @@ export function DuePanel({
         </Link>
       }
     >
+      {children}
       <ul className="m-0 list-none p-0 text-[14px]">
         {tasks.map((task) => (
           <li

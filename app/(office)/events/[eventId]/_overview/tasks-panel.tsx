@@ -1,16 +1,13 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
-import { QuickAdd } from "@/components/session/tasks/quick-add"
 import { WorkList } from "@/components/session/tasks/task-parts"
 import { Panel } from "@/components/ui/panel"
-import { leadContextOf } from "@/lib/core/events/queries/deadlines"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { clock } from "@/lib/platform/clock"
 import type { Overview } from "@/lib/workflows/readiness/queries/overview"
-import { acceptTaskAction, createTaskAction, finishTaskAction, reopenTaskAction } from "../tasks/actions"
+import { acceptTaskAction, finishTaskAction, reopenTaskAction } from "../tasks/actions"
+import { TaskLine } from "../tasks/task-line"
 
 const ACTIONS = {
-  create: createTaskAction,
   accept: acceptTaskAction,
   finish: finishTaskAction,
   reopen: reopenTaskAction,
@@ -18,18 +15,15 @@ const ACTIONS = {
 
 /** A line for adding a task, and the open tasks that are due first. */
 export async function TasksPanel({
-  overview: { event, due, taskChoices },
+  overview: { event, due, mayPlanTasks },
 }: {
-  overview: Overview
+  overview: Pick<Overview, "event" | "due" | "mayPlanTasks">
 }): Promise<ReactElement> {
-  const [t, leadGround] = await Promise.all([getTranslations("overview.jobs.tasks"), leadContextOf(event)])
-  const shared = { zone: event.zone, now: clock.now(), actions: ACTIONS }
+  const t = await getTranslations("overview.jobs.tasks")
   return (
     <Panel title={t("next")}>
-      <div className="border-line-2 border-b px-4 py-3">
-        <QuickAdd scene={{ ...shared, ...taskChoices, eventId: event.id, leadGround, assembly: assemblyOf(event) }} />
-      </div>
-      <WorkList {...shared} tasks={due} />
+      {mayPlanTasks ? <TaskLine event={event} /> : null}
+      <WorkList zone={event.zone} now={clock.now()} actions={ACTIONS} tasks={due} />
     </Panel>
   )
 }

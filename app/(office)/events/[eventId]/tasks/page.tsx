@@ -14,7 +14,6 @@ import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
-import { ownerChoices } from "@/lib/session/tasks/queries/staff"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { undoOrRedoAction } from "../history/actions"
@@ -59,7 +58,7 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
   const editable = mayPlanTasks(actor, membership)
   const open = pageData.tasks.filter((task) => task.status !== "DONE")
   const leadGround = await leadContextOf(event)
-  const buttons = (
+  const links = (
     <>
       {pageData.tasks.length > 0 ? (
         <>
@@ -83,13 +82,12 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
           overdue: open.filter((task) => isOverdue(task, now)).length,
           unowned: open.filter((task) => !task.ownerId).length,
         })}
-        actions={buttons}
       />
       <Provisional years={provisionalYearsOf(open, leadGround)} className="mb-2 text-sm" />
       <TaskDesk
+        links={links}
         scene={{
           ...pageData,
-          staff: await ownerChoices(actor, { event, membership }, pageData.staff),
           assembly: assemblyOf(event),
           eventId,
           zone: event.zone,

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { Picker } from "@/components/core/directory/picker"
+import { OwnerPicker } from "@/components/session/tasks/owner-picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
@@ -9,8 +9,10 @@ import { mayRunEvent } from "@/lib/core/events/policy"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { requireActor } from "@/lib/platform/auth"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
+import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf, tasksFor } from "@/lib/session/tasks/queries/tasks"
 import { taskTemplates } from "@/lib/session/tasks/queries/templates"
+import { peopleOfLead } from "@/lib/session/tasks/rules/task"
 import { areaLeadsAction } from "../actions"
 import { TemplateList } from "./template-list"
 
@@ -28,6 +30,7 @@ export default async function TemplatesPage({ params }: { params: Promise<{ even
     areaLeadsOf(eventId),
     taskTemplates(eventId),
   ])
+  const { leaders } = await staffChoices(eventId, leads.flatMap(peopleOfLead))
   return (
     <>
       <PageHead
@@ -48,14 +51,15 @@ export default async function TemplatesPage({ params }: { params: Promise<{ even
                 <strong className="py-1.5">{t(`areas.${area}`)}</strong>
                 <input type="hidden" name={`leads.${at}.area`} value={area} />
                 {(["owner", "backup", "leader"] as const).map((role) => (
-                  <Picker
+                  <OwnerPicker
+                    eventId={eventId}
                     key={role}
                     name={`leads.${at}.${role}Id`}
                     label={t(`paper.columns.${role}`)}
                     aria-label={`${t(`areas.${area}`)} ${t(`paper.columns.${role}`)}`}
                     hideLabel={at > 0}
                     empty={t(`paper.columns.${role}`)}
-                    from={role === "leader" ? found.leaders : found.staff}
+                    from={leaders}
                     given={[leads.find((lead) => lead.area === area)?.[`${role}Id`]]}
                   />
                 ))}

@@ -5,7 +5,7 @@ import { useState } from "react"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField } from "@/components/ui/field"
+import { CheckField, SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
@@ -70,6 +70,7 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
                   <option value="">{t("wholeEvent")}</option>
                   {namedOptions(meetings)}
                 </SelectField>
+                <CheckField name="all" label={t("template.all")} />
               </FormDialog>
             </li>
           ))}

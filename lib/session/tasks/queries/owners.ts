@@ -1,0 +1,53 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { UserActor } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayPlanTasks } from "../policy"
+import type { OwnerChoice } from "../schema"
+import { unlistedId } from "../schema/choices"
+import { staffChoices } from "./staff"
+
+/** A filter for the accounts that can be given a task. */
+export const WORKING_ACCOUNTS = { disabledAt: null, role: { not: "DOOR" } } satisfies Prisma.UserWhereInput
+
+/** Everybody to whom the user can give a task: staff, other participants, colleagues, then the directory. Null without the right to plan tasks. */
+export async function loadOwnerChoices(actor: UserActor, eventId: string): Promise<OwnerChoice[] | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayPlanTasks(actor, access.membership)) return null
+  const [places, users, persons] = await Promise.all([
+    db().participation.findMany({ where: { eventId }, select: { id: true, personId: true } }),
+    db().user.findMany({
+      where: WORKING_ACCOUNTS,
+      select: { id: true, displayName: true, personId: true },
+      orderBy: { id: "asc" },
+    }),
+    db().person.findMany({
+      where: { AND: await joinablePersons(db(), actor), death: null, participations: { none: { eventId } } },
+      select: { id: true, name: true, unit: true, post: true },
+      orderBy: { id: "asc" },
+    }),
+  ])
+  const { staff, leaders } = await staffChoices(
+    eventId,
+    places.map(({ id }) => id),
+  )
+  const listed = new Map([...staff, ...leaders].map((choice) => [choice.id, choice]))
+  const post = wordsFor(officeLocale(), "tasks")("colleague")
+  const unlisted = [
+    ...users
+      .filter(({ personId }) => !personId)
+      .map(({ id, displayName }) => ({ id: unlistedId("user", id), name: displayName, unit: "", post })),
+    ...persons.map((person) => ({ ...person, id: unlistedId("person", person.id) })),
+  ].map((choice) => ({ ...choice, searchKey: knownSearchKey(choice.name) }))
+  const personId = users.find(({ id }) => id === actor.id)?.personId
+  const selfId = personId
+    ? (places.find((place) => place.personId === personId)?.id ?? unlistedId("person", personId))
+    : unlistedId("user", actor.id)
+  return [...listed.values(), ...unlisted].map((choice) =>
+    choice.id === selfId ? { ...choice, isSelf: true } : choice,
+  )
+}

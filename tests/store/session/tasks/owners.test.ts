@@ -1,0 +1,124 @@
+import { beforeAll, expect, test } from "vitest"
+import { homeOf } from "@/app/_link/home/data"
+import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { standingToken } from "@/lib/core/directory/queries/standing-links"
+import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import { createParticipant } from "@/lib/core/people/store/edit"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db, inTransaction } from "@/lib/platform/db"
+import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
+import { myTasks } from "@/lib/session/tasks/queries/tasks"
+import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
+import { createTask, handOverTasks } from "@/lib/session/tasks/store/plan"
+import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { applyTemplate } from "@/lib/session/tasks/store/templates"
+import { finishTask } from "@/lib/session/tasks/store/work"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { holderAt } from "@/lib/workflows/personal-page/store"
+import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { at, smallSession } from "@/tests/store/workflows/publishing/session"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const now = at("2027-01-11", "10:00")
+let eventId: string
+let organiser: UserActor
+beforeAll(async () => {
+  const session = await smallSession("owners")
+  eventId = session.eventId
+  organiser = session.organiser
+})
+
+const give = (ownerId: string) =>
+  createTask(organiser, {
+    eventId,
+    ownerId,
+    kind: "OTHER",
+    title: "印材料",
+    standard: "",
+    meetingId: null,
+    helperIds: [],
+    priority: 2,
+    dueAt: null,
+  })
+const offered = async (name: string) =>
+  (await loadOwnerChoices(organiser, eventId))?.find((choice) => choice.name === name)?.id ?? ""
+const attendees = async () => (await participantsOf(eventId)).map(({ id }) => id)
+
+test("a colleague finds and finishes their own task, and no other, without access to the event", async () => {
+  const colleague = await makeUser("colleague", "CLERK")
+  const { id: taskId } = accepted(await give(await offered(colleague.name)))
+  expect((await myTasks(colleague)).tasks).toMatchObject([{ id: taskId }])
+  expect((await waitingFor(colleague, now, "zh-CN")).map(({ code }) => code)).toContain("tasks_to_accept")
+  accepted(await finishTask(colleague, { eventId, taskId, result: "已印" }, now))
+  const other = await db().task.findFirstOrThrow({ where: { eventId, kind: "NOTICE" } })
+  expect((await finishTask(colleague, { eventId, taskId: other.id, result: "已发" }, now)).ok).toBe(false)
+  expect(await eventFor(colleague, eventId)).toBeNull()
+  expect(await loadOwnerChoices(colleague, eventId)).toBeNull()
+})
+
+test("somebody of the directory is notified and sees only tasks, until they are added as an attendee", async () => {
+  const { id: personId } = await db().person.create({ data: { name: "唐敏", keptFor: "" } })
+  const before = await attendees()
+  accepted(await give(await offered("唐敏")))
+  const id = await offered("唐敏")
+  expect(await attendees()).toEqual(before)
+  const snapshot = await snapshotOf((await eventFor(organiser, eventId)).event)
+  expect(snapshot.plan.participants).toHaveLength(before.length)
+  expect(ownerNameIn(snapshot, id)).toBe("唐敏")
+  await remindOfTasks(now)
+  expect(await db().handMessage.count({ where: { participationId: id } })).toBe(1)
+
+  const token = accepted(await linkTokensFor(organiser, eventId, [id]))[0].path.slice("/p/".length)
+  expect(await delegateByToken(token)).toBeNull()
+  expect(await delegateByToken(token, { forTasks: true })).toMatchObject({ participationId: id })
+  const standing = standingToken(personId)
+  await db().standingLink.create({
+    data: { id: personId, personId, tokenHash: linkTokenHash(standing), createdById: organiser.id, createdAt: now },
+  })
+  expect(await homeOf(await holderAt(`/s/${standing}`, now), "zh-CN", now)).toMatchObject({
+    events: [],
+    lines: [{ text: "待办任务：印材料", href: expect.stringMatching(/\/tasks$/) }],
+  })
+
+  accepted(await inTransaction((tx) => enlistPersons(tx, organiser, { eventId, people: [{ personId }] })))
+  expect(await attendees()).toContain(id)
+  expect(await delegateByToken(token)).not.toBeNull()
+})
+
+test("a new name takes over tasks, and keeps its entry when it is added by hand", async () => {
+  accepted(await give("new:何小川"))
+  accepted(
+    await handOverTasks(organiser, { eventId, fromId: await offered("何小川"), toId: "new:方芳", reason: "出差" }),
+  )
+  const id = await offered("方芳")
+  expect(await db().task.count({ where: { ownerId: id } })).toBe(1)
+  const { groupName: _, ...blank } = BLANK_PERSON
+  expect(accepted(await createParticipant(organiser, { ...blank, eventId, name: "方芳", groupId: "" })).id).toBe(id)
+  expect(await attendees()).toContain(id)
+})
+
+test("a placeholder and a person whom the organiser may not see are neither offered nor accepted", async () => {
+  const hidden = await db().person.create({ data: { name: "罗隐" } })
+  const unit = await db().person.create({ data: { name: "县财政局", isPlaceholder: true } })
+  const place = await db().participation.create({ data: { eventId, personId: unit.id, category: "STAFF" } })
+  expect([await offered(hidden.name), await offered(unit.name)]).toEqual(["", ""])
+  for (const id of [`person:${hidden.id}`, place.id])
+    expect(await give(id)).toMatchObject({ refusal: { code: "no_such_person" } })
+})
+
+test("a template gives 25 tasks with the three key tasks, and the rest on request", async () => {
+  const apply = async (all: boolean) =>
+    accepted(await applyTemplate(organiser, { eventId, name: "人民代表大会会议", meetingId: null, all }))
+  const first = await apply(false)
+  expect([first.tasks, (await apply(false)).tasks]).toEqual([22, 0])
+  expect(first.notes).toContainEqual({ key: "template.further", values: { count: (await apply(true)).tasks } })
+})
