@@ -14,7 +14,8 @@ import { newId } from "@/lib/platform/new-id"
 import { LEAD_MINUTES } from "@/lib/session/tasks/rules/key-tasks"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
-import { tieAccount } from "@/lib/session/tasks/store/owners"
+import { unlistedId } from "@/lib/session/tasks/schema/choices"
+import { resolveOwner, tieAccount } from "@/lib/session/tasks/store/owners"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
 import { accountQuestion } from "../queries/owner-questions"
 import { possibleOwners } from "../queries/start"
@@ -23,13 +24,14 @@ import { enterPerson } from "./write-people"
 
 /**
  * The place of an account on the meeting's list. An account without a record is tied to the namesake whom the form's answer names, or
- * else gets a record of its name.
+ * else gets a record of its name. Only a secretariat lists it as staff; otherwise it does not attend.
  */
 async function placeOfOwner(
   tx: Tx,
   actor: UserActor,
   { eventId, answers }: Pick<Planned, "eventId" | "answers">,
   userId: string,
+  isStaff: boolean,
 ): Promise<Outcome<string>> {
   const user = (await possibleOwners(actor, tx)).find(({ id }) => id === userId)
   if (!user) return refuse({ code: "owner_unavailable" })
@@ -44,6 +46,8 @@ async function placeOfOwner(
     where: { eventId, ...(personId ? { personId } : { person: { name } }) },
   })
   if (listed && !namesake) return accept(listed.id)
+  if (!isStaff)
+    return resolveOwner(tx, actor, eventId, personId ? unlistedId("person", personId) : unlistedId("user", userId))
   if (personId) {
     const enlisted = await enlistPersons(tx, actor, { eventId, people: [{ personId, category: "STAFF" }] })
     if (!enlisted.ok) return enlisted
@@ -79,7 +83,7 @@ export async function writeKeyTasks(
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
     if ((known || !eventTraits(event).hasSecretariat) && owners[kind] === "") continue
     const userId = owners[kind] || actor.id
-    const place = await placeOfOwner(tx, actor, { eventId, answers }, userId)
+    const place = await placeOfOwner(tx, actor, { eventId, answers }, userId, eventTraits(event).hasSecretariat)
     if (!place.ok) return place
     const latest = fromMinutes(from - Math.min(LEAD_MINUTES[kind], half))
     const due = toMinutes(inOfficeHours(latest, event.zone, works))

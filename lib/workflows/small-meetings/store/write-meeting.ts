@@ -1,4 +1,4 @@
-import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import { createMeetingInput } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
@@ -164,12 +164,6 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
     : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after })
   if (!seated.ok) return seated
   const { owners, answers } = form
-  const headcount = await tx.participation.count({ where: { eventId } })
   const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })
-  if (!tasks.ok) return tasks
-  if (traitsOf(wanted.assembly).hasSecretariat || headcount === (await tx.participation.count({ where: { eventId } })))
-    return accept(meetingId)
-  // A task's owner has joined the list, and "Everyone" includes them.
-  const reseated = await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id })
-  return reseated.ok ? accept(meetingId) : reseated
+  return tasks.ok ? accept(meetingId) : tasks
 }
