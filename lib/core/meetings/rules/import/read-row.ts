@@ -194,20 +194,13 @@ export function readScheduleRow(
   if (agenda.length > MOST_AGENDA_ITEMS || agenda.some((item) => item.title.length > LONGEST_AGENDA_ITEM))
     tell("text_too_long", "agenda", { limit: LONGEST_AGENDA_ITEM })
   const code = numbered(text("code"), record.part ?? 0)
+  const titleKind = context.kindByTitle ? kindOfTitle(title, traitsOf(context.roster.assembly)) : "OTHER"
   const draft: Draft = {
     code,
     parentCode: "",
     parentText: text("parent"),
     title,
-    kind: kindFromWords(
-      text("kind") ||
-        (delegations.length > 0
-          ? "DELEGATION"
-          : context.kindByTitle
-            ? kindOfTitle(title, traitsOf(context.roster.assembly))
-            : "OTHER"),
-      context.kindNames,
-    ),
+    kind: kindFromWords(text("kind") || (delegations.length > 0 ? "DELEGATION" : titleKind), context.kindNames),
     from: null,
     to: null,
     roomId: rooms?.[0] ?? null,

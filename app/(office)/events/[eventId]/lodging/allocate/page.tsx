@@ -12,6 +12,7 @@ import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
 import { allocationProposal } from "@/lib/logistics/lodging/queries/page-data"
 import { explainer, floorsOfGroups } from "@/lib/logistics/lodging/rules/explain"
 import { lodgingWords, roomNamer } from "@/lib/logistics/lodging/rules/words"
+import type { Shortage } from "@/lib/logistics/lodging/schema/allocation"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -24,6 +25,44 @@ export async function generateMetadata() {
 }
 
 const propose = runAside("lib/logistics/lodging/queries/page-data", { allocationProposal })
+
+type WithoutBedProps = { eventId: string; shortages: ReadonlyMap<string, Shortage>; nameOf: (id: string) => string }
+
+/** Who gets no bed, by reason. */
+async function WithoutBed({ eventId, shortages, nameOf }: WithoutBedProps) {
+  const [t, locale] = await Promise.all([getTranslations("lodging"), currentLocale()])
+  const words = lodgingWords(t, locale)
+  const causes = [...shortages.values()].map(({ cause }) => cause)
+  return (
+    <Panel
+      title={t("proposal.left")}
+      aside={causes.some((cause) => cause !== "no_sex") ? t("proposal.leftLead") : null}
+      actions={
+        causes.includes("no_sex") ? (
+          <LinkButton size="sm" href={`/events/${eventId}/lodging/needs`}>
+            {t("proposal.enterSex")}
+          </LinkButton>
+        ) : null
+      }
+    >
+      <List
+        fixed
+        label={t("proposal.left")}
+        columns={[t("proposal.why"), t("fields.name")]}
+        rows={[...groupedBy(shortages, ([, why]) => words.shortage(why))].map(([why, people]) => ({
+          key: why,
+          cells: [
+            why,
+            listed(
+              people.map(([id]) => nameOf(id)),
+              locale,
+            ),
+          ],
+        }))}
+      />
+    </Panel>
+  )
+}
 
 export default async function AllocatePage(props: LodgingPageProps) {
   const pageData = await deskOf(props)
@@ -57,7 +96,6 @@ export default async function AllocatePage(props: LodgingPageProps) {
   const { skip, take, total, page, pages } = pageOf(found.length, view.page)
   const address = `/events/${event.id}/lodging/allocate`
   const other = scope === "all" ? "rest" : "all"
-  const causes = [...shortages.values()].map(({ cause }) => cause)
   return (
     <LodgingFrame
       pageData={pageData}
@@ -76,35 +114,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
         {t(changes.size > 0 ? `proposal.lead.${scope}` : "proposal.unchanged")} {t("proposal.rules")}
         {toldCount > 0 ? ` ${t("proposal.tells", { count: toldCount })}` : null}
       </Callout>
-      {shortages.size > 0 ? (
-        <Panel
-          title={t("proposal.left")}
-          aside={causes.some((cause) => cause !== "no_sex") ? t("proposal.leftLead") : null}
-          actions={
-            causes.includes("no_sex") ? (
-              <LinkButton size="sm" href={`/events/${event.id}/lodging/needs`}>
-                {t("proposal.enterSex")}
-              </LinkButton>
-            ) : null
-          }
-        >
-          <List
-            fixed
-            label={t("proposal.left")}
-            columns={[t("proposal.why"), t("fields.name")]}
-            rows={[...groupedBy(shortages, ([, why]) => words.shortage(why))].map(([why, people]) => ({
-              key: why,
-              cells: [
-                why,
-                listed(
-                  people.map(([id]) => nameOf(id)),
-                  locale,
-                ),
-              ],
-            }))}
-          />
-        </Panel>
-      ) : null}
+      {shortages.size > 0 ? <WithoutBed eventId={event.id} shortages={shortages} nameOf={nameOf} /> : null}
       <Panel title={t("proposal.floors")}>
         <List
           fixed

@@ -11,6 +11,7 @@ import { offeredChannels } from "@/lib/core/channels/rules"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import type { EventSettings } from "@/lib/core/events/schema"
 import { CHASE_STEPS, SHORT_KINDS } from "@/lib/core/events/schema/notices"
 import { audienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import { LOCALES, type Locale, languageOf } from "@/lib/kernel/locale"
@@ -28,6 +29,34 @@ const editedLanguages = (kind: string, texts: Readonly<Record<string, string>>, 
   LOCALES.filter(
     (language) => isInChina() || [reader, officeLocale()].includes(language) || `${kind} ${language}` in texts,
   )
+
+async function ReminderSteps({ ladder }: Pick<EventSettings["notices"], "ladder">) {
+  const t = await getTranslations("channels")
+  return (
+    <MoreFields label={t("ladder")}>
+      <Panel padded title={t("ladder")} aside={t("ladderLead")}>
+        <FieldGroup least={170}>
+          {[0, 1, 2, 3, 4, 5].map((at) => (
+            <FieldGroup key={at} legend={t("step", { number: at + 1 })}>
+              <TextField
+                name={`ladder.${at}.hours`}
+                label={t("hours")}
+                type="number"
+                min={0}
+                max={720}
+                defaultValue={ladder[at]?.hours}
+              />
+              <SelectField name={`ladder.${at}.step`} label={t("does")} defaultValue={ladder[at]?.step}>
+                <option value="">{t("unused")}</option>
+                {optionsFor(CHASE_STEPS, (step) => t(`steps.${step}`))}
+              </SelectField>
+            </FieldGroup>
+          ))}
+        </FieldGroup>
+      </Panel>
+    </MoreFields>
+  )
+}
 
 export default async function NoticeSettingsPage({ params }: NoticePageProps) {
   const [actor, { eventId }, t, locale] = await Promise.all([
@@ -108,28 +137,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
               </div>
             </FieldGroup>
           </Panel>
-          <MoreFields label={t("ladder")}>
-            <Panel padded title={t("ladder")} aside={t("ladderLead")}>
-              <FieldGroup least={170}>
-                {[0, 1, 2, 3, 4, 5].map((at) => (
-                  <FieldGroup key={at} legend={t("step", { number: at + 1 })}>
-                    <TextField
-                      name={`ladder.${at}.hours`}
-                      label={t("hours")}
-                      type="number"
-                      min={0}
-                      max={720}
-                      defaultValue={ladder[at]?.hours}
-                    />
-                    <SelectField name={`ladder.${at}.step`} label={t("does")} defaultValue={ladder[at]?.step}>
-                      <option value="">{t("unused")}</option>
-                      {optionsFor(CHASE_STEPS, (step) => t(`steps.${step}`))}
-                    </SelectField>
-                  </FieldGroup>
-                ))}
-              </FieldGroup>
-            </Panel>
-          </MoreFields>
+          <ReminderSteps ladder={ladder} />
           <div hidden={offered.every((kind) => kind === "mail")}>
             <MoreFields label={t("shortTexts")}>
               <Panel padded title={t("shortTexts")} aside={t("shortLead")}>
