@@ -9,7 +9,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { findingsOfFile } from "@/lib/workflows/event-file/rules/findings"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
-import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { findingStream, unfoldFindings } from "@/lib/workflows/readiness/queries/stream"
 
 const lines = (findings: readonly (Finding & { waived: unknown })[]): string[] =>
   findings
@@ -28,7 +28,8 @@ export async function expectFileAgrees(eventId: string): Promise<void> {
     const documentWords = wordsFor("zh-CN", "documents")
     const file = findingsOfFile(read.value, { now, documentWords, coverage: () => printFontCoverage("serif") })
     const { plan, duty } = server.snapshot
-    if (plan.outside.length + duty.elsewhere.length === 0) expect(lines(file.findings)).toEqual(lines(server.findings))
+    if (plan.outside.length + duty.elsewhere.length === 0)
+      expect(lines(file.findings)).toEqual(lines(unfoldFindings(server.findings)))
   } finally {
     stopped?.mockRestore()
   }

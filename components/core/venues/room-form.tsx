@@ -5,6 +5,7 @@ import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
+import { MoreFields } from "@/components/ui/more-fields"
 import { useAction } from "@/components/ui/use-action"
 import { bookingFactsOf, readRoom, roomTexts } from "@/lib/core/venues/rules/room-form"
 import type { RoomDto, VenueDto } from "@/lib/core/venues/schema"
@@ -68,49 +69,57 @@ export function RoomForm({
           ))}
         </SelectField>
         <LayoutFields layouts={layouts} onChange={setLayouts} />
-        <TextField
-          label={t("fields.equipment")}
-          hint={t("fields.equipmentHint")}
-          value={fields.equipment}
-          maxLength={600}
-          onChange={set("equipment")}
-          className="sm:col-span-2"
-        />
-        <TextField
-          label={t("fields.opens")}
-          value={fields.opens}
-          maxLength={8}
-          inputMode="numeric"
-          onChange={set("opens")}
-          error={mistakes.has("opens") ? t("fields.clockWrong") : undefined}
-        />
-        <TextField
-          label={t("fields.closes")}
-          value={fields.closes}
-          maxLength={8}
-          inputMode="numeric"
-          onChange={set("closes")}
-          error={
-            mistakes.has("closes") ? t("fields.clockWrong") : mistakes.has("hours") ? t("fields.hoursWrong") : undefined
-          }
-        />
-        <TextField
-          label={t("fields.setUp")}
-          value={fields.setUp}
-          maxLength={4}
-          inputMode="numeric"
-          onChange={set("setUp")}
-          error={mistakes.has("setUp") ? t("fields.minutesWrong") : undefined}
-        />
-        <TextField
-          label={t("fields.clearAway")}
-          value={fields.clearAway}
-          maxLength={4}
-          inputMode="numeric"
-          onChange={set("clearAway")}
-          error={mistakes.has("clearAway") ? t("fields.minutesWrong") : undefined}
-        />
-        <BookingFields facts={booking} keepers={keepers} onChange={setBooking} />
+        <MoreFields>
+          <div className="grid gap-3 sm:grid-cols-2">
+            <TextField
+              label={t("fields.equipment")}
+              hint={t("fields.equipmentHint")}
+              value={fields.equipment}
+              maxLength={600}
+              onChange={set("equipment")}
+              className="sm:col-span-2"
+            />
+            <TextField
+              label={t("fields.opens")}
+              value={fields.opens}
+              maxLength={8}
+              inputMode="numeric"
+              onChange={set("opens")}
+              error={mistakes.has("opens") ? t("fields.clockWrong") : undefined}
+            />
+            <TextField
+              label={t("fields.closes")}
+              value={fields.closes}
+              maxLength={8}
+              inputMode="numeric"
+              onChange={set("closes")}
+              error={
+                mistakes.has("closes")
+                  ? t("fields.clockWrong")
+                  : mistakes.has("hours")
+                    ? t("fields.hoursWrong")
+                    : undefined
+              }
+            />
+            <TextField
+              label={t("fields.setUp")}
+              value={fields.setUp}
+              maxLength={4}
+              inputMode="numeric"
+              onChange={set("setUp")}
+              error={mistakes.has("setUp") ? t("fields.minutesWrong") : undefined}
+            />
+            <TextField
+              label={t("fields.clearAway")}
+              value={fields.clearAway}
+              maxLength={4}
+              inputMode="numeric"
+              onChange={set("clearAway")}
+              error={mistakes.has("clearAway") ? t("fields.minutesWrong") : undefined}
+            />
+            <BookingFields facts={booking} keepers={keepers} onChange={setBooking} />
+          </div>
+        </MoreFields>
       </div>
     </Dialog>
   )

@@ -7,7 +7,14 @@ import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 export type BoardDay = { iso: string; label: string; from: number; to: number }
 
 /** A proposed place for a meeting, before it is saved. Minutes since the epoch. */
-export type Placement = { meetingId: string; roomId: string | null; from: number; to: number }
+export type Placement = {
+  meetingId: string
+  roomId: string | null
+  from: number
+  to: number
+  /** The place was proposed for this group only, without the rest of its slot. */
+  alone?: boolean
+}
 
 /** Key of the row for scheduled meetings without a room. */
 export const NO_ROOM = "none"

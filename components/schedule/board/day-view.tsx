@@ -12,14 +12,6 @@ export function DayView({ scene }: { scene: Scene }) {
   const { plan, today } = scene
   return (
     <>
-      {scene.editable && !scene.narrow ? (
-        <details className="mb-2 text-[13px] text-ink-2">
-          <summary>{t("board.how")}</summary>
-          <p id="board-help" className="m-0 max-w-5xl">
-            {t("board.help")}
-          </p>
-        </details>
-      ) : null}
       {ofDay(plan.meetings, today.from, today.to).length === 0 ? (
         <p className="mt-0 text-[14px] text-ink-2">{t("board.empty")}</p>
       ) : null}

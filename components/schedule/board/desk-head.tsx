@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { Button, LinkButton } from "@/components/ui/button"
+import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { isScheduled } from "./board-geometry"
@@ -30,16 +31,22 @@ export function DeskHead({ eventId, plan, findings, editable, open, mayExport }:
       }
       actions={
         <>
-          {mayExport ? <LinkButton href={`/events/${eventId}/schedule/export`}>{t("export")}</LinkButton> : null}
+          {mayExport || editable ? (
+            <More>
+              {mayExport ? <LinkButton href={`/events/${eventId}/schedule/export`}>{t("export")}</LinkButton> : null}
+              {editable ? (
+                <>
+                  <LinkButton href={`/events/${eventId}/schedule/import`}>{t("import")}</LinkButton>
+                  <LinkButton href={`/events/${eventId}/schedule/arrange`}>{t("arrange")}</LinkButton>
+                  <Button onClick={() => open({ what: "find", meetingId: null })}>{t("find")}</Button>
+                </>
+              ) : null}
+            </More>
+          ) : null}
           {editable ? (
-            <>
-              <LinkButton href={`/events/${eventId}/schedule/import`}>{t("import")}</LinkButton>
-              <LinkButton href={`/events/${eventId}/schedule/arrange`}>{t("arrange")}</LinkButton>
-              <Button onClick={() => open({ what: "find", meetingId: null })}>{t("find")}</Button>
-              <Button tone="primary" onClick={() => open({ what: "form", meetingId: null })}>
-                {t("new")}
-              </Button>
-            </>
+            <Button tone="primary" onClick={() => open({ what: "form", meetingId: null })}>
+              {t("new")}
+            </Button>
           ) : null}
         </>
       }

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
+import { FirstFindings } from "@/components/core/findings/first-findings"
 import { UnwaiveButton, WaiveButton, type WaiverActions } from "@/components/core/findings/waive-button"
 import { WaivedBy } from "@/components/core/findings/waived-by"
 import { SeverityBadge } from "@/components/core/severity/severity-badge"
@@ -10,8 +11,11 @@ import { Badge } from "@/components/ui/badge"
 import { Button, LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
-import { blocksPublishing } from "@/lib/kernel/severity"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
 import { type Alternative, alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import { causeOf } from "@/lib/schedule/conflicts/rules/cause"
+import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Placement } from "./board-geometry"
 import type { Approval, WaivedFinding } from "./types"
@@ -22,12 +26,19 @@ function placementOf(alternative: Alternative, words: ConflictWords): Placement 
   const meeting = words.prepared.meetings.get(alternative.meetingId)
   if (!meeting || meeting.from === null || meeting.to === null) return null
   if (alternative.kind === "time")
-    return { meetingId: meeting.id, roomId: meeting.roomId, from: alternative.from, to: alternative.to }
+    return {
+      meetingId: meeting.id,
+      roomId: meeting.roomId,
+      from: alternative.from,
+      to: alternative.to,
+      alone: !alternative.slot,
+    }
   return {
     meetingId: meeting.id,
     roomId: alternative.roomId,
     from: meeting.from + alternative.wait,
     to: meeting.to + alternative.wait,
+    alone: true,
   }
 }
 
@@ -41,6 +52,7 @@ function FindingLine({
   onMove,
   onOpen,
   askRoom,
+  alike,
 }: {
   finding: Finding
   words: ConflictWords
@@ -49,6 +61,8 @@ function FindingLine({
   onMove: (placement: Placement) => void
   onOpen: (meetingId: string) => void
   askRoom: () => void
+  /** The lines of the other conflicts with the same cause. */
+  alike: readonly ReactNode[]
 }) {
   const t = useTranslations("schedule")
   const [open, setOpen] = useState(false)
@@ -108,14 +122,17 @@ function FindingLine({
           )}
         </div>
       ) : null}
+      {alike.length > 0 ? (
+        <details className="mt-1">
+          <summary className="py-1 text-blue text-sm">{t("findings.alike", { count: alike.length })}</summary>
+          <ul className="m-0 list-none p-0">{alike}</ul>
+        </details>
+      ) : null}
     </li>
   )
 }
 
-/** An unfinished plan has hundreds of findings, so only this many are shown at first. */
-const SHOWN_FIRST = 40
-
-/** All conflicts with their alternatives. Waived ones are listed separately. */
+/** The conflicts by cause, the gravest first, with their alternatives. Waived ones are listed separately. */
 export function FindingsPanel({
   eventId,
   words,
@@ -140,13 +157,34 @@ export function FindingsPanel({
 }) {
   const t = useTranslations("schedule")
   const assembly = useAssembly()
-  const [all, setAll] = useState(false)
-  const shown = all ? findings : findings.slice(0, SHOWN_FIRST)
+  const causes = groupedBy([...findings].sort(byGravity), (finding) => causeOf(finding) ?? finding.key)
+  const folded = new Map(
+    foldSlotConflicts(
+      waived.map(({ finding }) => finding),
+      words.prepared,
+    ).map((finding) => [finding.key, finding]),
+  )
+  const waivedLines = waived
+    .filter(({ finding }) => folded.has(finding.key))
+    .map(({ finding, waiver }) => ({ finding: folded.get(finding.key) ?? finding, waiver }))
   const input = useAction(askRoom, { done: t("approval.asked") })
   const waiverOf = (finding: Finding, actions: WaiverActions) => {
     const text = words.finding(finding)
     return { eventId, findingKey: finding.key, text, actions }
   }
+  const lineOf = (finding: Finding, alike: readonly Finding[] = []): ReactNode => (
+    <FindingLine
+      key={finding.key}
+      finding={finding}
+      words={words}
+      editable={editable}
+      waive={waiving ? <WaiveButton {...waiverOf(finding, waiving)} /> : null}
+      onMove={onMove}
+      onOpen={onOpen}
+      askRoom={() => void input.run({ eventId, meetingId: finding.a })}
+      alike={alike.map((other) => lineOf(other))}
+    />
+  )
   return (
     <div id="conflicts" className="mt-4">
       <Panel
@@ -161,27 +199,9 @@ export function FindingsPanel({
         }
       >
         {findings.length === 0 && waived.length === 0 ? <EmptyState title={t("findings.none", { assembly })} /> : null}
+        <FirstFindings items={Array.from(causes.values(), ([first, ...alike]) => first && lineOf(first, alike))} />
         <ul className="m-0 list-none p-0">
-          {shown.map((finding) => (
-            <FindingLine
-              key={finding.key}
-              finding={finding}
-              words={words}
-              editable={editable}
-              waive={waiving ? <WaiveButton {...waiverOf(finding, waiving)} /> : null}
-              onMove={onMove}
-              onOpen={onOpen}
-              askRoom={() => void input.run({ eventId, meetingId: finding.a })}
-            />
-          ))}
-          {shown.length < findings.length ? (
-            <li className="border-line-2 border-b px-4 py-2 last:border-b-0">
-              <Button size="sm" tone="quiet" onClick={() => setAll(true)}>
-                {t("findings.rest", { count: findings.length - shown.length })}
-              </Button>
-            </li>
-          ) : null}
-          {waived.map(({ finding, waiver }) => (
+          {waivedLines.map(({ finding, waiver }) => (
             <li
               key={finding.key}
               className="flex flex-wrap items-start gap-3 border-line-2 border-b bg-paper px-4 py-2 text-[14px] text-ink-2 last:border-b-0"

@@ -19,6 +19,7 @@ import type { Scene } from "./scene"
 import { TouchesList } from "./touches-list"
 import type { PreviewMove } from "./types"
 import type { DeskActs } from "./use-desk-acts"
+import { useSlotMove } from "./use-slot-move"
 
 /** 移动到…: sets another time or room, or confirms a drag. Shows the effects before saving. */
 export function MoveDialog({
@@ -61,9 +62,9 @@ export function MoveDialog({
     () => wanted && { meeting, grip: "move" as const, by: "keys" as const, spot: wanted },
     [wanted, meeting],
   )
-  const findings = inHand ? scene.judgement.findings(inHand) : []
+  const { slot, slotField, findings } = useSlotMove(scene, inHand, placement.alone)
   const bad = findings.some(blocksPublishing)
-  const input = wanted ? { eventId: meeting.eventId, revision: seen, family, ...wanted } : null
+  const input = wanted ? { eventId: meeting.eventId, revision: seen, family, slot, ...wanted } : null
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
   const now =
     meeting.from === null ? t("meeting.unscheduled") : `${scene.roomName(meeting.roomId)} ${scene.stampOf(meeting)}`
@@ -71,7 +72,7 @@ export function MoveDialog({
     if (!wanted) return
     setBusy(true)
     const { roomId: room, from: start, to: end } = wanted
-    if (await save(meeting, { roomId: room, from: start, to: end }, family, seen)) onClose()
+    if (await save(meeting, { roomId: room, from: start, to: end }, family, seen, slot)) onClose()
     else setBusy(false)
   }
 
@@ -103,6 +104,7 @@ export function MoveDialog({
         <ZonedTimeField day={day} zone={zone} endField="to" label={t("form.from")} value={from} onChange={setFrom} />
         <ZonedTimeField day={endDay} zone={zone} name="to" label={t("form.to")} value={to} onChange={setTo} />
         <RoomChoice scene={scene} held={inHand} value={roomId} onChange={setRoomId} />
+        {slotField}
         {hasChildren ? (
           <CheckField
             className="col-span-2 sm:col-span-4"

@@ -9,11 +9,12 @@ import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { VenueDto } from "@/lib/core/venues/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import type { BoundByMeeting } from "@/lib/schedule/conflicts/rules/move-impact"
+import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import type { BoardDay, Placement } from "./board-geometry"
 import { DeskDialogs } from "./desk-dialogs"
 import { DeskHead } from "./desk-head"
-import { DeskToolbar } from "./desk-toolbar"
+import { DeskFooter, DeskToolbar } from "./desk-toolbar"
 import { DeskView } from "./desk-view"
 import { FindingsPanel } from "./findings-panel"
 import { makeHand } from "./hand/hand"
@@ -117,9 +118,12 @@ export function ScheduleDesk({
   const judgement = useMemo(() => judgementOf(prepared, state.bound), [prepared, state.bound])
   // Until the server answers, the same engine computes the findings after own steps here.
   const findings = useMemo(() => {
-    if (plan === loaded) return foundBefore
+    if (plan === loaded) return foldSlotConflicts(foundBefore, prepared)
     const passed = new Set(waived.map((waiver) => waiver.finding.key))
-    return findConflicts(plan, prepared).filter((finding) => !passed.has(finding.key))
+    return foldSlotConflicts(
+      findConflicts(plan, prepared).filter((finding) => !passed.has(finding.key)),
+      prepared,
+    )
   }, [plan, loaded, foundBefore, waived, prepared])
 
   const today = useMemo(
@@ -168,6 +172,7 @@ export function ScheduleDesk({
         <DeskToolbar scene={scene} view={view} steps={steps} live={live} />
         <DeskView view={view} scene={scene} />
         <Tray scene={scene} />
+        <DeskFooter scene={scene} view={view} steps={steps} />
       </div>
       <HandWords scene={scene} news={announcement} />
       <HandCard scene={scene} />

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useEffect, useRef } from "react"
 import { useToast } from "@/components/ui/toasts"
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { type MeetingPlace, stepTo } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -27,16 +28,24 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
   const { plan, days, today, editable, hand, open, judgement } = scene
   const find = (id: string) => plan.meetings.find((meeting) => meeting.id === id)
 
-  const step = (meeting: MeetingPlan, spot: MeetingPlace, family: boolean) =>
-    stepTo(plan.meetings, movedMeetings(plan.meetings, { meetingId: meeting.id, ...spot, family }))
+  const step = (meeting: MeetingPlan, spot: MeetingPlace, family: boolean, slot: boolean) =>
+    stepTo(plan.meetings, movedMeetings(plan.meetings, { meetingId: meeting.id, ...spot, family, slot }))
 
   /** Saves a move. The toast offers to undo it. */
-  const save = async (meeting: MeetingPlan, spot: MeetingPlace, family: boolean, seen: number): Promise<boolean> => {
-    const saved = await steps.make(step(meeting, spot, family), { [meeting.id]: seen })
+  const save = async (
+    meeting: MeetingPlan,
+    spot: MeetingPlace,
+    family: boolean,
+    seen: number,
+    slot = false,
+  ): Promise<boolean> => {
+    const revisions = Object.fromEntries(plan.meetings.map(({ id, revision }) => [id, revision]))
+    const saved = await steps.make(step(meeting, spot, family, slot), { ...revisions, [meeting.id]: seen })
     if (saved === null) return false
     const made = saved.made?.step
     const undo = made && { label: history("undo"), onSelect: () => latest.current.steps.history.takeBack(made) }
-    tell(t(spot.from === null ? "shelved" : "moved", { title: meeting.title }), "done", undo)
+    const { title } = (slot && draftSlots(plan.meetings).get(meeting.id)) || meeting
+    tell(t(spot.from === null ? "shelved" : "moved", { title }), "done", undo)
     return true
   }
   const putDown = (inHand: Hand): void => {
@@ -44,8 +53,13 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     const above = plan.meetings.some(
       (other) => other.parentId === meeting.id && other.from !== null && !other.cancelled,
     )
+    const movesSlot =
+      draftSlots(plan.meetings).has(meeting.id) && (spot.from !== meeting.from || spot.to !== meeting.to)
     const quiet =
-      !above && affectsNobody(judgement.touches(inHand)) && !judgement.findings(inHand).some(blocksPublishing)
+      !above &&
+      !movesSlot &&
+      affectsNobody(judgement.touches(inHand)) &&
+      !judgement.findings(inHand).some(blocksPublishing)
     const { from, to, roomId } = spot
     if (quiet) void save(meeting, spot, false, meeting.revision)
     else if (from === null || to === null) open({ what: "shelve", meetingId: meeting.id })

@@ -72,7 +72,6 @@ export function BookingForm({
         />
       </WhatPanel>
       {changed && !whole ? null : <RepeatPanel draft={draft} venues={venues} zone={zone} />}
-      <WhoPanel draft={draft} />
       <div className="flex flex-wrap items-center gap-3">
         <Button type="submit" tone="primary" busy={draft.saving} disabled={!draft.ready}>
           {t(changed ? "form.save" : keeper === undefined ? "form.book" : "form.request")}
@@ -110,7 +109,7 @@ function WhatPanel({
           onChange={(event) => change({ title: event.target.value })}
         />
         <TimeFields value={form} onChange={change} />
-        <PlaceFields form={form} venues={venues} onChange={change} />
+        <PlaceFields form={form} venues={venues} onChange={change} more={<WhoPanel draft={draft} />} />
         <div>{children}</div>
         {repeat === null ? (
           <SlotVerdict

@@ -25,6 +25,7 @@ export function RoomsTabs({ tabs, waiting }: { tabs: readonly RoomsTab["key"][];
     waiting > 0 ? <span className="ml-1.5 rounded-full bg-seal px-2 text-[13px] text-white">{waiting}</span> : null
   return (
     <Tabs
+      max={4}
       label={t("tabs.label")}
       tabs={tabs.map((key) => ({
         href: HREFS[key],

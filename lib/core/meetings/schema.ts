@@ -155,6 +155,8 @@ export const moveMeetingInput = z.object({
   to: minute.nullable(),
   roomId: idInput.nullable(),
   family: z.boolean().default(false),
+  /** The other groups of its slot get the same time. */
+  slot: z.boolean().optional(),
 })
 export type MoveMeeting = z.output<typeof moveMeetingInput>
 
@@ -162,7 +164,7 @@ export type MoveMeeting = z.output<typeof moveMeetingInput>
 export const moveMeetingsInput = z.object({
   eventId: idInput,
   moves: z
-    .array(moveMeetingInput.omit({ eventId: true, family: true }))
+    .array(moveMeetingInput.omit({ eventId: true, family: true, slot: true }))
     .min(1)
     .max(500)
     .refine((moves) => new Set(moves.map((move) => move.meetingId)).size === moves.length),

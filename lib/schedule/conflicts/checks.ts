@@ -1,8 +1,11 @@
 import { detailChecks, type EventPart, hitForAll } from "@/lib/core/findings/rules/details"
 import { defineChecks } from "@/lib/core/findings/rules/find"
+import type { Found } from "@/lib/core/findings/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
+import { causeOf } from "./rules/cause"
 import { findConflicts } from "./rules/conflicts"
 import { curesOf } from "./rules/cures"
 import { unplannedMeals } from "./rules/meals/unplanned"
@@ -10,6 +13,7 @@ import { meetingsIn } from "./rules/meetings-in"
 import { outOfCourse } from "./rules/order/course"
 import { type Prepared, prepare } from "./rules/prepare"
 import { CONFLICT_CHECKS, ruleOf } from "./rules/severity"
+import { foldSlotConflicts, slotConflictKey } from "./rules/slot-conflicts"
 import { findingSentence } from "./rules/words"
 import type { ConflictPlan, Finding } from "./schema"
 
@@ -24,15 +28,6 @@ export function conflictsOf(plan: ConflictPlan): Conflicts {
   const found = { prepared, findings: findConflicts(plan, prepared) }
   known.set(plan, found)
   return found
-}
-
-/** What the conflicts that one step solves have in common: a missing list, a room, a day, a meal. A clash stands alone. */
-function causeOf(finding: Finding): string | undefined {
-  const code = ruleOf(finding)
-  if (finding.kind === "day_off") return `${code}:${finding.roomId ?? finding.day}`
-  if (finding.kind === "break_too_short") return `${code}:${finding.meal}`
-  if (CONFLICT_CHECKS[code].part !== "fit") return undefined
-  return "roomId" in finding ? `${code}:${finding.roomId}` : code
 }
 
 /**
@@ -60,6 +55,40 @@ export const conflictChecks = defineChecks({
     }))
   },
 })
+
+/**
+ * Folds the conflicts of each slot among the findings of all nouns. `parts` are the single findings, to which waivers refer. Waived
+ * and open ones are folded separately.
+ */
+export function foldSlotFindings<F extends Found & { readonly waived?: object | null }>(
+  all: readonly F[],
+  plan: ConflictPlan,
+): (F & { readonly parts?: readonly F[] })[] {
+  const { prepared, findings } = conflictsOf(plan)
+  const conflicts = new Map(findings.map((conflict) => [conflict.key, conflict]))
+  const groups = groupedBy(all, (finding) => {
+    const conflict = conflicts.get(finding.key)
+    return conflict ? `${Boolean(finding.waived)} ${slotConflictKey(conflict, prepared)}` : finding
+  })
+  return Array.from(groups.values(), (parts): F & { readonly parts?: readonly F[] } => {
+    const first = parts[0] as F
+    const [whole] =
+      parts.length > 1
+        ? foldSlotConflicts(
+            parts.flatMap(({ key }) => conflicts.get(key) ?? []),
+            prepared,
+          )
+        : []
+    if (!whole) return first
+    return {
+      ...first,
+      parts,
+      meetingIds: [...new Set(parts.flatMap(({ meetingIds }) => meetingIds))],
+      sentence: findingSentence(whole, prepared),
+      cures: () => curesOf(whole, prepared),
+    }
+  })
+}
 
 export const courseChecks = detailChecks<PlanPart & EventPart>("occupancy", ["plan", "event"], {
   out_of_course: {

@@ -149,4 +149,6 @@ export type Finding = FindingData & {
   minutes: number
   people: readonly string[]
   pairs: readonly FindingPair[]
+  /** Only after folding (rules/slot-conflicts.ts): those of `a` and `b` that stand for their whole slot. */
+  wholeSlots?: readonly string[]
 }

@@ -25,8 +25,8 @@ async function beforeScripts(page: Page, path: string, act: () => Promise<void>)
 test("a button pressed before the page's scripts have arrived acts once they have", async () => {
   const page = await signedIn("zuzhi")
   const path = `/events/${await sample.eventId()}/schedule?day=2027-01-14`
-  await beforeScripts(page, path, () => page.getByRole("button", { name: "人员", exact: true }).press("Enter"))
-  await page.getByText("须参加 43 人").waitFor()
+  await beforeScripts(page, path, () => page.getByRole("button", { name: "新建会议", exact: true }).press("Enter"))
+  await page.getByRole("dialog", { name: "新建会议" }).waitFor()
 })
 
 test("text typed before the page's scripts have arrived stays when the form changes", async () => {

@@ -17,7 +17,7 @@ const shows = (page: Page, text: string) =>
 
 async function clickOn(page: Page, text: string): Promise<void> {
   const place = await page.waitForFunction((wanted) => {
-    const found = [...document.querySelectorAll("main label, main button, main a")].find(
+    const found = [...document.querySelectorAll("main label, main button, main a, main summary")].find(
       (one) => one.textContent?.trim() === wanted,
     )
     found?.scrollIntoView({ block: "nearest" })
@@ -75,8 +75,10 @@ test("the schedule comes alive: the views change", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule`, SIZE)
   await fitsWidth(page)
+  await clickOn(page, "视图 · 按天 ▾")
   await clickOn(page, "列表")
-  await page.waitForFunction(() => document.querySelectorAll("main table tr, main ol > li, main ul > li").length > 20)
+  await page.waitForFunction(() => document.querySelectorAll("main table tr, main ol > li, main ul > li").length > 12)
+  await clickOn(page, "视图 · 列表 ▾")
   await clickOn(page, "全程")
   await shows(page, "大礼堂")
   await fitsWidth(page)

@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core"
 import { expect } from "vitest"
 import { axe } from "@/tests/support/axe"
 import { sample } from "./database"
+import { openMoreFields } from "./more"
 import { signedIn } from "./sign-in"
 
 /** The schedule of the sample session, on a day's board that answers the hand. */
@@ -75,6 +76,7 @@ export async function newMeeting(page: Page, title: string, day: string, room: s
   await form.getByLabel("开始", { exact: true }).fill("19:30")
   await form.getByLabel("结束", { exact: true }).fill("20:30")
   await form.getByLabel("会场", { exact: true }).selectOption({ label: room })
+  await openMoreFields(form)
   await form.getByText("编排要求").click()
   await form.getByLabel("固定，自动安排时不调整").check()
   await axe(page)

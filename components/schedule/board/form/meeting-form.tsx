@@ -5,13 +5,14 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { MoreFields } from "@/components/ui/more-fields"
 import { offeredKinds } from "@/lib/core/meetings/rules/offered-kinds"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Placement } from "../board-geometry"
 import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { ArrangingFields } from "./arranging-fields"
-import { PlaceFields } from "./place-fields"
+import { MorePlaceFields, PlaceFields } from "./place-fields"
 import { SinglePeople } from "./single-people"
 import { type MeetingDraft, useMeetingForm } from "./use-meeting-form"
 
@@ -51,7 +52,7 @@ export function MeetingForm({
     >
       <div className="grid gap-3 sm:grid-cols-6">
         <TextField
-          className="sm:col-span-4"
+          className="sm:col-span-6"
           label={t("form.title")}
           value={fields.title}
           required
@@ -59,40 +60,46 @@ export function MeetingForm({
           onChange={put("title")}
           error={bad("title")}
         />
-        <SelectField className="sm:col-span-2" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
-          {[...new Set([...offeredKinds(assembly), fields.kind])].map((kind) => (
-            <option key={kind} value={kind}>
-              {scene.kindLabels[kind] ?? kind}
-            </option>
-          ))}
-        </SelectField>
+
         <PlaceFields scene={scene} meeting={meeting} form={form} />
         <TextField
-          className="sm:col-span-4"
+          className="sm:col-span-6"
           label={t("form.scope")}
           hint={t(scene.hasOpenSessions ? "form.openHint" : "form.scopeHint")}
           value={fields.scopeText}
           maxLength={500}
           onChange={put("scopeText")}
         />
-        <TextField
-          className="sm:col-span-2"
-          label={t("form.chair", { assembly })}
-          hint={t("form.chairHint", { assembly })}
-          value={fields.chairText}
-          maxLength={200}
-          onChange={put("chairText")}
-        />
-        <SinglePeople
-          eventId={scene.eventId}
-          people={scene.plan.participants}
-          picked={form.people}
-          onChange={form.setPeople}
-          brought={form.brought}
-          onBrought={form.setBrought}
-        />
-        <NoteFields meetings={scene.plan.meetings} meeting={meeting} form={form} />
-        <ArrangingFields scene={scene} meeting={meeting} value={form.arranging} onChange={form.setArranging} />
+        <MoreFields>
+          <div className="grid gap-3 sm:grid-cols-6">
+            <SelectField className="sm:col-span-3" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
+              {[...new Set([...offeredKinds(assembly), fields.kind])].map((kind) => (
+                <option key={kind} value={kind}>
+                  {scene.kindLabels[kind] ?? kind}
+                </option>
+              ))}
+            </SelectField>
+            <TextField
+              className="sm:col-span-3"
+              label={t("form.chair", { assembly })}
+              hint={t("form.chairHint", { assembly })}
+              value={fields.chairText}
+              maxLength={200}
+              onChange={put("chairText")}
+            />
+            <MorePlaceFields scene={scene} form={form} />
+            <SinglePeople
+              eventId={scene.eventId}
+              people={scene.plan.participants}
+              picked={form.people}
+              onChange={form.setPeople}
+              brought={form.brought}
+              onBrought={form.setBrought}
+            />
+            <NoteFields meetings={scene.plan.meetings} meeting={meeting} form={form} />
+            <ArrangingFields scene={scene} meeting={meeting} value={form.arranging} onChange={form.setArranging} />
+          </div>
+        </MoreFields>
       </div>
     </Dialog>
   )

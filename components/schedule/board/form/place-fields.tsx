@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import type { ReactNode } from "react"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
 import { SelectField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
@@ -23,7 +24,6 @@ export function PlaceFields({
   const { fields, put, bad, arranging, people, without } = form
   const putWhen = (key: "day" | "from" | "to" | "endDay") => (value: string) => put(key)({ target: { value } })
   const { venues } = scene
-  const layouts = venues.flatMap((venue) => venue.rooms).find((room) => room.id === fields.roomId)?.layouts ?? []
   return (
     <>
       <DayField
@@ -53,16 +53,8 @@ export function PlaceFields({
         onChange={putWhen("to")}
         error={bad("to")}
       />
-      <DayField
-        className="sm:col-span-2"
-        name="endDay"
-        label={t("form.endDay")}
-        hint={t("form.endDayHint")}
-        value={fields.endDay}
-        onChange={putWhen("endDay")}
-        error={bad("endDay")}
-      />
-      <SelectField className="sm:col-span-3" label={t("form.room")} value={fields.roomId} onChange={put("roomId")}>
+
+      <SelectField className="sm:col-span-2" label={t("form.room")} value={fields.roomId} onChange={put("roomId")}>
         <option value="">{t("noRoom")}</option>
         {venues.map((venue) => (
           <optgroup key={venue.id} label={venue.name}>
@@ -74,14 +66,7 @@ export function PlaceFields({
           </optgroup>
         ))}
       </SelectField>
-      <SelectField className="sm:col-span-3" label={t("form.layout")} value={fields.layout} onChange={put("layout")}>
-        <option value="">{t("form.usualLayout")}</option>
-        {layouts.map((layout) => (
-          <option key={layout.layout} value={layout.layout}>
-            {t("form.roomOption", { name: layout.layout, seats: layout.capacity })}
-          </option>
-        ))}
-      </SelectField>
+
       <div className="sm:col-span-6">
         <FindInForm
           draft={{ ...fields, equipment: arranging.equipment, allowedDays: arranging.allowedDays, people, without }}
@@ -91,6 +76,34 @@ export function PlaceFields({
           onFound={form.set}
         />
       </div>
+    </>
+  )
+}
+
+/** The last day and the layout, which few meetings need. */
+export function MorePlaceFields({ scene: { venues }, form }: { scene: Scene; form: MeetingDraft }): ReactNode {
+  const t = useTranslations("schedule")
+  const { fields, put, bad } = form
+  const layouts = venues.flatMap((venue) => venue.rooms).find((room) => room.id === fields.roomId)?.layouts ?? []
+  return (
+    <>
+      <DayField
+        className="sm:col-span-3"
+        name="endDay"
+        label={t("form.endDay")}
+        hint={t("form.endDayHint")}
+        value={fields.endDay}
+        onChange={(value) => put("endDay")({ target: { value } })}
+        error={bad("endDay")}
+      />
+      <SelectField className="sm:col-span-3" label={t("form.layout")} value={fields.layout} onChange={put("layout")}>
+        <option value="">{t("form.usualLayout")}</option>
+        {layouts.map((layout) => (
+          <option key={layout.layout} value={layout.layout}>
+            {t("form.roomOption", { name: layout.layout, seats: layout.capacity })}
+          </option>
+        ))}
+      </SelectField>
     </>
   )
 }

@@ -10,6 +10,7 @@ import { type BoundByMeeting, type MoveImpact, moveImpact } from "@/lib/schedule
 import { type EditJudge, editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
 import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Hand } from "./hand"
 
@@ -52,7 +53,10 @@ export function judgementOf(prepared: Prepared, bound: BoundByMeeting): Judgemen
     findings(hand) {
       const { spot, meeting } = hand
       if (judged?.spot !== spot)
-        judged = { spot, found: mergeFindings(judgeOf()({ meetingId: meeting.id, ...spot }), prepared) }
+        judged = {
+          spot,
+          found: foldSlotConflicts(mergeFindings(judgeOf()({ meetingId: meeting.id, ...spot }), prepared), prepared),
+        }
       return judged.found
     },
     fit(hand, roomId) {

@@ -1,6 +1,8 @@
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { oncePer, Recent } from "@/lib/kernel/recent"
+import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Finding } from "../schema"
 import { isCrowd } from "./crowds"
 import { type Finder, finderFor } from "./finder/finder"
@@ -11,6 +13,7 @@ import { roomFits } from "./finder/room-fits"
 import { type RoomNature, takenAt } from "./finder/room-nature"
 import { closedAt } from "./finder/room-open"
 import { isPossible, timeReasons } from "./finder/time-reasons"
+import { editJudge } from "./one-edit/judge"
 import type { Prepared } from "./prepare"
 import { CONFLICT_CHECKS } from "./severity"
 import { wallMinutes } from "./wall-clock"
@@ -36,6 +39,8 @@ type TimeAlternative = {
   from: number
   to: number
   shift: number
+  /** All groups of the meeting's slot move. */
+  slot?: true
 }
 export type Alternative = RoomAlternative | TimeAlternative
 
@@ -45,6 +50,12 @@ const REACH = 3 * DAY
 
 const lastEndOf = oncePer(({ to }: Prepared) => to.reduce((last, end) => Math.max(last, end), Number.NEGATIVE_INFINITY))
 
+/** The other groups that move with this meeting of a finding. */
+function otherGroups(id: string, { wholeSlots }: Finding, { plan }: Prepared): MeetingPlan[] {
+  const slot = wholeSlots?.includes(id) ? draftSlots(plan.meetings).get(id) : undefined
+  return (slot?.members ?? []).map(({ meeting }) => meeting).filter((meeting) => meeting.id !== id)
+}
+
 /** The meetings of a finding that could move, easiest first: fewer people, not a heading, part of this event. */
 function movable(finding: Finding, prepared: Prepared): string[] {
   if (finding.kind === "people_unknown" || isCrowd(finding)) return []
@@ -53,7 +64,9 @@ function movable(finding: Finding, prepared: Prepared): string[] {
   const firstOnly = finding.kind === "travel_too_short" || finding.kind === "order_broken"
   if (firstOnly || finding.kind.startsWith("child_")) return real.slice(0, 1)
   const sizeOf = (id: string): number =>
-    prepared.peopleOf(id).length + estimateOpenAudience(prepared.meetings.get(id), prepared)
+    otherGroups(id, finding, prepared).reduce((sum, other) => sum + prepared.peopleOf(other.id).length, 0) +
+    prepared.peopleOf(id).length +
+    estimateOpenAudience(prepared.meetings.get(id), prepared)
   return real.sort((x, y) => sizeOf(x) - sizeOf(y))
 }
 
@@ -101,9 +114,9 @@ function timeIsFree(finder: Finder, nature: RoomNature | undefined, from: number
 /**
  * Other times for the meeting in its own room, in steps of five minutes within the hours of the day: the nearest time
  * of each free period on the same day, or on the adjacent days when there is none. Nearest first. Never takes away a
- * meal.
+ * meal. The time must also suit the `others` of its slot.
  */
-function timeAlternatives(finder: Finder, limit = 3): TimeAlternative[] {
+function timeAlternatives(finder: Finder, others: readonly Finder[], limit: number): TimeAlternative[] {
   const { meetingId, now } = finder.ask
   if (meetingId === null || now === null) return []
   const { prepared } = finder
@@ -112,10 +125,17 @@ function timeAlternatives(finder: Finder, limit = 3): TimeAlternative[] {
   // The days of the plan, limited to one day before and after the meeting.
   const first = Math.max(prepared.slots[0]?.from ?? start, start - 1440)
   const last = Math.min(Math.max(lastEndOf(prepared), now.to), now.to + 1440)
-  const nature = finder.rooms.find(({ room }) => room.id === now.roomId)
+  const movers = [finder, ...others].map((mover) => ({
+    mover,
+    nature: mover.rooms.find(({ room }) => room.id === mover.ask.now?.roomId),
+  }))
   const free = (shift: number): boolean => {
     const from = start + shift
-    return from >= first && from + length <= last && timeIsFree(finder, nature, from, from + length)
+    return (
+      from >= first &&
+      from + length <= last &&
+      movers.every(({ mover, nature }) => timeIsFree(mover, nature, from, from + length))
+    )
   }
   const shifts: number[] = []
   for (const direction of [1, -1]) {
@@ -138,6 +158,7 @@ function timeAlternatives(finder: Finder, limit = 3): TimeAlternative[] {
       from: start + shift,
       to: start + shift + length,
       shift,
+      ...(others.length > 0 ? { slot: true as const } : {}),
     }))
 }
 
@@ -153,17 +174,47 @@ function finderOf(meeting: MeetingPlan, prepared: Prepared, otherRooms: boolean)
   return known.get(key) ?? known.set(key, finderFor(inputOfMeeting(meeting, prepared), prepared, { within, rooms }))
 }
 
-/** Yields the alternatives for a finding as they are found, starting with the meeting that is easier to move. */
+/** When both meetings need the same people, another room alone does not help. */
+const isSolvedBy = (finding: Finding, kind: Alternative["kind"]): boolean =>
+  CONFLICT_CHECKS[finding.kind].solvedBy.includes(kind) &&
+  !(kind === "room" && finding.kind === "room_taken" && finding.people.length > 0)
+
+/** Looks up the blocking conflicts that a meeting has at its present place. */
+const blockersIn = oncePer((prepared: Prepared) => {
+  const judge = editJudge(prepared)
+  return oncePer(({ id, roomId, from, to }: MeetingPlan) =>
+    judge({ meetingId: id, roomId, from, to }).filter(blocksPublishing),
+  )
+})
+
+/** Yields the alternatives for a finding lazily: those that clear the most conflicts first, then by ease of moving. */
 function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRooms = true): Generator<Alternative> {
-  const { solvedBy } = CONFLICT_CHECKS[finding.kind]
-  for (const id of movable(finding, prepared)) {
+  const kinds = (["room", "time"] as const).filter((kind) => isSolvedBy(finding, kind))
+  const ways = movable(finding, prepared).flatMap((id) => {
     const meeting = prepared.meetings.get(id)
-    if (!meeting) continue
+    if (!meeting) return []
+    const others = otherGroups(id, finding, prepared)
+    // Taking one group out of its slot earns no precedence.
+    const leavesSlot = others.length === 0 && draftSlots(prepared.plan.meetings).has(id)
+    const blockers = leavesSlot ? [] : [meeting, ...others].flatMap((mover) => blockersIn(prepared)(mover))
+    return kinds
+      .filter((kind) => kind === "time" || (otherRooms && others.length === 0))
+      .map((kind) => ({
+        meeting,
+        others,
+        kind,
+        clears: Math.max(1, blockers.filter((blocker) => isSolvedBy(blocker, kind)).length),
+      }))
+  })
+  for (const { meeting, others, kind } of ways.sort((x, y) => y.clears - x.clears)) {
     const finder = finderOf(meeting, prepared, otherRooms)
-    // When both meetings need the same people, another room alone does not help.
-    const sharing = finding.kind === "room_taken" && finding.people.length > 0
-    if (otherRooms && !sharing && solvedBy.includes("room")) yield* roomAlternatives(finder, limit)
-    if (solvedBy.includes("time")) yield* timeAlternatives(finder, limit)
+    if (kind === "room") yield* roomAlternatives(finder, limit)
+    else
+      yield* timeAlternatives(
+        finder,
+        others.map((other) => finderOf(other, prepared, false)),
+        limit,
+      )
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Cure } from "@/lib/core/findings/schema"
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import type { Finding } from "../schema"
 import { type Alternative, firstAlternative } from "./alternatives"
 import type { Prepared } from "./prepare"
@@ -15,7 +16,8 @@ function movePath(offer: Alternative, prepared: Prepared): string | null {
       ? { room: meeting.roomId ?? "", from: offer.from, to: offer.to }
       : { room: offer.roomId, from: meeting.from + offer.wait, to: meeting.to + offer.wait }
   const { room, from, to } = place
-  return `schedule?${new URLSearchParams({ move: meeting.id, room, from: String(from), to: String(to) })}`
+  const alone = from !== meeting.from && !("slot" in offer) && draftSlots(prepared.plan.meetings).has(meeting.id)
+  return `schedule?${new URLSearchParams({ move: meeting.id, room, from: String(from), to: String(to) })}${alone ? "&alone=1" : ""}`
 }
 
 /** The best cure of a conflict. Empty when neither another room nor another time helps. */

@@ -8,7 +8,7 @@ type Told = Against & { finding: Finding }
 const ofPeople = ({ kind }: Finding): boolean => kind === "person_twice" || kind === "travel_too_short"
 
 /** All people of the findings, in the roster's order. */
-function everybody(parts: readonly Finding[], { roster }: Prepared): string[] {
+export function everybody(parts: readonly Finding[], { roster }: Prepared): string[] {
   const named = new Set(parts.flatMap(({ people }) => people))
   return roster.people.flatMap(({ id }) => (named.has(id) ? [id] : []))
 }

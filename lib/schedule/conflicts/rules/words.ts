@@ -1,3 +1,4 @@
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
@@ -14,10 +15,13 @@ export const namesOf = (ids: readonly string[], prepared: Prepared): SentenceVal
   list: ids.slice(0, NAMED).map((id) => prepared.roster.people[prepared.roster.numberOf.get(id) ?? -1]?.name ?? ""),
 })
 
+const meetingTitle = (id: string, isWholeSlot: boolean | undefined, { plan, meetings }: Prepared): string | undefined =>
+  ((isWholeSlot && draftSlots(plan.meetings).get(id)) || meetings.get(id))?.title
+
 /** The title of a meeting, or a placeholder for a confidential outside hold. */
 function titleOf(id: string | null, finding: Finding, prepared: Prepared): SentenceValue {
   if (id === null) return ""
-  const title = prepared.meetings.get(id)?.title ?? finding.outsideTitle ?? ""
+  const title = meetingTitle(id, finding.wholeSlots?.includes(id), prepared) ?? finding.outsideTitle ?? ""
   const asOf = prepared.meetings.has(id) ? undefined : prepared.plan.outside.find((hold) => hold.causeId === id)?.asOf
   if (asOf !== undefined) return { source: title, asOf }
   const isWithheld = title === "" && finding.outsideTitle !== null
@@ -99,7 +103,7 @@ export function findingSentence(finding: Finding, prepared: Prepared): Sentence 
 
 /** The sentence of an alternative: what to change, with its advantages. */
 export function alternativeSentence(alternative: Alternative, prepared: Prepared): Sentence {
-  const meeting = prepared.meetings.get(alternative.meetingId)?.title ?? ""
+  const meeting = meetingTitle(alternative.meetingId, alternative.kind === "time" && alternative.slot, prepared) ?? ""
   if (alternative.kind === "time") {
     const when = { from: alternative.from, to: alternative.to }
     const shift = Math.abs(alternative.shift)

@@ -4,10 +4,13 @@ import { maySeeEvent } from "@/lib/core/events/policy"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { postedMeetings } from "@/lib/core/events/queries/sharing"
 import type { EventLine } from "@/lib/core/events/schema"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { draftSlots, findGroupSlots, type GroupSlot } from "@/lib/core/meetings/rules/group-slots"
 import { kindRules, MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
 import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId, isLinkHolder, isOfficer } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
@@ -193,32 +196,37 @@ async function publishedMeetings(events: readonly { id: string }[], { startsAt, 
   const found = rows.map(({ snapshot }): [Own[], [string, Heading][]] => {
     const plan = planFormat.open(snapshot)
     const planned = plan.meetings.filter((meeting) => !meeting.cancelled)
+    const slots = findGroupSlots(plan.meetings)
     const own = planned.flatMap((meeting): Own[] => {
       if (!meeting.startsAt || !meeting.endsAt || MEALS.some((kind) => kind === meeting.kind)) return []
       const from = new Date(meeting.startsAt)
       const to = new Date(meeting.endsAt)
       if (from >= startsAt.lt || to <= endsAt.gt) return []
-      const { id, parentId, title, roomId, scopeText: people, chairText: chair, note } = meeting
+      const { id, title, roomId, scopeText: people, chairText: chair, note } = meeting
+      const parentId = slots.get(id)?.id ?? null
       const times = { from: toMinutes(from), to: toMinutes(to) }
       const session = plan.event.shortTitle
       return [{ id, parentId, title, ...times, roomId, people, chair, note, session, contested: false, draft: false }]
     })
-    const headings = planned.filter((meeting) => meeting.startsAt === null)
-    return [own, headings.map(({ id, title, scopeText }) => [id, { title, people: scopeText }])]
+    return [own, slotHeadings(slots)]
   })
   return { own: found.flatMap(([own]) => own), headings: new Map(found.flatMap(([, headings]) => headings)) }
 }
 
+/** The list treats each slot as the heading of its meetings. */
+const slotHeadings = (slots: ReadonlyMap<string, GroupSlot<{ scopeText: string }>>): [string, Heading][] =>
+  Array.from(slots.values(), ({ id, title, heading }) => [id, { title, people: heading?.scopeText ?? "" }])
+
 async function draftedMeetings(eventIds: readonly string[], touching: Touching): Promise<Found> {
   const where = { eventId: { in: [...eventIds] }, cancelledAt: null }
-  const [rows, headings] = await Promise.all([
-    db().meeting.findMany({
-      where: { ...where, ...touching, kind: { notIn: MEALS } },
-      include: { event: { select: { shortTitle: true } } },
-      orderBy: [{ startsAt: "asc" }, { position: "asc" }, { id: "asc" }],
-    }),
-    db().meeting.findMany({ where: { ...where, startsAt: null }, select: { id: true, title: true, scopeText: true } }),
-  ])
+  const rows = await db().meeting.findMany({
+    where: { ...where, ...touching, kind: { notIn: MEALS } },
+    include: { event: { select: { shortTitle: true } } },
+    orderBy: [{ startsAt: "asc" }, { position: "asc" }, { id: "asc" }],
+  })
+  const eventsWithSeveral = [...groupedBy(rows, ({ eventId }) => eventId)].filter(([, own]) => own.length > 1)
+  const plans = await Promise.all(eventsWithSeveral.map(([eventId]) => meetingPlansOf(eventId)))
+  const slots = new Map(plans.flatMap((meetings) => [...draftSlots(meetings)]))
   const lost = await db().occupancy.findMany({
     where: { cause: "MEETING", causeId: { in: rows.map((row) => row.id) }, subjectKind: "ROOM", exclusive: false },
     select: { causeId: true },
@@ -229,7 +237,7 @@ async function draftedMeetings(eventIds: readonly string[], touching: Touching):
       ? [
           {
             id: row.id,
-            parentId: row.parentId,
+            parentId: slots.get(row.id)?.id ?? null,
             title: row.title,
             from: toMinutes(row.startsAt),
             to: toMinutes(row.endsAt),
@@ -244,5 +252,5 @@ async function draftedMeetings(eventIds: readonly string[], touching: Touching):
         ]
       : [],
   )
-  return { own, headings: new Map(headings.map(({ id, title, scopeText }) => [id, { title, people: scopeText }])) }
+  return { own, headings: new Map(slotHeadings(slots)) }
 }

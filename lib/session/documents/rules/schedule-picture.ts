@@ -34,9 +34,12 @@ export function schedulePicture(paper: Paper, day?: string): SchedulePicture | n
   const { plan, t } = paper
   const titleOf = (title: string): string =>
     paper.isRestricted || markInName(title) ? t("picture.untitled") : posted(title)
+  // The table of rooms may name a group, but no person.
+  const groupIn = ({ scopeText }: SnapshotMeeting): string =>
+    plan.groups.find(({ name }) => scopeText.startsWith(name))?.name ?? ""
   const meetings = plan.meetings
     .filter((meeting) => day === undefined || [null, day].includes(dayOfMeeting(paper, meeting)))
-    .map((meeting) => ({ ...meeting, title: titleOf(meeting.title) }))
+    .map((meeting) => ({ ...meeting, title: titleOf(meeting.title), scopeText: groupIn(meeting) }))
   const schedule = scheduleDocument({ ...paper, plan: { ...plan, meetings } })
   const event = titleOf(plan.event.title)
   const days = schedule.days

@@ -1,3 +1,4 @@
+import { findGroupSlots, foldSlots, type GroupSlot, sharedText } from "@/lib/core/meetings/rules/group-slots"
 import { numbered } from "@/lib/kernel/listed"
 import { officialFullDay } from "@/lib/kernel/official/dates"
 import { weekdaysInWords } from "@/lib/kernel/official/reworded"
@@ -7,7 +8,7 @@ import type { ScheduleDocument, ScheduleRow } from "../schema"
 import { PARTS_OF_DAY } from "../schema/weekly"
 import { ems, POINTS_PER_MM } from "./fit"
 import { assemblyOn, headOf, type Paper, placeWords, toldApart } from "./paper"
-import { type Parallel, parallelOf, roomTables } from "./schedule-rooms"
+import { roomTables } from "./schedule-rooms"
 
 type Tree = { children: Map<string | null, SnapshotMeeting[]>; byId: Map<string, SnapshotMeeting> }
 
@@ -24,34 +25,43 @@ function treeOf(meetings: readonly SnapshotMeeting[]): Tree {
 const NOON = 12 * 60
 const EVENING = 18 * 60
 
-/** The meetings as listed: with `fold`, parallel ones under one heading are one meeting with the heading's title. */
+type Slot = GroupSlot<SnapshotMeeting>
+
+/** The meetings as listed, and the slots by the id of their line. A heading with nothing but slots below it gives way to them. */
 function listed(
   meetings: readonly SnapshotMeeting[],
   fold: boolean,
-): { meetings: SnapshotMeeting[]; folded: Parallel[] } {
-  if (!fold) return { meetings: [...meetings], folded: [] }
-  const { children } = treeOf(meetings)
-  const folded = meetings
-    .filter((meeting) => meeting.startsAt === null && !meeting.cancelled)
-    .flatMap((heading) =>
-      parallelOf(
-        heading,
-        (children.get(heading.id) ?? []).filter((meeting) => !children.has(meeting.id)),
+): { meetings: SnapshotMeeting[]; slots: ReadonlyMap<string, Slot> } {
+  const slots = findGroupSlots<SnapshotMeeting>(fold ? meetings : [])
+  const lines = foldSlots(meetings, slots)
+  const needed = new Set(lines.filter(({ slot }) => !slot?.heading).map(({ meeting }) => meeting.parentId))
+  const replaced = new Set(lines.map(({ slot }) => slot?.heading?.id).filter((id) => id && !needed.has(id)))
+  return {
+    slots,
+    meetings: lines
+      .filter(({ meeting }) => !replaced.has(meeting.id))
+      .map(({ meeting, slot }) =>
+        slot?.heading && replaced.has(slot.heading.id) ? { ...meeting, parentId: slot.heading.parentId } : meeting,
       ),
-    )
-  const gone = new Set(folded.flatMap((group) => group.meetings.map((meeting) => meeting.id)))
-  const kept = meetings.filter((meeting) => !gone.has(meeting.id))
-  const headings = new Set(folded.map((group) => group.heading.id))
-  // A heading below which nothing is left stands for itself, at each of its times.
-  const empty = new Set([...headings].filter((id) => !kept.some((meeting) => meeting.parentId === id)))
-  const lines = folded.map(({ heading, meetings: [first] }, index) => ({
-    ...heading,
-    id: `${heading.id} ${index}`,
-    parentId: empty.has(heading.id) ? heading.parentId : heading.id,
-    startsAt: first?.startsAt ?? null,
-    endsAt: first?.endsAt ?? null,
-  }))
-  return { meetings: [...kept.filter((meeting) => !empty.has(meeting.id)), ...lines], folded }
+  }
+}
+
+/** The line of a slot. It says once what all groups share, and names the group beside any other note. */
+function slotRow({ t }: Paper, slot: Slot, rowOf: (meeting: SnapshotMeeting) => ScheduleRow): Partial<ScheduleRow> {
+  const heading = slot.heading && rowOf(slot.heading)
+  const groups = slot.members.map(({ meeting, group }) => ({ group, notes: rowOf(meeting).notes }))
+  const notes = groups.flatMap(({ group, notes: own }) =>
+    own.map((note) =>
+      groups.every((other) => other.notes.includes(note)) ? note : t("agendaItem", { title: note, speaker: group }),
+    ),
+  )
+  return {
+    title: slot.title,
+    place: t("roomsBelow"),
+    people: slot.heading?.scopeText || sharedText(slot, (meeting) => rowOf(meeting).people) || t("byGroup"),
+    chair: heading?.chair || sharedText(slot, (meeting) => rowOf(meeting).chair),
+    notes: [...new Set([...(heading?.notes ?? []), ...notes])],
+  }
 }
 
 /**
@@ -62,8 +72,7 @@ function listed(
 export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDocument {
   const { t, plan, locale } = paper
   const { zone } = plan.event
-  const { meetings, folded } = listed(plan.meetings, fold)
-  const lines = new Set(meetings.filter((meeting) => !plan.meetings.includes(meeting)).map((meeting) => meeting.id))
+  const { meetings, slots } = listed(plan.meetings, fold)
   const tree = treeOf(meetings)
   const partOf = (startsAt: string): string => {
     const minute = minuteOfDay(new Date(startsAt), zone)
@@ -80,7 +89,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
         : "",
     depth,
     title: meeting.cancelled ? t("cancelled", { title: meeting.title }) : meeting.title,
-    place: lines.has(meeting.id) ? t("roomsBelow") : placeWords(paper, meeting.roomId),
+    place: placeWords(paper, meeting.roomId),
     people: meeting.open ? t("openToAll") : meeting.scopeText,
     chair:
       meeting.chairText ||
@@ -95,6 +104,10 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
     cancelled: meeting.cancelled,
   })
 
+  const lineOf = (meeting: SnapshotMeeting, depth: number): ScheduleRow => {
+    const slot = slots.get(meeting.id)
+    return { ...rowOf(meeting, depth), ...(slot && slotRow(paper, slot, (member) => rowOf(member, depth))) }
+  }
   /** The part of the tree that belongs to one day (null: unscheduled), by time. */
   const rowsOf = (day: string | null, parent: string | null, depth: number): { at: string; rows: ScheduleRow[] }[] =>
     (tree.children.get(parent) ?? [])
@@ -104,7 +117,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
         const shown = (own && (day !== null || !hasTimes(meeting))) || (below.length > 0 && meeting.startsAt === null)
         const inner = shown ? rowsOf(day, meeting.id, depth + 1) : rowsOf(day, meeting.id, depth)
         const at = own ? (meeting.startsAt ?? "") : (inner[0]?.at ?? "")
-        return { at, rows: [...(shown ? [rowOf(meeting, depth)] : []), ...inner.flatMap(({ rows }) => rows)] }
+        return { at, rows: [...(shown ? [lineOf(meeting, depth)] : []), ...inner.flatMap(({ rows }) => rows)] }
       })
       .filter(({ rows }) => rows.length > 0)
       .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
@@ -133,7 +146,7 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
     },
     partWidth: 4 + Math.max(...PARTS_OF_DAY.map((part) => (ems(t(`part.${part}`)) * 9.6) / POINTS_PER_MM)),
     days: open.length > 0 ? [...tables, { title: t("unscheduled"), rows: open }] : tables,
-    rooms: roomTables(paper, folded),
+    rooms: roomTables(paper, [...new Set(slots.values())]),
     roomsTitle: t("roomsTitle"),
   }
 }

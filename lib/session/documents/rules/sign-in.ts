@@ -1,5 +1,6 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { attachedAmong } from "@/lib/core/people/rules/listed-group"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
@@ -95,12 +96,14 @@ export function signInDocument(
     }
   }
   const delegations = plan.groups.filter((group) => group.kind === "DELEGATION")
-  const grouped = (person: Participant) => delegations.some((group) => group.id === person.groupId)
+  const isAttached = attachedAmong(ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules ? plan.people : [])
+  const grouped = (person: Participant) =>
+    !isAttached(person) && delegations.some((group) => group.id === person.groupId)
   const sheets = [
     ...delegations.map((group) =>
       sheetOf(
         group.name,
-        expected.filter((person) => person.groupId === group.id),
+        expected.filter((person) => person.groupId === group.id && !isAttached(person)),
       ),
     ),
     ...(["DEPUTY", "SPEAKER", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>

@@ -1,6 +1,8 @@
 import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
+import { draftSlots, foldSlots, groupRoomTables } from "@/lib/core/meetings/rules/group-slots"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { attachedAmong } from "@/lib/core/people/rules/listed-group"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -52,6 +54,36 @@ const table = (title: string, landscape: boolean, columns: Record<string, number
   columns: Object.entries(columns).map(([header, width]) => ({ header, width })),
 })
 
+/** The schedule with one line for each slot. The groups' rooms follow in the same annex, so the annexes keep their numbers. */
+function scheduleRows(context: LetterContext, meetingId: string | null): string[][] {
+  const { zone } = context.event
+  const lines = foldSlots(meetingsOfLetter(context, meetingId), draftSlots(context.plan.meetings))
+  const tables = groupRoomTables(lines.flatMap(({ slot }) => slot ?? []))
+  const caption = (at: number): string => `分组会场${tables.length > 1 ? at + 1 : ""}`
+  return [
+    ...lines.map(({ meeting, slot }) => [
+      weekdaysInWords(dayLabel(fromMinutes(meeting.from), zone, "zh-CN")),
+      weekdaysInWords(spanLabel(fromMinutes(meeting.from), fromMinutes(meeting.to), zone, "zh-CN")),
+      ...(slot
+        ? [
+            slot.title,
+            `见${caption(tables.findIndex(({ slots }) => slots.includes(slot)))}`,
+            slot.heading?.scopeText || "分组参加",
+          ]
+        : [meeting.title, placeOfMeeting(context, meeting), meeting.scopeText]),
+    ]),
+    ...tables.flatMap(({ slots: [slot] }, at) =>
+      (slot?.members ?? []).map(({ meeting, group }, row) => [
+        "",
+        "",
+        row === 0 ? caption(at) : "",
+        placeOfMeeting(context, meeting),
+        group,
+      ]),
+    ),
+  ]
+}
+
 /** The annexes that are made from the plan. Seats are those of the published version; an annex may come out without rows. */
 export function annexTables(
   letter: LetterContent,
@@ -59,11 +91,12 @@ export function annexTables(
   published: PlanSnapshot | undefined,
   seatText: (seat: SeatName) => string,
 ): LetterPaper["tables"] {
-  const { zone } = context.event
+  const isAttached = attachedAmong(isOfCongress(context.event) ? context.plan.participants : [])
   const meetings = meetingsOfLetter(context, letter.meetingId)
   const people = letterRecipients(letter, context)
     .flatMap((id) => listedAs(context.plan.participants, id) ?? [])
     .filter(({ category }) => category !== "STAFF")
+    .sort((a, b) => Number(isAttached(a)) - Number(isAttached(b)))
   const [seated] = meetings.flatMap(
     ({ id, title }) =>
       published?.seating
@@ -86,24 +119,20 @@ export function annexTables(
         "会议日程",
         true,
         { 日期: 12, 时间: 8, 内容: 16, 地点: 10, 参加人员: 10 },
-        meetings.map((meeting) => [
-          weekdaysInWords(dayLabel(fromMinutes(meeting.from), zone, "zh-CN")),
-          weekdaysInWords(spanLabel(fromMinutes(meeting.from), fromMinutes(meeting.to), zone, "zh-CN")),
-          meeting.title,
-          placeOfMeeting(context, meeting),
-          meeting.scopeText,
-        ]),
+        scheduleRows(context, letter.meetingId),
       ),
     list: () => ({
       ...table(
         "参加人员名单",
         false,
         { 序号: 3, 姓名: 6, [group]: 9, 单位及职务: 16 },
-        people.map(({ id, groupName, duty, unit, post }, at) => [
+        people.map((person, at) => [
           `${at + 1}`,
-          besidePost.get(id) ?? "",
-          byGroup ? groupName : duty,
-          unitAndPost({ unit, post }),
+          besidePost.get(person.id) ?? "",
+          byGroup
+            ? `${person.groupName}${isAttached(person) ? `（${person.category === "OBSERVER" ? "列席" : "随团"}）` : ""}`
+            : person.duty,
+          unitAndPost(person),
         ]),
       ),
       people: people.map(({ id }) => id),

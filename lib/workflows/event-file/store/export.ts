@@ -12,7 +12,7 @@ import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { TABLES } from "@/lib/workflows/nouns/tables"
-import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { findingStream, unfoldFindings } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
 import { COMMAND_LIMITS } from "../rules/bulk"
 import { signedInFile } from "../rules/signed"
@@ -26,7 +26,7 @@ async function signedOf(event: EventHead, read: FileTables) {
     db().waiver.findMany({ where: { eventId: event.id } }),
     db().gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
   ])
-  return signedInFile(read, findings, waivers, closings)
+  return signedInFile(read, unfoldFindings(findings), waivers, closings)
 }
 
 /** The contents of an event's file. Callers check permissions. */

@@ -1,11 +1,19 @@
 import type { Say } from "next-intl"
 import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import {
+  findGroupSlots,
+  foldSlots,
+  type GroupSlot,
+  groupRoomTables,
+  sharedText,
+} from "@/lib/core/meetings/rules/group-slots"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { attachedAmong } from "@/lib/core/people/rules/listed-group"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
+import { fullDayLabel, spanLabel } from "@/lib/kernel/zoned"
 import { byRank } from "@/lib/seating/rules/stage-people"
 import { areMostlyLatin } from "@/lib/session/documents/rules/latin-names"
 import {
@@ -16,6 +24,7 @@ import {
   placeWords,
   toldApart,
 } from "@/lib/session/documents/rules/paper"
+import { slotCaption } from "@/lib/session/documents/rules/schedule-rooms"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { seatTables } from "./seats"
 
@@ -29,9 +38,6 @@ type Ground = {
   readonly meetings: readonly Timed[]
   readonly people: readonly Participant[]
 }
-
-/** So many meetings at one time under one heading are one line of the schedule, and have their rooms in a part of their own. */
-const PARALLEL = 3
 
 /** Deputies and staff are shown all meetings, and the others those to which somebody of their category comes. */
 function meetingsFor(paper: Paper, readers: Category): Timed[] {
@@ -48,14 +54,10 @@ function meetingsFor(paper: Paper, readers: Category): Timed[] {
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
 }
 
-const atOneTime = (meetings: readonly Timed[]): Timed[][] =>
-  [
-    ...groupedBy(meetings, ({ id, parentId, startsAt, endsAt }) => `${parentId ?? id} ${startsAt} ${endsAt}`).values(),
-  ].flatMap((own) => (own.length >= PARALLEL ? [own] : own.map((meeting) => [meeting])))
-const headingOf = ({ plan }: Paper, { parentId }: Timed): string =>
-  plan.meetings.find(({ id }) => id === parentId)?.title ?? ""
+const linesOf = ({ paper, meetings }: Ground): { meeting: Timed; slot: GroupSlot<SnapshotMeeting> | undefined }[] =>
+  foldSlots(meetings, findGroupSlots(paper.plan.meetings))
 
-const itemsOf = ({ id, title, agenda: items }: Timed, { t }: Ground): HandbookTable => ({
+const itemsOf = ({ id, title, agenda: items }: SnapshotMeeting, { t }: Ground): HandbookTable => ({
   title,
   columns: [
     ["", 1],
@@ -69,22 +71,29 @@ const itemsOf = ({ id, title, agenda: items }: Timed, { t }: Ground): HandbookTa
   })),
 })
 
-function schedule({ paper, meetings, t }: Ground): HandbookTable[] {
+/** A slot has its usual agenda once, followed by the groups that have another. */
+const agendas = (context: Ground): HandbookTable[] =>
+  linesOf(context).flatMap(({ meeting, slot }) => {
+    if (!slot) return [itemsOf(meeting, context)]
+    const alike = groupedBy(
+      slot.members.map((member) => member.meeting),
+      ({ agenda }) => JSON.stringify(agenda),
+    )
+    const [usual = [], ...others] = [...alike.values()].sort((a, b) => b.length - a.length)
+    const shared = usual.length > 1 ? usual.slice(0, 1).map((first) => ({ ...first, title: slot.title })) : usual
+    return [...shared, ...others.flat()].map((line) => itemsOf(line, context))
+  })
+
+function schedule(context: Ground): HandbookTable[] {
+  const { paper, t } = context
   const { locale, plan } = paper
   const { zone } = plan.event
-  const rows = atOneTime(meetings).flatMap(([first, ...others]) => {
-    if (!first) return []
+  const rows = linesOf(context).map(({ meeting: first, slot }) => {
     const from = new Date(first.startsAt)
     const time = spanLabel(from, new Date(first.endsAt), zone, locale)
-    const cells =
-      others.length > 0
-        ? [time, headingOf(paper, first), t("seeRooms"), ""]
-        : [
-            time,
-            [first.title, first.dress].filter(Boolean).join("\n"),
-            placeWords(paper, first.roomId),
-            first.scopeText,
-          ]
+    const cells = slot
+      ? [time, [slot.title, sharedText(slot, ({ dress }) => dress)].filter(Boolean).join("\n"), t("seeRooms"), ""]
+      : [time, [first.title, first.dress].filter(Boolean).join("\n"), placeWords(paper, first.roomId), first.scopeText]
     return { day: fullDayLabel(from, zone, locale), key: first.id, cells }
   })
   const columns = [
@@ -99,29 +108,31 @@ function schedule({ paper, meetings, t }: Ground): HandbookTable[] {
   )
 }
 
-function discussionRooms({ paper, meetings }: Ground): HandbookTable[] {
-  const { locale, plan } = paper
-  return atOneTime(meetings).flatMap((own) => {
-    const [first] = own
-    if (!first || own.length < PARALLEL) return []
-    const from = new Date(first.startsAt)
-    return {
-      title: `${shortDay(from, plan.event.zone, locale)} ${timeOf(from, plan.event.zone)} ${headingOf(paper, first)}`,
+/** The usual rooms come first, without a caption. Slots with other rooms follow, each with its time. */
+function discussionRooms(context: Ground): HandbookTable[] {
+  const { paper } = context
+  const tables = groupRoomTables(linesOf(context).flatMap(({ slot }) => slot ?? []))
+  return tables
+    .sort((a, b) => b.slots.length - a.slots.length)
+    .map(({ slots, rows }, at) => ({
+      title: at > 0 ? slots.map((slot) => slotCaption(paper, slot)).join(paper.t("comma")) : "",
       columns: [
-        [paper.t("column.meeting"), 1],
+        [paper.t("column.people"), 1],
         [paper.t("column.place"), 1],
       ],
-      rows: own.map(({ id, title, roomId }) => ({ key: id, cells: [title, placeWords(paper, roomId)] })),
-    }
-  })
+      rows: rows.map(({ id, group, roomId }) => ({ key: id, cells: [group, placeWords(paper, roomId)] })),
+    }))
 }
 
 /** Those who lead a group stand first in its list, the head before the deputy heads. */
 const dutyPlace = ({ duty }: Participant): number => (duty === "" ? 2 : duty.startsWith("副") ? 1 : 0)
 
-const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTable[] =>
-  Array.from(
-    groupedBy(people, ({ groupName, category }) => groupName || categoryWords(paper, category)),
+function lists({ paper, t }: Ground, people: readonly Participant[]): HandbookTable[] {
+  const isAttached = attachedAmong(people)
+  const postOf = (person: Participant): string =>
+    [unitAndPost(person), isAttached(person) ? person.groupName : ""].filter(Boolean).join(" · ")
+  return Array.from(
+    groupedBy(people, (person) => (!isAttached(person) && person.groupName) || categoryWords(paper, person.category)),
     ([title, own]) => ({
       title,
       columns: [
@@ -132,12 +143,10 @@ const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTa
       rowsAre: "member",
       rows: [...own]
         .sort((a, b) => dutyPlace(a) - dutyPlace(b))
-        .map(({ id, duty, unit, post }) => ({
-          key: id,
-          cells: [toldApart(paper, id), duty, unitAndPost({ unit, post })],
-        })),
+        .map((person) => ({ key: person.id, cells: [toldApart(paper, person.id), person.duty, postOf(person)] })),
     }),
   )
+}
 
 /** The standing chairpersons by rank, the members in the order of names, and the secretary-general. */
 function presidium({ paper, t }: Ground, byName: readonly Participant[]): HandbookTable[] {
@@ -173,7 +182,7 @@ export function planParts(paper: Paper, t: Say<"handbook">, readers: Category, n
         },
       ],
     ],
-    agenda: [20, context.meetings.map((meeting) => itemsOf(meeting, context))],
+    agenda: [20, agendas(context)],
     schedule: [30, schedule(context)],
     presidium: [35, presidium(context, byName)],
     lists: [

@@ -1,5 +1,6 @@
 import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
@@ -36,6 +37,9 @@ type Moved = {
   readonly nowhere: readonly MeetingTouched[]
   readonly offers?: readonly AnswerLine[]
 }
+
+/** The key of the offer to move the other groups of a slot too. */
+const WHOLE_SLOT = "slot"
 
 const say = wordsOf("lateChange")
 
@@ -95,12 +99,21 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
     const roomId = happened.roomId || meeting.roomId
     const move = { meetingId: meeting.id, from, to: from + meeting.to - meeting.from, roomId, family: true }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
-    const { moved, offered } = withFollowers(before, move, wanted)
+    const { moved, offered } = withFollowers(before, { ...move, slot: wanted(WHOLE_SLOT) }, wanted)
     const offers = offered.map(({ id, title }) => ({
       key: id,
       ticked: wanted(id),
       words: say((t) => t("follow.along", { title })),
     }))
+    const slot = from === meeting.from ? undefined : draftSlots(plans).get(meeting.id)
+    if (slot) {
+      const values = { title: slot.title, count: slot.members.length }
+      offers.unshift({
+        key: WHOLE_SLOT,
+        ticked: wanted(WHOLE_SLOT),
+        words: wordsOf("schedule")((t) => t("move.slot", values)),
+      })
+    }
     return { meetings: moved, why: new Map(), nowhere: [], offers }
   }
   if (happened.what !== "hall") return null

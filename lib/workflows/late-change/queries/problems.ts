@@ -11,7 +11,7 @@ import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { conflictChecks, courseChecks } from "@/lib/schedule/conflicts/checks"
+import { conflictChecks, courseChecks, foldSlotFindings } from "@/lib/schedule/conflicts/checks"
 import { conflictPlan } from "@/lib/schedule/conflicts/queries/plan"
 import { waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
@@ -35,13 +35,15 @@ async function ofSchedule({ event, before, after, moved, what }: Asked, read: Kn
   const plan = await conflictPlan(read, tx)
   const chosen = await severitiesOf(event, tx)
   const waiverOf = coverAmong([...(await waiversInForce(event.id, tx)).values()])
-  const open = ({ meetings, participants }: Asked["after"]): Finding[] =>
+  const planAt = ({ meetings, participants }: Asked["after"]): ConflictPlan => ({ ...plan, meetings, participants })
+  const open = (state: ConflictPlan): Finding[] =>
     findAll<{ plan: ConflictPlan; event: Asked["event"] }>(
       [conflictChecks, courseChecks, meetingChecks],
-      { event, plan: { ...plan, meetings, participants } },
+      { event, plan: state },
       chosen,
     ).filter((finding) => !waiverOf(finding))
-  return arisen(open(before), open(after))
+  const changed = planAt(after)
+  return foldSlotFindings(arisen(open(planAt(before)), open(changed)), changed)
 }
 
 function lineOf(finding: Finding, at: number, zone: string, excused: boolean): AnswerLine {

@@ -1,4 +1,5 @@
 import type { EventState } from "@/lib/core/contracts/change"
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
@@ -41,7 +42,7 @@ export function withFollowers(
     const isMoved = (meeting: MeetingPlan): boolean => moved.some(({ id }) => id === meeting.id)
     if (isMoved(next) || kept.has(next.id) || !scheduled.some((first) => isMoved(first) && follows(next, first)))
       continue
-    offered.push(next)
+    offered.push({ ...next, title: draftSlots(meetings).get(next.id)?.title ?? next.title })
     const { id: meetingId, roomId } = next
     const along = movedMeetings(meetings, {
       meetingId,
@@ -49,6 +50,7 @@ export function withFollowers(
       from: next.from + shift,
       to: next.to + shift,
       family: true,
+      slot: true,
     })
     if (wanted(meetingId)) moved.push(...along.filter((meeting) => !isMoved(meeting)))
     else for (const { id } of along) kept.add(id)

@@ -11,12 +11,17 @@ import { chosenFor } from "@/lib/kernel/severity"
 import { clock } from "@/lib/platform/clock"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
+import { foldSlotFindings } from "@/lib/schedule/conflicts/checks"
 import { type WaivedBy, waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
 import { checksInUse, type EventSnapshot } from "../rules/registry"
 import { draftSnapshot, scheduleSnapshot } from "./draft"
 import { snapshotOf } from "./snapshot"
 
-export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
+export type JudgedFinding = Finding & {
+  readonly waived: WaivedBy | null
+  /** The conflicts of the single groups, if this is the conflict of a slot. */
+  readonly parts?: readonly JudgedFinding[]
+}
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
 const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
@@ -80,8 +85,12 @@ export async function findingStream(event: EventHead, tx?: Tx): Promise<FindingS
     tx ? snapshotOf(event, tx) : snapshotForPage(event),
     waiversInForce(event.id, tx ?? db()),
   ])
-  return { snapshot, findings: withWaivers(findingsOf(snapshot), waivers) }
+  return { snapshot, findings: foldSlotFindings(withWaivers(findingsOf(snapshot), waivers), snapshot.plan) }
 }
+
+/** The findings as waivers and files name them: a slot's conflict once for each group. */
+export const unfoldFindings = (findings: readonly JudgedFinding[]): JudgedFinding[] =>
+  findings.flatMap((finding) => finding.parts ?? [finding])
 
 /**
  * The part of the stream that a late change must not make worse: conflicts, seats and key tasks.

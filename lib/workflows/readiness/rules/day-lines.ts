@@ -1,3 +1,4 @@
+import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { DayLine } from "../schema"
 
@@ -5,8 +6,8 @@ import type { DayLine } from "../schema"
 const TOLD_ALONE = 2
 
 /**
- * The meetings of one day [dayFrom, dayTo) as lines, by time. Parallel meetings under one heading share one line with
- * the heading's title and their number. If only one or two of them have a conflict, these get a line of their own.
+ * The meetings of one day [dayFrom, dayTo) as lines, by time. The meetings of a slot share one line with
+ * its title and their number. If only one or two of them have a conflict, these get a line of their own.
  */
 export function dayLines(
   meetings: readonly MeetingPlan[],
@@ -21,11 +22,10 @@ export function dayLines(
   }
   const families = new Map<string, { title: string; members: DayLine[] }>()
   for (const meeting of meetings) {
-    const { id, title, kind, from, to, parentId } = meeting
+    const { id, title, kind, from, to } = meeting
     if (meeting.cancelled || from === null || to === null || from < dayFrom || from >= dayTo) continue
-    const heading = parentId ? byId.get(parentId) : undefined
-    const together = heading?.from === null ? heading : undefined
-    const key = together ? `${together.id}/${from}/${to}` : id
+    const together = draftSlots(meetings).get(id)
+    const key = together?.id ?? id
     const line = { id, title, kind, from, to, depth: depthOf(meeting), count: 1, blocked: blocked.has(id) }
     const family = families.get(key)
     if (family) family.members.push(line)

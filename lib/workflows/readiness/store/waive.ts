@@ -10,9 +10,18 @@ import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
 import type { unwaiveInput, WaiverWords, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
-import { findingStream } from "../queries/stream"
+import { findingStream, type JudgedFinding, unfoldFindings } from "../queries/stream"
 
 export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
+
+/** The finding with this key, with those of the other groups if it is the conflict of a slot. */
+async function findWithSlot(event: EventHead, findingKey: string, tx: Tx): Promise<JudgedFinding[]> {
+  const { findings } = await findingStream(event, tx)
+  return (
+    findings.map((finding) => unfoldFindings([finding])).find((parts) => parts.some(({ key }) => key === findingKey)) ??
+    []
+  )
+}
 
 /**
  * 注明理由: waives a finding of any noun with a reason and an end, in the actor's name. For those who run the event.
@@ -28,11 +37,10 @@ export const waiveFinding = (
     const locked = await lockDraft(tx, actor, eventId, "run")
     if (!locked.ok) return locked
     const { event } = locked.value
-    const { findings } = await findingStream(event, tx)
-    const finding = findings.find(({ key }) => key === findingKey)
-    if (!finding) return refuse({ code: "no_such_finding" })
+    const findings = await findWithSlot(event, findingKey, tx)
+    if (findings.length === 0) return refuse({ code: "no_such_finding" })
     if (!inForce({ until: waiverEnd(day, event) }, now)) return refuse({ code: "waiver_end_passed" })
-    await writeWaiver(tx, actor, event, finding, { reason, until: day })
+    for (const finding of findings) await writeWaiver(tx, actor, event, finding, { reason, until: day })
     return accept(null)
   })
 
@@ -66,14 +74,18 @@ export const unwaiveFinding = (
   inTransaction(async (tx): Promise<Outcome<null, WaiverRefusal>> => {
     const locked = await lockDraft(tx, actor, eventId, "run")
     if (!locked.ok) return locked
-    const found = await tx.waiver.findUnique({ where: { eventId_findingKey: { eventId, findingKey } } })
-    if (!found) return refuse({ code: "no_such_finding" })
-    await tx.waiver.delete({ where: { id: found.id } })
-    await writeAudit(tx, actor, {
-      eventId,
-      action: "finding.unwaive",
-      subject: { kind: "finding", id: findingKey, title: locked.value.event.title },
-      before: { reason: found.reason, by: found.userName },
-    })
+    const { event } = locked.value
+    const keys = [findingKey, ...(await findWithSlot(event, findingKey, tx)).map(({ key }) => key)]
+    const waivers = await tx.waiver.findMany({ where: { eventId, findingKey: { in: keys } } })
+    if (waivers.length === 0) return refuse({ code: "no_such_finding" })
+    for (const waiver of waivers) {
+      await tx.waiver.delete({ where: { id: waiver.id } })
+      await writeAudit(tx, actor, {
+        eventId,
+        action: "finding.unwaive",
+        subject: { kind: "finding", id: waiver.findingKey, title: event.title },
+        before: { reason: waiver.reason, by: waiver.userName },
+      })
+    }
     return accept(null)
   })

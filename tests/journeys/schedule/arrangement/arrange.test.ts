@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { clickUnderMore } from "@/tests/journeys/steps/more"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
@@ -53,7 +54,7 @@ test("the hall is lost for a morning: proposed, a part accepted and taken back, 
   const before = await spots(eventId)
   expect(await inTheHall(eventId)).toEqual(["2", "2.1"])
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule`)
-  await page.getByRole("link", { name: "自动安排…" }).click()
+  await clickUnderMore(page, "自动安排…")
   await page.getByRole("heading", { name: "自动安排", level: 1 }).waitFor()
   await axe(page)
 
@@ -139,7 +140,7 @@ test("on a phone and in English; a search that is stopped keeps what it has", as
 test("whoever may not change the schedule finds neither the way nor the page", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("shenhe", `/events/${eventId}/schedule`)
-  expect(await page.getByRole("link", { name: "自动安排…" }).count()).toBe(0)
+  expect(await page.getByRole("link", { name: "自动安排…", includeHidden: true }).count()).toBe(0)
   const answer = await page.request.get(`/events/${eventId}/schedule/arrange`)
   expect(answer.status()).toBe(404)
 })

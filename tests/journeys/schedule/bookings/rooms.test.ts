@@ -5,6 +5,7 @@ import path from "node:path"
 import type { Page } from "playwright-core"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { openMoreFields } from "@/tests/journeys/steps/more"
 import { pick } from "@/tests/journeys/steps/pick"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
@@ -92,6 +93,7 @@ test("a room that needs approval: asked for, counted in the navigation, approved
   await page.getByRole("button", { name: "“第八会议室”的操作" }).first().click()
   await page.getByRole("menuitem", { name: "修改" }).click()
   const form = page.getByRole("dialog", { name: "修改“第八会议室”" })
+  await openMoreFields(form)
   await form.getByLabel("预订须审批").check()
   await axe(page)
   await form.getByRole("button", { name: "保存" }).click()
@@ -173,6 +175,7 @@ test("a room is found in any week, and no day is said to be free that was not re
   const page = await signedIn("zuzhi", "/rooms/new?day=2026-12-09&from=09:00&to=10:00")
   await page.getByLabel("会议名称").fill("远期会议")
   await page.getByLabel("日期", { exact: true }).fill("2027-01-14")
+  await openMoreFields(page)
   await page.getByLabel("预计人数").fill("12")
   await page.getByRole("button", { name: "查询会议室" }).click()
   const dialog = page.getByRole("dialog", { name: "查询会场" })
@@ -203,6 +206,7 @@ test("by keyboard alone: a free stretch leads to the form, a person is found, th
   const [{ name } = { name: "" }] = await rows<{ name: string }>(
     `select q.name from "Person" q join "Participation" p on p."personId" = q.id group by q.name having count(*) = 1 order by q.name limit 1`,
   )
+  await openMoreFields(page)
   await pick(page.getByRole("combobox", { name: "添加参加人员" }), name)
   await page.getByLabel(`${name}可不参加`).waitFor()
   await page.getByText("可用，布置和清场时间充足。").waitFor()
@@ -258,6 +262,7 @@ test("the page at the door: made on the room's page, says what is on in words, t
 test("the week of the office on one A4, and as a spreadsheet; what is confidential is time and place to others", async () => {
   const page = await signedIn("zuzhi", "/rooms")
   await fill(page, "贵宾室", "2027-01-12", "14:00", "15:00", "人事酝酿")
+  await openMoreFields(page)
   await page.getByLabel("保密，其他人员仅可见“已占用”").check()
   await page.getByText("可用，布置和清场时间充足。").waitFor()
   await book(page)

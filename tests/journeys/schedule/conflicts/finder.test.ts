@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { underMore } from "@/tests/journeys/steps/more"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
@@ -20,7 +21,7 @@ const stored = async (eventId: string): Promise<Row | undefined> =>
 test("a meeting without a time finds one and a room, by keys alone", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule?day=2027-01-14`)
-  await page.getByRole("button", { name: "列表", exact: true }).press("Enter")
+  await (await underMore(page, "列表")).press("Enter")
   await page.getByRole("cell", { name: "议案审查委员会会议" }).getByRole("button").press("Enter")
   await page.getByRole("dialog").getByRole("button", { name: "复制", exact: true }).press("Enter")
   await page.getByRole("cell", { name: COPY }).getByRole("button").press("Enter")
@@ -61,7 +62,7 @@ test("a meeting without a time finds one and a room, by keys alone", async () =>
 test("people as rows: who is free when, a person's times, a stretch that proposes a move", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule?day=2027-01-14`)
-  await page.getByRole("button", { name: "人员", exact: true }).press("Enter")
+  await (await underMore(page, "人员")).press("Enter")
   await page.getByText("须参加 43 人").waitFor()
   await axe(page)
   await page.getByLabel("查看范围").selectOption({ label: "议案审查委员会会议" })
@@ -86,7 +87,7 @@ test("people as rows: who is free when, a person's times, a stretch that propose
 test("the week with days as columns: picked up, moved a day on and put back by keys", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule`)
-  await page.getByRole("button", { name: "全程", exact: true }).press("Enter")
+  await (await underMore(page, "全程")).press("Enter")
   const block = page.locator("[data-week-meeting]").filter({ hasText: "总结用餐" })
   const spoken = page.locator("[data-hand-words]")
   await block.press("Enter")
@@ -106,10 +107,10 @@ test("the week with days as columns: picked up, moved a day on and put back by k
 test("on a phone", async () => {
   const eventId = await sample.eventId()
   const page = await signedIn("zuzhi", `/events/${eventId}/schedule?day=2027-01-14`, { viewport: PHONE })
-  await page.getByRole("button", { name: "人员", exact: true }).click()
+  await (await underMore(page, "人员")).click()
   await page.getByText("须参加 43 人").waitFor()
   await fitsWidth(page)
-  await page.getByRole("button", { name: "查询会场", exact: true }).click()
+  await (await underMore(page, "查询会场")).click()
   await page
     .getByRole("dialog", { name: "查询会场" })
     .getByText(/符合条件 \d+ 处/)

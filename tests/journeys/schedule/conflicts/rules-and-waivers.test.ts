@@ -2,6 +2,7 @@ import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { alive, block, boardOf } from "@/tests/journeys/steps/board"
 import { sample } from "@/tests/journeys/steps/database"
+import { openMoreFields } from "@/tests/journeys/steps/more"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
@@ -46,7 +47,7 @@ async function deleteMeeting(page: Page, title: string): Promise<void> {
 }
 
 const findingOf = (page: Page, title: string, words: string) =>
-  page.locator("#conflicts li").filter({ hasText: title }).filter({ hasText: words }).first()
+  page.locator("#conflicts li").filter({ hasText: title }).filter({ hasText: words }).last()
 
 const unfold = (page: Page, rule: string) =>
   page
@@ -165,6 +166,7 @@ async function setApproval(page: Page, room: string, wanted: boolean): Promise<v
     .click()
   await page.getByRole("menuitem", { name: "修改" }).click()
   const form = page.getByRole("dialog", { name: `修改“${room}”` })
+  await openMoreFields(form)
   await form.getByLabel("预订须审批").setChecked(wanted)
   await form.getByRole("button", { name: "保存" }).click()
   await form.waitFor({ state: "hidden" })
@@ -179,6 +181,10 @@ test("a room that needs a yes: asked for from the conflict, given from the meeti
   await alive(page)
   await newMeeting(page, title, new RegExp(room))
   const line = findingOf(page, title, "须经批准")
+  // The earlier meetings in this room have the same cause, and stand first.
+  await line.waitFor({ state: "attached" })
+  for (const summary of await page.locator("#conflicts details").filter({ hasText: title }).locator("> summary").all())
+    await summary.click()
   await line.getByRole("button", { name: "处理方式" }).click()
   await line.getByRole("button", { name: "申请会场" }).click()
   await findingOf(page, title, "尚未批准").waitFor()

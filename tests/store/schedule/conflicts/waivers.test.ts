@@ -126,3 +126,22 @@ test("findings of every noun can be waived: a key task without an owner", async 
   expect((await unwaiveFinding(actor, { eventId, findingKey })).ok).toBe(true)
   expect((await tasks()).every((one) => one.waived === null)).toBe(true)
 })
+
+test("one press waives the conflict of a slot for all its groups, and one revokes it", async () => {
+  const { eventId, actor } = await event()
+  for (const _ of [1, 2]) await deputy(eventId)
+  for (const [at, { id }] of (await db().participation.findMany({ where: { eventId } })).entries()) {
+    const people = [{ role: "ATTEND", participationId: id }]
+    await createMeeting(actor, ask(eventId, `第${at + 1}组讨论`, "09:00-10:00", await room(), { people }))
+  }
+  await createMeeting(actor, ask(eventId, "碰头会", "09:30-10:30", await room(), { scopeText: "全体代表" }))
+  const { event: head } = await eventFor(actor, eventId)
+  const shown = async () => (await findingStream(head, db())).findings.filter(({ code }) => code === "person_twice")
+  expect(await shown()).toMatchObject([{ waived: null }])
+  const [{ key: findingKey }] = await shown()
+  await waiveFinding(actor, { eventId, findingKey, reason: "已商定", until: "" }, NOW)
+  expect(await shown()).toMatchObject([{ waived: { reason: "已商定" } }])
+  expect(await db().waiver.count({ where: { eventId } })).toBe(2)
+  await unwaiveFinding(actor, { eventId, findingKey })
+  expect(await db().waiver.count({ where: { eventId } })).toBe(0)
+})

@@ -52,11 +52,11 @@ function daysOf(event: EventHead, meetings: readonly MeetingPlan[], locale: Loca
 }
 
 /** An alternative chosen elsewhere (the overview) opens as a move to confirm. */
-function moveOf(asked: { move?: string; room?: string; from?: string; to?: string }): Placement | null {
+function moveOf(asked: { move?: string; room?: string; from?: string; to?: string; alone?: string }): Placement | null {
   const from = Number(asked.from)
   const to = Number(asked.to)
   if (!asked.move || !Number.isInteger(from) || !Number.isInteger(to) || from >= to) return null
-  return { meetingId: asked.move, roomId: asked.room || null, from, to }
+  return { meetingId: asked.move, roomId: asked.room || null, from, to, alone: asked.alone === "1" }
 }
 
 export default async function SchedulePage({
@@ -64,7 +64,7 @@ export default async function SchedulePage({
   searchParams,
 }: {
   params: Promise<{ eventId: string }>
-  searchParams: Promise<{ day?: string; move?: string; room?: string; from?: string; to?: string }>
+  searchParams: Promise<{ day?: string; move?: string; room?: string; from?: string; to?: string; alone?: string }>
 }) {
   const actor = await requireActor()
   const { eventId } = await params
