@@ -3,6 +3,7 @@ import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/li
 import { lookAlikeNames } from "@/lib/core/names/rules/look-alike"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { whileSame } from "@/lib/kernel/recent"
+import { isPlaceholder } from "./rules/entry-kind"
 import type { Participant } from "./schema"
 
 /** What the checks need of people beyond the plan, by participation id. It holds no numbers or addresses. */
@@ -30,6 +31,9 @@ const lookAlikesAmong = whileSame(
   (together: readonly Participant[]) => together[0],
   (together) => lookAlikeNames(namesOf(together)),
 )
+const namedIn = ({ participants }: Part["plan"]): Participant[] =>
+  participants.filter((person) => !isPlaceholder(person))
+
 const ofList = { area: "people", mendedAt: "list" } as const
 
 const ofPersons: DetailChecks<Part> = {
@@ -60,7 +64,7 @@ const ofPersons: DetailChecks<Part> = {
     severity: "warning",
     find({ plan, list }) {
       const doubles = new Set(list.doubles.flat())
-      const namesakes = sharing(plan.participants, ({ id, name }) => (doubles.has(id) ? "" : name)).flat()
+      const namesakes = sharing(namedIn(plan), ({ id, name }) => (doubles.has(id) ? "" : name)).flat()
       return hitForAll(
         sharing(namesakes, (person) =>
           [person.name, person.groupId, person.sex, person.ethnicity, person.unit].join(),
@@ -74,7 +78,7 @@ const ofPersons: DetailChecks<Part> = {
     severity: "warning",
     // Among thousands, many sound alike. They are taken for each other where they sit and are listed together.
     find: ({ plan }) =>
-      hitForAll(sharing(plan.participants, ({ category, groupId }) => groupId ?? category).flatMap(lookAlikesAmong)),
+      hitForAll(sharing(namedIn(plan), ({ category, groupId }) => groupId ?? category).flatMap(lookAlikesAmong)),
   },
   name_with_stray_sign: {
     ...ofList,
@@ -82,7 +86,7 @@ const ofPersons: DetailChecks<Part> = {
     severity: "blocksGate",
     find: ({ plan }) =>
       hitForAll(
-        namesOf(plan.participants).filter((name) =>
+        namesOf(namedIn(plan)).filter((name) =>
           /[?？*□\ufffd\u2e80-\u2fdf\uf900-\ufaff]|\p{Script=Han}[\w\s]/u.test(name),
         ),
       ),
@@ -131,7 +135,7 @@ const ofGroups: DetailChecks<Part> = {
     source: "《代表法》第十四条",
     find({ plan, event }) {
       if (isTownshipCongress(event.title)) return []
-      const deputies = plan.participants.filter(({ category }) => category === "DEPUTY")
+      const deputies = namedIn(plan).filter(({ category }) => category === "DEPUTY")
       return deputies.some(({ groupId }) => groupId !== null)
         ? hitForAll(namesOf(deputies.filter(({ groupId }) => groupId === null)))
         : []

@@ -63,15 +63,20 @@ function facts(
     const group = { groupName: name, groupShortName: shortName, groupPosition: position }
     return Object.assign(group, rowAt(persons, place.personId), place)
   })
+  const named = listed.filter(({ isPlaceholder }) => !isPlaceholder)
   const sharing = groupedBy(
-    listed.filter(({ phone }) => phone !== ""),
+    named.filter(({ phone }) => phone !== ""),
     ({ name, phone }) => `${name}\n${phone}`,
   )
   const doubles = [...sharing].filter(([, same]) => same.length > 1)
   return {
-    participants: listed.map((person) => pick(person, PARTICIPANT)),
+    participants: listed.map((person) =>
+      person.isPlaceholder
+        ? { ...pick(person, PARTICIPANT), entryKind: "placeholder" as const }
+        : pick(person, PARTICIPANT),
+    ),
     list: {
-      unreachable: listed.filter(({ phone, email }) => phone === "" && email === "").map(({ id }) => id),
+      unreachable: named.filter(({ phone, email }) => phone === "" && email === "").map(({ id }) => id),
       doubles: sortedBy(doubles, ([key]) => [key]).map(([, same]) => same.map(({ id }) => id)),
       badges: Object.fromEntries(PrintedBadge.map(({ participationId, mark }) => [participationId, mark])),
       unprintable: unprintableIn(listed, coverage),

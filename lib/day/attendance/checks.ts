@@ -4,6 +4,7 @@ import type { PlanPart } from "@/lib/core/meetings/checks"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { ListFacts } from "@/lib/core/people/checks"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SaidPart } from "@/lib/core/presence/checks"
 import { absentOf, awayFrom } from "@/lib/core/presence/rules/at-meeting"
@@ -58,8 +59,8 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
     area: "checkIn",
     mendedAt: "notices",
     find({ plan, event: { settings }, now, day }) {
-      const deputies = plan.participants.flatMap(({ id, category, standsForId }) =>
-        category === "DEPUTY" && !standsForId ? id : [],
+      const deputies = plan.participants.flatMap(({ id, category, standsForId, entryKind }) =>
+        category === "DEPUTY" && !standsForId && !isPlaceholder({ entryKind }) ? id : [],
       )
       const presence = presenceOfPlain(plan.said ?? [])
       return scheduledOf(plan.meetings)

@@ -1,5 +1,6 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
 import type { DayFacts } from "./checks"
@@ -13,7 +14,9 @@ function facts(
   { plan }: PlanPart,
   inDirectory: DayFacts["mandates"] = [],
 ): { day: DayFacts } {
-  const deputies = new Set(plan.participants.filter(({ category }) => category === "DEPUTY").map(({ id }) => id))
+  const deputies = new Set(
+    plan.participants.filter((person) => person.category === "DEPUTY" && !isPlaceholder(person)).map(({ id }) => id),
+  )
   return {
     day: {
       mandates: [

@@ -73,7 +73,7 @@ export const bodyFromEvent = (actor: Actor, { eventId, category, ...details }: z
     const opened = await openDraft(tx, actor, eventId, "run")
     if (!opened.ok) return opened
     const own = await tx.participation.findMany({
-      where: { eventId, tasksOnly: false, category, standsForId: null },
+      where: { eventId, person: { isPlaceholder: false }, tasksOnly: false, category, standsForId: null },
       select: { id: true },
     })
     if (own.length === 0) return refuse({ code: "nobody_in_category" })

@@ -40,7 +40,7 @@ export async function copySources(actor: Actor, eventId: string, from: string | 
   const chosen = events.find(({ id }) => id === from)?.id ?? null
   if (chosen === null) return { events, from: null, people: [] }
   const existing = await db().participation.findMany({
-    where: { eventId, tasksOnly: false },
+    where: { eventId, person: { isPlaceholder: false }, tasksOnly: false },
     select: { personId: true },
   })
   const listed = new Set(existing.map(({ personId }) => personId))

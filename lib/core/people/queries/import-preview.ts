@@ -12,11 +12,12 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import type { PersonRow } from "../rules/import/columns"
-import { entriesOf } from "../rules/import/entry"
 import { type EventWrites, planEventPeople } from "../rules/import/event-plan"
 import { EVENT_PEOPLE, ORDINARY_PEOPLE } from "../rules/import/list"
+import { entriesWithPlaceholders } from "../rules/import/placeholder-rows"
 import { REGROUPED_SINGLY } from "../schema/regrouping"
 import { groupsOf } from "./participants"
+import { loadUnitNames } from "./placeholders"
 import { situationOf } from "./situation"
 
 export type EventFile = ImportInput & { readonly eventId: string }
@@ -41,7 +42,9 @@ async function regroupedBy(tx: Tx, { people }: EventWrites, event: EventHead): P
 
 /** Names the new people without a sex in an event that has hotels, where they could not share a room. */
 async function missingSex(tx: Tx, { people }: EventWrites, eventId: string): Promise<FileNote[]> {
-  const names = people.flatMap(({ listed, personId, values }) => (listed || personId || values.sex ? [] : values.name))
+  const names = people.flatMap(({ listed, personId, values, placeholder }) =>
+    placeholder || listed || personId || values.sex ? [] : values.name,
+  )
   const lodges = names.length > 0 && (await tx.hotel.count({ where: { eventId } })) > 0
   return lodges ? listing("people_without_sex", names) : []
 }
@@ -58,7 +61,11 @@ export async function plannedImport(
   const list = eventTraits(event).followsCongressRules ? EVENT_PEOPLE : ORDINARY_PEOPLE
   const words = assembly === "congress" ? EVENT_PEOPLE.words : "people.outsideCongress"
   async function judge(rows: readonly PersonRow[]): Promise<Judged<EventWrites>> {
-    const entries = entriesOf(rows, { category: "DEPUTY", isStated: true, assembly })
+    const entries = entriesWithPlaceholders(
+      rows,
+      { category: "DEPUTY", isStated: true, assembly },
+      await loadUnitNames(tx, actor),
+    )
     const names = entries.map(({ values }) => values.name)
     const judged = planEventPeople(entries, { ...(await situationOf(tx, actor, event, names)), groups, words })
     return {
@@ -70,7 +77,11 @@ export async function plannedImport(
       ],
     }
   }
-  return planImport(tx, { list: { ...list, words }, context: { groups, hasGroups: true, assembly }, judge }, input)
+  return planImport(
+    tx,
+    { list: { ...list, words }, context: { groups, hasGroups: true, holdsPlaces: true, assembly }, judge },
+    input,
+  )
 }
 
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `planImport`. */

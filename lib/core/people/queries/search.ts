@@ -15,7 +15,7 @@ const lists = new Recent<readonly Listed[]>(20)
 
 async function listOf(eventId: string): Promise<Listed[]> {
   const rows = await db().participation.findMany({
-    where: { eventId, tasksOnly: false, NOT: TAKEN_OFF },
+    where: { eventId, person: { isPlaceholder: false }, tasksOnly: false, NOT: TAKEN_OFF },
     select: { id: true, person: { select: { name: true, unit: true } }, group: { select: { name: true } } },
     orderBy: [{ category: "asc" }, { group: { position: "asc" } }, { listNumber: "asc" }, { id: "asc" }],
   })

@@ -2,6 +2,8 @@ import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { phrases, withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import type { Participant } from "../schema"
+import { isPlaceholder } from "./entry-kind"
 
 export type Namesake = {
   id: string
@@ -10,6 +12,7 @@ export type Namesake = {
   ethnicity: string
   groupShortName: string
   unit: string
+  entryKind?: Participant["entryKind"]
 }
 
 /** Only a congress marks sex and ethnicity, and only behind Chinese names. */
@@ -47,6 +50,7 @@ function byKey<P>(people: readonly P[], key: (person: P) => string): P[][] {
 
 /** The additions for people with the same name: the first way that distinguishes all of them, else a number. */
 function tell(same: readonly Namesake[], tellers: readonly Teller[], assembly?: Assembly): string[] {
+  if (same.every(isPlaceholder)) return same.map(() => "")
   // （男） says nothing beside somebody whose sex is not on file.
   const isKnown = same.every(({ sex }) => sex !== null)
   const people = same
@@ -152,7 +156,10 @@ export function shortAdditions<P extends Namesake>(
   shown: (person: P) => string = () => "",
   assembly?: Assembly,
 ): Map<string, string> {
-  const namesakes = byKey(people, (person) => `${person.name}/${shown(person)}`).filter(({ length }) => length > 1)
+  const namesakes = byKey(
+    people.filter((person) => !isPlaceholder(person)),
+    (person) => `${person.name}/${shown(person)}`,
+  ).filter(({ length }) => length > 1)
   return new Map(
     namesakes.flatMap((same) => {
       const additions = shortened(tell(same, TELLERS, assembly))

@@ -11,12 +11,15 @@ import { type GroupedPerson, groupedPeople } from "../queries/participants"
 import { findTaskOwner } from "../queries/task-owner"
 import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
+import { isPlaceholder } from "../rules/entry-kind"
+import { readPlaceFields } from "../rules/import/placeholder-rows"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
 import { insertParticipation } from "./insert"
 import { keepListed, keepPatch } from "./keep"
 import { participationData, personData } from "./person-data"
+import { addRequestedPlaces } from "./placeholders"
 import { askAboutVote, watchGroups } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
 
@@ -26,6 +29,8 @@ export type EditRefusal =
   | ValueRefusal
   | { readonly code: "no_such_person" }
   | { readonly code: "no_such_group" }
+  | { readonly code: "units_unknown"; readonly name: string }
+  | { readonly code: "place_awaits_name" }
   | { readonly code: "already_listed"; readonly name: string }
   | { readonly code: "details_elsewhere"; readonly name: string }
 
@@ -58,6 +63,14 @@ export async function addParticipant(
   const values = cleaned.value
   const { eventId } = input
   if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
+  const holdsPlaces = hasOwnUnits(opened.value.event) && values.category !== "STAFF"
+  const request = holdsPlaces ? readPlaceFields(input.name, values.unit) : null
+  if (request) {
+    const ids = await addRequestedPlaces(tx, actor, request, values)
+    if (!ids[0]) return refuse({ code: "units_unknown", name: request.unit })
+    await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, ids), "people_added")
+    return accept({ id: ids[0], kept: false })
+  }
   const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values))
   if (
     known &&
@@ -127,6 +140,15 @@ export async function patchPeople(
       (groupName !== undefined && person.groupName !== groupName),
   )
   if (changed.length === 0) return accept({ changed: 0, made: null })
+  if (
+    changed.some(
+      (person) =>
+        isPlaceholder(person) &&
+        (patch.name ?? person.name) !== person.name &&
+        patch.name !== (patch.unit ?? person.unit),
+    )
+  )
+    return refuse({ code: "place_awaits_name" })
   const wantedOf = (fields: readonly string[]) => Object.fromEntries(wanted.filter(([field]) => fields.includes(field)))
   const ofPerson = wantedOf(PERSON_FIELDS)
   const ofParticipation = {

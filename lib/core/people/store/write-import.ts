@@ -8,6 +8,7 @@ import { groupKindOf, type PersonValues } from "../schema"
 import { inParts } from "./in-parts"
 import { insertParticipations } from "./insert"
 import { participationData, personData } from "./person-data"
+import { saveUnitContact } from "./placeholders"
 import { type ChangedDetails, tellOtherEvents } from "./shared-details"
 
 type GroupIds = ReadonlyMap<string, string>
@@ -39,7 +40,7 @@ const groupIdOf = (groups: GroupIds, values: PersonValues): string | null =>
  * Creates the persons of these rows, and gives those who are known what the file says of them. Returns the rows with their
  * persons. `eventId`: the event whose list it is; "" = none.
  */
-export async function writePersons<Write extends Pick<PersonWrite, "values" | "personId" | "kept">>(
+export async function writePersons<Write extends Pick<PersonWrite, "values" | "personId" | "kept" | "placeholder">>(
   tx: Tx,
   actor: Actor,
   eventId: string,
@@ -54,8 +55,17 @@ export async function writePersons<Write extends Pick<PersonWrite, "values" | "p
   }))
   const people = planned
     .filter(({ known }) => !known)
-    .map(({ values, personId }) => ({ id: personId, ...personData(values) }))
+    .map(({ values, personId, placeholder }) => ({
+      id: personId,
+      ...personData(values),
+      isPlaceholder: placeholder !== undefined,
+    }))
   for (const part of inParts(people)) await tx.person.createMany({ data: part })
+  for (const { personId, values, placeholder } of planned) {
+    if (!placeholder) continue
+    const address = await saveUnitContact(tx, actor, values.unit, placeholder)
+    await tx.person.update({ where: { id: personId }, data: address })
+  }
   // For a person known from another event, the data in this file is newer.
   const renewed = planned.filter(({ known, kept }) => known && !kept)
   const stored = await tx.person.findMany({ where: { id: { in: renewed.map(({ personId }) => personId) } } })

@@ -4,6 +4,7 @@ import { leaveApprovers } from "@/lib/core/leave/queries/marks"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
@@ -81,5 +82,10 @@ export async function attendanceRulesFor(actor: Actor, eventId: string) {
   ])
   const { endsOn, zone } = access.event
   const mandates = changes.filter(({ inDirectory, at }) => !inDirectory || dayOf(at, zone) <= endsOn)
-  return { ...access, deputies: people.filter(({ category }) => category === "DEPUTY"), mandates, approvers }
+  return {
+    ...access,
+    deputies: people.filter((person) => person.category === "DEPUTY" && !isPlaceholder(person)),
+    mandates,
+    approvers,
+  }
 }

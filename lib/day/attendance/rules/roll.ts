@@ -2,6 +2,7 @@ import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { EventSettings } from "@/lib/core/events/schema"
 import { beginsTogether, isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
@@ -112,7 +113,13 @@ export function buildRoll(
   const quorum = quorumRuleOf(meeting.kind, settings)
   const formerSubstitutes = new Set(meeting.away?.map((absence) => absence.substituteId))
   const called = new Set(attendersOf(meeting).filter((id) => !formerSubstitutes.has(id)))
-  const members = new Set(membersOf(plan.people, called, quorum?.body).map(({ id }) => id))
+  const members = new Set(
+    membersOf(
+      plan.people.filter((person) => !isPlaceholder(person)),
+      called,
+      quorum?.body,
+    ).map(({ id }) => id),
+  )
   const invited = new Set([...called, ...members, ...meeting.serve])
   const absent = new Map(
     absentOf(invited, presence, { meetingId, startsAt: new Date(startsAt) }).map((absence) => [

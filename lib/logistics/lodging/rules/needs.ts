@@ -1,5 +1,6 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -72,6 +73,7 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
     return wanted
   }
   const wantedBy = (person: Participant): Wanted | null => {
+    if (isPlaceholder(person)) return null
     const own = entered.get(person.id)
     if (own)
       return own.arrivesOn && own.leavesOn

@@ -1,5 +1,6 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { attachedAmong } from "@/lib/core/people/rules/listed-group"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
@@ -76,7 +77,7 @@ export function signInDocument(
       title,
       rows: inOrder(members).map((person, index) => {
         const seat = seats.get(person.id)
-        const name = names.get(person.id) ?? person.name
+        const name = isPlaceholder(person) ? "" : (names.get(person.id) ?? person.name)
         const post = unitAndPost(person)
         const remark = absences.remarks.get(person.id) ?? ""
         return {

@@ -77,7 +77,7 @@ export async function participantsOf(caller: Caller, eventId: string, paging: Pa
   const event = await readOne(events, caller, eventId)
   if (!event.ok) return event
   const rows = await db().participation.findMany({
-    where: { eventId, tasksOnly: false, NOT: TAKEN_OFF },
+    where: { eventId, person: { isPlaceholder: false }, tasksOnly: false, NOT: TAKEN_OFF },
     select: {
       id: true,
       personId: true,

@@ -55,7 +55,11 @@ export async function overviewFor(
       select: { id: true, number: true, status: true, publishedAt: true, draftRevision: true },
       orderBy: { proposedAt: "desc" },
     }),
-    db().participation.groupBy({ by: ["category"], where: { eventId, tasksOnly: false }, _count: true }),
+    db().participation.groupBy({
+      by: ["category"],
+      where: { eventId, person: { isPlaceholder: false }, tasksOnly: false },
+      _count: true,
+    }),
     db().room.count(),
     db().printRecord.findFirst({ where: { eventId }, select: { id: true } }),
     eventStage(event, now),

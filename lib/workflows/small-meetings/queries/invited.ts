@@ -6,6 +6,7 @@ import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
 import { ownPhoneFinder, personsNear } from "@/lib/core/people/queries/near-persons"
+import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { leaderOrderOn } from "@/lib/core/rank/queries/leaders"
@@ -81,7 +82,11 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
 /** `listedIds`: those who come anyway, and are therefore not what a near name means. */
 async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly string[], tx: Tx): Promise<Invited> {
   const tables = /[\t,;]/.test(who.names) ? await readTables({ name: "", bytes: Buffer.from(who.names) }) : null
-  const { names, unread } = readPastedNames(who.names, tables?.ok ? tables.value[0] : undefined)
+  const { names, unread } = readPastedNames(
+    who.names,
+    tables?.ok ? tables.value[0] : undefined,
+    who.names.includes("各") ? await loadUnitNames(tx, actor) : [],
+  )
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
   const ownPhoneOf = await ownPhoneFinder(tx, actor)
@@ -100,6 +105,12 @@ async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly st
   const people: Invitee[] = []
   const questions: NameQuestion[] = []
   for (const pasted of wanted) {
+    // A unit that reads like a person's name is that person if the directory has them.
+    if (pasted.placeholder && !pasted.doubt && !byName.has(nameKey(pasted.name))) {
+      const { doubt: _doubt, remark: _remark, ...place } = pasted
+      people.push({ ...place, name: pasted.unit, personId: null })
+      continue
+    }
     const { meant, question } = settleName(
       pasted,
       byName.get(nameKey(pasted.name)) ?? [],

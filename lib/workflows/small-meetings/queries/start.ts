@@ -4,6 +4,7 @@ import { knownEvents } from "@/lib/core/events/queries/list"
 import { isRestricted } from "@/lib/core/events/queries/sharing"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import type { UserActor } from "@/lib/kernel/actor"
 import { chineseNumber } from "@/lib/kernel/chinese-number"
 import { formTime } from "@/lib/kernel/clock-change"
@@ -122,12 +123,23 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
   const was = await formOfMeeting(actor, last)
   const { bodyId } = was
   const members = bodyId ? await db().bodyMember.findMany({ where: { bodyId }, select: { personId: true } }) : []
-  const personIds = was.personIds.filter((id) => !members.some(({ personId }) => personId === id))
+  const places = await db().participation.findMany({
+    where: { eventId: last.event.id, ...AWAITS_NAME },
+    orderBy: [{ category: "asc" }, { rank: "asc" }],
+    include: { person: true },
+  })
+  const t = wordsFor(officeLocale(), "placeholders")
+  const names = places
+    .map(({ category, person: { unit, post, phone, email } }) =>
+      t("line", { category, place: [unit, post, phone, email].filter(Boolean).join(" ") }),
+    )
+    .join("\n")
+  const personIds = was.personIds.filter((id) => ![...members, ...places].some(({ personId }) => personId === id))
   const step = last.meeting.cancelledAt ? 0 : 1
   const number = bodyId ? await nextNumberOf(db(), bodyId) : (ordinalOf(was.title) ?? 0) + step
   const parts = Object.fromEntries(Object.entries(was.parts).filter(([id]) => personIds.includes(id)))
   const title = withOrdinal(was.title, number)
-  const form = { ...was, title, day: "", endDay: "", agenda: "", note: "", personIds, parts, without: [] }
+  const form = { ...was, title, day: "", endDay: "", agenda: "", note: "", names, personIds, parts, without: [] }
   return { form, after: last.meeting.id, bookingId: "" }
 }
 

@@ -12,19 +12,25 @@ const SHOWN = 60
 const namesGroup = (text: string): boolean => /^\s*(?:全|所有)/.test(text) && wordMeanings(plainWord(text)).length > 0
 
 function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doubt"] {
+  if (problems.some(({ code }) => code === "units_unknown")) return "units"
   if (values.name === "" || problems.some(({ severity, field }) => severity === "error" && field === "name"))
     return "unreadable"
   return isAway ? "away" : null
 }
 
 /** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. `table`: the same text in cells. */
-export function readPastedNames(text: string, table?: Table): { names: PastedName[]; unread: string[] } {
+export function readPastedNames(
+  text: string,
+  table?: Table,
+  units: readonly string[] = [],
+): { names: PastedName[]; unread: string[] } {
   const lines = text.split(/\r\n?|\n/)
   const { entries, unread } =
-    (table && readPastedTable(table, "DEPUTY")) ??
+    (table && readPastedTable(table, "DEPUTY", units)) ??
     readPasted(
       lines.map((line) => (namesGroup(line) ? "" : line)),
       "DEPUTY",
+      units,
     )
   const blank = { unit: "", post: "", phone: "", email: "", remark: "", part: "DEPUTY" } as const
   const groups = lines.filter(namesGroup).map((line) => ({ ...blank, name: line.trim(), doubt: "group" as const }))
@@ -43,6 +49,7 @@ export function readPastedNames(text: string, table?: Table): { names: PastedNam
       remark,
       part,
       doubt: namesGroup(written) ? "group" : doubtOf(entry),
+      ...(entry.placeholder && { placeholder: entry.placeholder }),
     }
   })
   const counts = new Map<string, number>()
@@ -50,7 +57,11 @@ export function readPastedNames(text: string, table?: Table): { names: PastedNam
     const same = [nameKey(person.name), person.remark || person.unit, person.phone].join(" ").slice(0, 200)
     const count = (counts.get(same) ?? 0) + 1
     counts.set(same, count)
-    return { ...person, key: `${same} ${count}`, doubt: person.doubt ?? (count > 1 ? "repeated" : null) }
+    return {
+      ...person,
+      key: `${same} ${count}`,
+      doubt: person.doubt ?? (count > 1 && !("placeholder" in person) ? "repeated" : null),
+    }
   })
   // A remark in brackets tells namesakes apart, and whoever is away is asked about.
   const words = entries.flatMap((entry, at) => unplacedWords(entry).filter((word) => word !== people[at]?.remark))

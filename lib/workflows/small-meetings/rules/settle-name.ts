@@ -33,7 +33,7 @@ export function settleName(
   if (only && !other && !pasted.doubt && !contradicts(pasted, only)) return { meant: only, question: null }
   const offered = only ? namesakes : near.filter((person) => !contradicts(pasted, person))
   const reason = pasted.doubt ?? (other ? "several" : only ? "differs" : offered.length > 0 ? "near" : "unknown")
-  const mayBeNew = reason !== "unreadable" && reason !== "group"
+  const mayBeNew = reason !== "unreadable" && reason !== "group" && reason !== "units"
   const meant = offered.find(({ id }) => id === given) ?? (mayBeNew && given === AS_NEW ? AS_NEW : null)
   const candidates = offered.map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
   const answer = meant || given === LEFT_OUT ? given : ""

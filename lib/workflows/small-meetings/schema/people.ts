@@ -1,4 +1,5 @@
 import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
+import type { UnitContact } from "@/lib/core/people/rules/import/placeholder-text"
 import type { PartTaken } from "../schema"
 
 /** One person of a pasted list. `key` stays the same while other lines are typed. */
@@ -13,7 +14,9 @@ export type PastedName = {
   remark: string
   part: PartTaken
   /** Why it is asked about even if the directory has exactly one person of this name. */
-  doubt: "unreadable" | "away" | "repeated" | "group" | null
+  doubt: "unreadable" | "away" | "repeated" | "group" | "units" | null
+  /** Set for a place that a unit holds without a name. */
+  placeholder?: UnitContact
 }
 
 /** A pasted name, or the name of an account that owns a key task, that the user has to decide on. `answer` is "" until they have. */
@@ -27,7 +30,10 @@ export type NameQuestion = {
 }
 
 /** Somebody who comes. `personId` is null until a pasted name has been entered as a new person. */
-export type Invitee = Pick<PastedName, "key" | "name" | "unit" | "post" | "phone" | "email" | "part"> & {
+export type Invitee = Pick<
+  PastedName,
+  "key" | "name" | "unit" | "post" | "phone" | "email" | "part" | "placeholder"
+> & {
   personId: string | null
   /** They come as a member of the body. */
   isMember?: boolean

@@ -4,6 +4,7 @@ import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "@/lib/core/people/queries/participants"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, patchPeople } from "@/lib/core/people/store/edit"
+import { addPlaceholder } from "@/lib/core/people/store/placeholders"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -81,7 +82,13 @@ export async function writePeople(
   const enlisted = await enlistPersons(tx, actor, { eventId, people: coming })
   if (!enlisted.ok) return enlisted
   for (const [personId, id] of enlisted.value.ids) ids.set(personId, id)
-  for (const { key, name, unit, post, phone, email, part } of people.filter(({ personId }) => personId === null)) {
+  for (const { key, name, unit, post, phone, email, part, placeholder } of people.filter(
+    ({ personId }) => personId === null,
+  )) {
+    if (placeholder) {
+      ids.set(key, await addPlaceholder(tx, actor, { unit, post, contact: placeholder }, { eventId, category: part }))
+      continue
+    }
     const entered = await enterPerson(tx, actor, eventId, { name, unit, post, phone, email, category: part })
     if (!entered.ok) return entered
     ids.set(key, entered.value)

@@ -25,6 +25,7 @@ import {
 import type { PersonRow } from "./columns"
 import { dutyBehind, dutyNamed } from "./duty"
 import { headingOf } from "./headings"
+import type { UnitContact } from "./placeholder-text"
 import { kindOfWord } from "./words"
 import { joinNeeds, needsWrittenIn } from "./written-needs"
 
@@ -44,6 +45,8 @@ export type Entry = {
   readonly isAway: boolean
   /** A remark or an extra column gives their diet in words. */
   readonly namesDiet?: boolean
+  /** Set for a place that a unit holds without a name: the contact that is written beside it. */
+  readonly placeholder?: UnitContact
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */

@@ -21,6 +21,8 @@ export type PeopleContext = {
   readonly groups: readonly GroupRow[]
   readonly hasGroups: boolean
   readonly assembly?: Assembly
+  /** A unit without a name is a placeholder. */
+  readonly holdsPlaces?: boolean
 }
 
 /** `heading`: of the column, or "" in a sheet without headings. */

@@ -7,6 +7,7 @@ import { isChain } from "@/lib/kernel/words"
 import { below, headingOf, type ListHeading } from "./headings"
 import { readLatinLine } from "./latin-line"
 import { FIELD_LABEL, isNameLike, type LinePerson, labelCells, peopleIn, type Word, wordsIn } from "./line"
+import { type LinePart, splitPlaceRequests } from "./placeholder-text"
 import { NUMBERING } from "./words"
 
 /** One person of a sheet without headings. `problems`: what was doubtful in their line. `labelled`: their unit stands before a colon. */
@@ -60,6 +61,31 @@ function joined(written: readonly string[]): string[] {
   return lines
 }
 
+type PlaceLine = { readonly heading: ListHeading | null; readonly parts: readonly LinePart[] }
+
+function readPlaceLine(line: string, isLikely: boolean): PlaceLine | null {
+  if (isRemark(line) || ASIDE.test(line) || /[:：]$/u.test(line)) return null
+  const [, label = "", rest = ""] = /^([^:：]{2,12})[:：](.+)$/u.exec(line) ?? []
+  const heading = headingOf(label.replace(/^(?:参[会加]|出席)(?:单位|人员)?$/u, "出席人员").replace(/单位$/u, ""))
+  const parts = splitPlaceRequests(heading ? rest : line, isLikely)
+  return parts.length > 0 ? { heading, parts } : null
+}
+
+/** The lines that ask for places. A lone unit above names without a unit is their heading, unless it ends a run of units. */
+function findPlaceLines(lines: readonly string[], words: readonly (readonly Word[])[]): (PlaceLine | null)[] {
+  const sure = lines.map((line) => readPlaceLine(line, false))
+  const areMostUnits = sure.filter(Boolean).length * 2 > lines.filter(Boolean).length
+  const all = areMostUnits ? lines.map((line) => readPlaceLine(line, true)) : sure
+  return all.map((found, at) => {
+    const line = lines[at] ?? ""
+    if (!found || found.heading || found.parts.length > 1 || all[at - 1] || /^\d/.test(line)) return found
+    const below = lines[at + 1] ? at + 1 : at + 2
+    const next = all[below] ? [] : (words[below] ?? [])
+    const headsNames = next.some(isNameLike) && !next.some(({ kind }) => kind === "unit")
+    return headsNames && (!found.parts[0]?.request?.isExplicit || headingOf(line)) ? null : found
+  })
+}
+
 /** Reads the lines of a list from the top, and remembers the headings that it has passed. */
 class LineReader {
   readonly people: PersonRecord[] = []
@@ -89,6 +115,15 @@ class LineReader {
     else if (!/^\d/u.test(line) && !readLatinLine(line) && isLoneUnit(words, next))
       this.head({ field: "groupName", value: first.text, stated: null })
     else this.readLabelled(row, line, first, words)
+  }
+
+  /** A line that asks for places, perhaps between names. */
+  readPlaces(row: number, { heading, parts }: PlaceLine): void {
+    if (heading) this.head(heading)
+    const problems = [{ field: "name", code: "place_held", severity: "note" }] as const
+    for (const { text, request } of parts)
+      if (request) this.people.push({ row, cells: { ...this.above, name: text }, problems })
+      else this.readPeople(row, text, wordsIn(text))
   }
 
   private readLabelled(row: number, line: string, first: Word, words: readonly Word[]): void {
@@ -133,15 +168,18 @@ class LineReader {
  * The people of a list that has no columns: a name in each line or many, with or without details, below headings of
  * delegations. Every line becomes people, a heading, a remark or an error.
  */
-export function readNameLines(written: readonly string[]): SheetPeople {
+export function readNameLines(written: readonly string[], holdsPlaces = false): SheetPeople {
   const lines = joined(written)
   const start = isChain(lines) ? lines.findIndex((line) => /^1\s*[.．、]/u.test(line)) : 0
   const words = lines.map((line, index) => (index < start ? [] : wordsIn(line)))
+  const places = holdsPlaces ? findPlaceLines(lines, words) : []
   const reader = new LineReader(hasOnePerLine(lines, words))
   for (const [index, line] of lines.entries()) {
     const next = words[index + 1]?.length ? words[index + 1] : words[index + 2]
     if (line === "") continue
+    const place = places[index]
     if (index < start) reader.remark(index + 1, line)
+    else if (place) reader.readPlaces(index + 1, place)
     else reader.read(index + 1, line, words[index] ?? [], next ?? [])
   }
   const { people, remarks, counted } = reader

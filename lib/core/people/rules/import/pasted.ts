@@ -6,10 +6,12 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import type { Category } from "../../schema"
 import { needsFrom } from "../needs"
+import type { PersonRow } from "./columns"
 import { type Entry, entriesOf } from "./entry"
 import { isNameLike } from "./line"
 import { EVENT_PEOPLE, type PeopleList } from "./list"
 import { type PersonRecord, readNameLines } from "./name-lines"
+import { entriesWithPlaceholders } from "./placeholder-rows"
 import { asRows, hasEnglishHeadings } from "./reshape"
 import { kindOfWord } from "./words"
 
@@ -34,9 +36,17 @@ function withPosts(person: PersonRecord): PersonRecord {
 export const unplacedWords = ({ values, kept, furtherPhones }: Entry): string[] =>
   [values.remark, ...kept.map(({ text }) => text), ...furtherPhones].filter(Boolean)
 
+/** With the directory's `units`, a unit without a name gives placeholders. */
+const readEntries = (rows: readonly PersonRow[], category: Category, units?: readonly string[]): Entry[] =>
+  units ? entriesWithPlaceholders(rows, { category }, units) : entriesOf(rows, { category })
+
 /** The people in the lines of a form's field, read as an import reads them, and the lines that are nobody. */
-export function readPasted(lines: readonly string[], usual: Category): { entries: Entry[]; unread: string[] } {
-  const read = readNameLines(lines)
+export function readPasted(
+  lines: readonly string[],
+  usual: Category,
+  units?: readonly string[],
+): { entries: Entry[]; unread: string[] } {
+  const read = readNameLines(lines, units !== undefined)
   const context = { groups: [], hasGroups: true }
   const list: PeopleList = {
     ...EVENT_PEOPLE,
@@ -48,11 +58,15 @@ export function readPasted(lines: readonly string[], usual: Category): { entries
   }
   const rows = readList(list, { name: "", tables: [{ sheet: "", rows: [] }] }, context, new Doubts({}, new Map()))
   if (!rows.ok) throw new Error(`Pasted lines were refused: ${rows.refusal.code}`)
-  return { entries: entriesOf(rows.value.records, { category: usual }), unread: read.remarks.map(({ text }) => text) }
+  return { entries: readEntries(rows.value.records, usual, units), unread: read.remarks.map(({ text }) => text) }
 }
 
 /** The people of a table that was pasted with English headings, and what its other columns say. Null for any other text. */
-export function readPastedTable(table: Table, usual: Category): { entries: Entry[]; unread: string[] } | null {
+export function readPastedTable(
+  table: Table,
+  usual: Category,
+  units?: readonly string[],
+): { entries: Entry[]; unread: string[] } | null {
   if (!hasEnglishHeadings(table)) return null
   const rows = readList(
     EVENT_PEOPLE,
@@ -67,5 +81,5 @@ export function readPastedTable(table: Table, usual: Category): { entries: Entry
     values.diet ?? "",
     values.accessNeeds ?? "",
   ])
-  return { entries: entriesOf(records, { category: usual }), unread: [...new Set(unread)].filter(Boolean) }
+  return { entries: readEntries(records, usual, units), unread: [...new Set(unread)].filter(Boolean) }
 }

@@ -13,6 +13,8 @@ import { checkGroups, type NewGroup } from "./group-check"
 import { matchKnown, type OfficePerson } from "./known"
 import { matchListed } from "./match"
 import { fillMerged } from "./merged"
+import { matchPlaceholders } from "./placeholder-rows"
+import type { UnitContact } from "./placeholder-text"
 import { keepPost, takeBothPosts } from "./role"
 import { partKnownUnits } from "./unit-and-post"
 import { checkWithinFile } from "./within-file"
@@ -50,6 +52,7 @@ export type PersonWrite = {
   readonly kept: boolean
   readonly changes: readonly FieldChange[]
   readonly keptColumns: KeptColumns | null
+  readonly placeholder?: UnitContact
 }
 /** `shown`: the changes in the preview, to which a list adds its own. */
 export type PlannedPerson = { readonly entry: Entry; readonly write: PersonWrite; readonly shown: Change[] }
@@ -63,11 +66,12 @@ function readAsOffice(entries: readonly Entry[], situation: ImportSituation): vo
   const { of, existing, officePeople, units } = situation
   fillMerged(entries, { asked: of === "directory" ? "unit" : "groupName", stored: [...existing, ...officePeople] })
   const stored = new Set([...existing, ...officePeople].map(({ unit }) => unit))
-  for (const { row, values } of entries) {
+  for (const { row, values, placeholder } of entries) {
     const isNew = values.unit !== "" && !stored.has(values.unit)
     const unit = isNew ? units.meant(values.unit, (doubt) => row.ask("unit", doubt, values.unit)) : undefined
     if (unit !== undefined && unit !== values.unit) row.show("unit", [unit])
     values.unit = unit ?? values.unit
+    if (placeholder) values.name = values.unit
     values.phone = situation.ownPhoneOf(values)
     for (const char of situation.missingGlyphs(values.name)) row.note("name", "rare_character", "warning", { char })
   }
@@ -129,7 +133,15 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
   const isStored = listed !== undefined || (known !== undefined && of !== "event")
   return {
     entry,
-    write: { listed: listed ?? null, personId, values, kept, changes, keptColumns: keepsColumns ? columns.kept : null },
+    write: {
+      listed: listed ?? null,
+      personId,
+      values,
+      kept,
+      changes,
+      keptColumns: keepsColumns ? columns.kept : null,
+      ...(entry.placeholder && { placeholder: entry.placeholder }),
+    },
     shown: keepsColumns && isStored ? [...shown, ...columns.changes] : shown,
   }
 }
@@ -140,6 +152,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   markUnlisted(entries)
   const { of, existing, imported, officePeople } = situation
   const sound = (): Entry[] => entries.filter(({ row }) => !row.isStopped)
+  const named = (): Entry[] => sound().filter(({ placeholder }) => !placeholder)
   takeBothPosts(entries, of)
   if (of !== "event") keepDuties(entries, of === "body")
   showTaken(entries)
@@ -147,10 +160,13 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   const newGroups = checkGroups(entries, situation.groups)
   checkWithinFile(entries)
   partKnownUnits(entries, [...existing, ...officePeople])
-  const matched = matchListed(sound(), existing, imported, of === "body")
+  const matched = new Map([
+    ...matchListed(named(), existing, imported, of === "body"),
+    ...matchPlaceholders(sound(), existing, imported),
+  ])
   const names = entries.map(({ values }) => values.name)
   const records = matchKnown(
-    sound().filter((entry) => !matched.has(entry)),
+    named().filter((entry) => !matched.has(entry)),
     officePeople,
     names,
   )

@@ -10,6 +10,7 @@ import { PEOPLE_COLUMNS } from "./columns"
 import { below, headingOf } from "./headings"
 import { namesUnit, type PeopleContext } from "./kinds"
 import { isNameList, type PersonRecord, readNameLines, type SheetPeople } from "./name-lines"
+import { readPlaceRequest } from "./placeholder-text"
 import { kindOfWord, NUMBERING } from "./words"
 
 const NAME_HEADINGS: ReadonlySet<string> = new Set(
@@ -131,12 +132,14 @@ export function reshapePeople(
   if ((hasMain || known > 1) && !isOnlyLines(table)) return null
   // The quotation marks of `"Lee, Ann" <ann@example.org>` make a mail program's list look like a spreadsheet's.
   const isAddressList = table.rows.some((row) => row.some((cell) => /\S ?<[^<>@]{1,64}@/.test(textOf(cell))))
-  const mapping = isAddressList || areUnevenLines(table) ? {} : columnsByContent(table)
+  const asksForPlaces =
+    context.holdsPlaces && table.lines?.some((line) => !line.includes("\t") && readPlaceRequest(line)?.isExplicit)
+  const mapping = isAddressList || asksForPlaces || areUnevenLines(table) ? {} : columnsByContent(table)
   if ("name" in mapping) {
     const first = table.rows.map((row) => row.filter((cell) => !isBlank(cell))).find((row) => row.length > 1) ?? []
     const areHeadings = first.every((cell) => ["other", "perhaps"].includes(kindOfWord(textOf(cell).trim())))
     return areHeadings ? null : asRows(inColumns(table, mapping, context), table.sheet, context, declared)
   }
-  const read = readNameLines(linesOf(table))
+  const read = readNameLines(linesOf(table), context.holdsPlaces)
   return isNameList(read) ? asRows(read, table.sheet, context, declared) : null
 }

@@ -22,7 +22,7 @@ export function checkWithinFile(entries: readonly Entry[]): void {
     if (earlier.length < NAMED) byKey.set(key, [...earlier, entry])
     return earlier
   }
-  for (const entry of entries.filter(({ values }) => values.name !== "")) {
+  for (const entry of entries.filter(({ values, placeholder }) => values.name !== "" && !placeholder)) {
     const { name, phone, category, groupName, unit, post } = entry.values
     const twins = meet((phone === "" ? [name, category, groupName, unit, post] : [name, phone]).join("\n"), entry)
     const twin = twins.find((other) => phone === "" || mayBeOne(other, entry))

@@ -1,0 +1,37 @@
+import { maySeePersonalData, maySeeShared } from "@/lib/core/events/policy"
+import { officeShares } from "@/lib/core/office/queries/settings"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { db, type Tx } from "@/lib/platform/db"
+import { joinablePersons } from "./joinable"
+import { TAKEN_OFF } from "./taken-off"
+
+/** A filter for the places that still wait for a name. */
+export const AWAITS_NAME = { person: { isPlaceholder: true }, NOT: TAKEN_OFF } as const
+
+/** The names of the units in the actor's directory. */
+export async function loadUnitNames(tx: Tx, actor: Actor): Promise<string[]> {
+  const where = { unit: { not: "" }, AND: await joinablePersons(tx, actor) }
+  const ofPeople = await tx.person.groupBy({ by: ["unit"], where })
+  const seesAll = maySeePersonalData(actor, null) || (maySeeShared(actor) && (await officeShares(tx)))
+  const entered = await tx.unit.findMany({ where: { enteredById: seesAll ? { not: "" } : actorId(actor) } })
+  return [...new Set([...entered.map(({ name }) => name), ...ofPeople.map(({ unit }) => unit)])].sort()
+}
+
+/** The places that wait for a name from the same unit as this placeholder, itself included. Callers check permissions. */
+export async function loadSiblingPlaces(
+  participationId: string,
+  tx: Tx = db(),
+): Promise<{ unit: string; ids: string[] } | null> {
+  const own = await tx.participation.findFirst({
+    where: { id: participationId, person: { isPlaceholder: true } },
+    select: { eventId: true, person: { select: { unit: true } } },
+  })
+  if (!own) return null
+  const { unit } = own.person
+  const places = await tx.participation.findMany({
+    where: { eventId: own.eventId, person: { unit }, AND: AWAITS_NAME },
+    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+    select: { id: true },
+  })
+  return { unit, ids: places.map(({ id }) => id) }
+}

@@ -1,0 +1,122 @@
+import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
+import { numberOf } from "@/lib/kernel/chinese-number"
+import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
+import { NAME_LIMIT } from "../../schema/fields"
+import { personPhone } from "../phone"
+import { kindOfWord, NUMBERING } from "./words"
+
+export type UnitContact = { readonly name: string; readonly phone: string; readonly email: string }
+
+/** Places that a unit holds until it gives names. */
+export type PlaceRequest = {
+  readonly unit: string
+  /** Who is wanted, such as 负责同志. */
+  readonly post: string
+  readonly count: number
+  readonly contact: UnitContact
+  /** What else stands in brackets. */
+  readonly remark: string
+  /** The text says that a name is missing. A bare unit may also be a heading. */
+  readonly isExplicit: boolean
+}
+
+const PENDING =
+  /(?:参会)?(?:人员|人选|姓名|名单)?(?:待确定|待确认|待定|待报|未定|另报)|\b(?:names? )?(?:tb[acd]\b|t\.b\.[acd]|to (?:be (?:confirmed|announced|advised|decided|determined|named)|follow))\.?/giu
+const COUNT =
+  /各?派?\s*(?<!\d)([1-9]\d?|[一二两三四五六七八九十]{1,3})\s*(?:个?人(?![民大力事])|[名位])|(?:(?<![a-z])x|[×*])\s*([1-9]\d?)\b|^([1-9]\d?) ?[x×] |\b([1-9]\d?) (?:places?|seats?|people|persons?|delegates?|representatives?|guests?)\b/iu
+const WISH =
+  /(?:主要|分管|有关|相关|业务)?(?:负责同志|负责人|领导同志|领导)$|(?:有关|相关)(?:同志|人员)$|一把手$|经办人员?$|(?<=局)\s*副?局长$|(?<=[委办室心])\s*副?主任$|\b(?:representative|rep)$|^(?:a )?(?:representative|someone|somebody) (?:of|from)\b/iu
+const CONTACT = /(?:联系人|联络员|联络人|\bcontact\b(?! cent)|\bc\/o\b)[:：\s]*([^()（）]*)/iu
+const EMAIL = /<?([\w.+'-]+@[\w-]+(?:\.[\w-]+)+)>?/u
+const PHONE = /(?:(?:联系)?电话|手机|\btel\b)?[:：\s]*(\+?\d[\d -]{5,18}\d)/iu
+const BRACKETS = /[(（]([^()（）]*)[)）]/gu
+const EDGES = /^[\s,，:：;；。\-–—]+|[\s,，:：;；。\-–—]+$/gu
+/** Titles and rooms end as units do. */
+const NO_UNIT = /(?<!工|协|商|学|委员|常委|管委|居委|村委|十字|联合|基金)会$|(?:会议|值班|传达)室$|[届请]|我们/u
+const LONGEST_TEXT = 200
+
+const trimmed = (text: string): string => text.replace(EDGES, "").replace(/\s+/g, " ")
+
+/** True for 待定, TBC and the like. */
+export const isPendingName = (text: string): boolean =>
+  text.trim() !== "" && trimmed(text.replace(PENDING, "").replace(/[()（）]/g, "")) === ""
+
+/** True for 各乡镇, which stands for several units. */
+export const isUnitClass = (unit: string): boolean => /^(?:[省市县区]直)?各/u.test(unit)
+
+function isUnit(text: string, isExplicit: boolean, isLikely: boolean): boolean {
+  if (text.length < 2 || text.length > NAME_LIMIT || /[,，、;；:：<>@=|]| [-–—] /u.test(text)) return false
+  const kind = kindOfWord(text)
+  if (isAlphabetic(text))
+    return kind === "unit" || (isExplicit && (kind !== "name" || isLikely) && !/^total/i.test(text))
+  if (/\s/.test(text) || NO_UNIT.test(text)) return false
+  if (isUnitClass(text)) return isExplicit || kind === "unit"
+  if (kind === "either") return !/[长员]$/u.test(text) && (isExplicit || isLikely || /[局委办厅]$/u.test(text))
+  return kind === "unit"
+}
+
+/** Reads 县教育局2人 or "Harlow Trust, TBC". Null for any other text. With `isLikely`, a word such as 马山镇 is a unit and no name. */
+export function readPlaceRequest(text: string, isLikely = false): PlaceRequest | null {
+  if (text.length > LONGEST_TEXT) return null
+  let rest = text.replace(NUMBERING, "")
+  const take = (pattern: RegExp): string => {
+    const found = pattern.exec(rest)
+    if (found) rest = rest.replace(pattern, " ")
+    return found?.slice(1).find(Boolean) ?? found?.[0] ?? ""
+  }
+  const email = take(EMAIL)
+  const phone = personPhone(take(PHONE))
+  if (!("phone" in phone)) return null
+  const contact = { name: trimmed(take(CONTACT).replace(CONTACT, "$1")), phone: phone.phone, email }
+  const isPending = rest.search(PENDING) >= 0
+  rest = rest.replace(PENDING, " ")
+  const number = take(COUNT).replace("两", "二")
+  const remarks = [...rest.matchAll(BRACKETS)].map(([, inner = ""]) => trimmed(inner)).filter(Boolean)
+  if (remarks.some((remark) => kindOfWord(remark) === "name")) return null
+  rest = trimmed(trimmed(rest.replace(BRACKETS, " ")).replace(/(?:参加|参会|出席)$/u, ""))
+  const post = trimmed(take(WISH)).replace(/ (?:of|from)$/i, "") || (remarks.find((remark) => WISH.test(remark)) ?? "")
+  const unit = trimmed(rest)
+  const isExplicit = isPending || number !== "" || post !== "" || contact.name !== ""
+  // "Ann Lee (TBC)" is a person who may come, and "Fenwick Auditors, TBC" is a unit.
+  const isUnitLikely = isLikely || number !== "" || post !== "" || (isExplicit && !/\(/.test(text))
+  if (!isUnit(unit, isExplicit, isUnitLikely)) return null
+  const count = Number(number) || Number(number && numberOf(number)) || 1
+  return { unit, post, count, contact, isExplicit, remark: remarks.filter((remark) => remark !== post).join(" ") }
+}
+
+/** A part of a line: the text of one request, or names. */
+export type LinePart = { readonly text: string; readonly request: PlaceRequest | null }
+
+/** Splits a line that asks for places. Empty for other lines. In 甲局、乙局负责同志各1人 the ending holds for each unit. */
+export function splitPlaceRequests(line: string, isLikely = false): LinePart[] {
+  const whole = readPlaceRequest(line, isLikely)
+  if (whole && !/[、;；]/u.test(line)) return [{ text: line, request: whole }]
+  for (const marks of ["、;；", "、;；,，", "、;；,， \u3000"]) {
+    const texts = partsOutsideBrackets(line.replace(NUMBERING, ""), marks).map(trimmed).filter(Boolean)
+    if (texts.length < 2 && !whole) continue
+    const sure = texts.filter((text) => readPlaceRequest(text)).length
+    const parts = texts.map((text) => ({ text, request: readPlaceRequest(text, isLikely || sure * 2 >= texts.length) }))
+    const isExplicit = parts.some(({ request }) => request?.isExplicit)
+    // After a comma or a space, a unit belongs to the name before it.
+    const allowsNames = marks === "、;；" && (isExplicit || line.includes("、"))
+    if (sure === 0 || !parts.every(({ text, request }) => request || (allowsNames && kindOfWord(text) === "name")))
+      continue
+    const last = parts.at(-1)
+    const each = last?.request && /.各/u.test(last.text) ? `${last.request.count}人` : ""
+    const ending = isAlphabetic(line) ? "" : `${last?.request?.post ?? ""}${each}`
+    return parts.map((part) =>
+      part.request && !part.request.isExplicit ? { ...part, text: part.text + ending } : part,
+    )
+  }
+  return []
+}
+
+/** The `known` units that 各乡镇 stands for. Any other unit stands for itself. */
+export function expandUnit(unit: string, known: readonly string[]): string[] {
+  if (!isUnitClass(unit)) return [unit]
+  const kind = unit.replace(/^.*?各/u, "")
+  const endings = /^(?:乡|镇|街道?|村|社区|县|市|区)+$/u.test(kind) ? (kind.match(/街道?|社区|./gu) ?? []) : [kind]
+  const bare = (name: string): string => name.replace(/(?:人民)?政府$|办事处$/u, "")
+  const fitting = known.filter((name) => endings.some((end) => bare(name).endsWith(end === "街" ? "街道" : end)))
+  return fitting.filter((name, at) => fitting.findIndex((other) => bare(other) === bare(name)) === at)
+}
