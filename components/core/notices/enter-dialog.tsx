@@ -1,5 +1,6 @@
 "use client"
 
+import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
@@ -22,7 +23,14 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
   const [substitutePost, setPost] = useState(row.substitutePost)
   const [substitutePhone, setPhone] = useState(row.substitutePhone)
   const [details, setDetails] = useState<SubstituteDetails>({})
-  const save = useAction(enter, { done: t("entered"), onDone: onClose })
+  const router = useRouter()
+  const save = useAction(enter, {
+    done: t("entered"),
+    onDone: ({ preview }) => {
+      onClose()
+      if (preview) router.push(preview)
+    },
+  })
   const footer = (
     <>
       <Button onClick={onClose}>{shell("cancel")}</Button>

@@ -10,7 +10,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 
 type Action<S extends z.ZodType, T = unknown> = (fields: z.input<S>) => Promise<Outcome<T>>
 
-export type EnterAction = Action<typeof enterAnswerInput>
+export type EnterAction = Action<typeof enterAnswerInput, { preview: string | null }>
 export type DecideAction = Action<typeof decideInput>
 export type RemindAction = Action<typeof remindInput, Reminded>
 export type RetryAction = Action<typeof retryMailInput, { readonly count: number }>

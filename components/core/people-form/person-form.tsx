@@ -24,11 +24,13 @@ type Props = {
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
   save: (id: string | null, input: ParticipantInput, editing?: Editing) => Promise<Outcome<object>>
+  /** Once the event is published: shows what adding the person brings, before anything is saved. */
+  onPreview?: ((input: ParticipantInput) => void) | undefined
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
 }
 
 /** The form to add, change or delete a person of the event. */
-export function PersonForm({ eventId, person, groups, inUse, save, remove }: Props) {
+export function PersonForm({ eventId, person, groups, inUse, save, onPreview, remove }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const router = useRouter()
@@ -45,15 +47,16 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
     onDone: () => router.push(list),
   })
   const change = (field: keyof Draft, typed: Typed) => setDraft((now) => withTyped(now, field, typed))
-  const submit = async (another: boolean) => {
+  const submit = async (next: "preview" | "list" | "another") => {
     // A unit that is typed but not chosen would be lost.
     if (form.current?.querySelector<HTMLInputElement>("[data-picker] input:invalid")?.reportValidity() === false) return
     const parsed = participantInput.safeParse(sentOf(draft))
     setWrong(parsed.success ? [] : parsed.error.issues.map(({ path }) => path.join(".")))
     if (!parsed.success) return
+    if (next === "preview") return onPreview?.(parsed.data)
     const outcome = await saving.run(parsed.data)
     if (!outcome?.ok) return
-    if (another) {
+    if (next === "another") {
       const { category, groupId } = draft
       setDraft({ ...draftOf(null), category, groupId })
     } else router.push(list)
@@ -67,7 +70,7 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
       noValidate
       onSubmit={(event) => {
         event.preventDefault()
-        void submit(false)
+        void submit(onPreview ? "preview" : "list")
       }}
       className="flex max-w-4xl flex-col gap-4"
     >
@@ -88,10 +91,15 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
       </Panel>
       <div className="flex flex-wrap gap-2">
         <Button type="submit" tone="primary" busy={saving.busy}>
-          {t("form.save")}
+          {t(onPreview ? "form.preview" : "form.save")}
         </Button>
-        {person ? null : (
-          <Button busy={saving.busy} onClick={() => void submit(true)}>
+        {onPreview ? (
+          <Button busy={saving.busy} onClick={() => void submit("list")}>
+            {t("form.saveDraft")}
+          </Button>
+        ) : null}
+        {person || onPreview ? null : (
+          <Button busy={saving.busy} onClick={() => void submit("another")}>
             {t("form.saveAnother")}
           </Button>
         )}

@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
 import { Badge } from "@/components/ui/badge"
-import { Button } from "@/components/ui/button"
+import { Button, LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
@@ -20,6 +20,26 @@ import { TouchesList } from "./touches-list"
 import type { PreviewMove } from "./types"
 import type { DeskActs } from "./use-desk-acts"
 import { useSlotMove } from "./use-slot-move"
+
+/** The address of this move as a late change. Null for a first placement or the loss of a room, which only the draft takes. */
+function lateChangeAddress(
+  meeting: MeetingPlan,
+  { from, to, roomId }: Placement,
+  family: boolean,
+  zone: string,
+): string | null {
+  if (meeting.from === null || (meeting.roomId && !roomId)) return null
+  const search = new URLSearchParams({
+    what: "time",
+    meetingId: meeting.id,
+    day: dayOf(fromMinutes(from), zone),
+    from: formTime(fromMinutes(from), zone),
+    minutes: String(to - from),
+    roomId: roomId ?? "",
+  })
+  if (!family) search.set("alone", "yes")
+  return `/events/${meeting.eventId}/change?${search}`
+}
 
 /** 移动到…: sets another time or room, or confirms a drag. Shows the effects before saving. */
 export function MoveDialog({
@@ -65,6 +85,7 @@ export function MoveDialog({
   const { slot, slotField, findings } = useSlotMove(scene, inHand, placement.alone)
   const bad = findings.some(blocksPublishing)
   const input = wanted ? { eventId: meeting.eventId, revision: seen, family, slot, ...wanted } : null
+  const address = scene.offersPreview && wanted && lateChangeAddress(meeting, wanted, family, zone)
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
   const now =
     meeting.from === null ? t("meeting.unscheduled") : `${scene.roomName(meeting.roomId)} ${scene.stampOf(meeting)}`
@@ -85,9 +106,19 @@ export function MoveDialog({
       footer={
         <>
           <Button onClick={onClose}>{t("form.cancel")}</Button>
-          <Button tone="primary" busy={busy} disabled={!input || meeting.revision > seen} onClick={move}>
+          <Button
+            tone={address ? undefined : "primary"}
+            busy={busy}
+            disabled={!input || meeting.revision > seen}
+            onClick={move}
+          >
             {t("move.confirm")}
           </Button>
+          {address ? (
+            <LinkButton tone="primary" href={address}>
+              {t("move.preview")}
+            </LinkButton>
+          ) : null}
         </>
       }
     >
@@ -128,6 +159,7 @@ export function MoveDialog({
         <h3 className="mt-4 mb-1 font-semibold text-[15px]">{t("move.touches")}</h3>
         <TouchesList input={input} preview={preview} nameOf={nameOf} />
       </div>
+      {address ? <p className="mt-3 mb-0 text-ink-2 text-sm">{t("move.draftOnly")}</p> : null}
     </Dialog>
   )
 }

@@ -49,6 +49,8 @@ export type Scene = {
   hasOpenSessions: boolean
   /** The number of the latest published version. */
   publishedVersion: number | null
+  /** A move can go out at once, as a late change. */
+  offersPreview: boolean
   /** Meetings that somebody else has just changed. */
   fresh: ReadonlySet<string>
   hand: HandStore

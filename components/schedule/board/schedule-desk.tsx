@@ -36,6 +36,8 @@ import { useTileFocus } from "./use-tile-focus"
 type BoardState = {
   bound: BoundByMeeting
   publishedVersion: number | null
+  /** A move can go out at once, as a late change. */
+  offersPreview: boolean
   revision: number
   cursor: string
   kindLabels: KindLabels
@@ -149,6 +151,7 @@ export function ScheduleDesk({
     open,
     ...planWords,
     publishedVersion: state.publishedVersion,
+    offersPreview: state.offersPreview,
     kindLabels: state.kindLabels,
     hasOpenSessions: state.hasOpenSessions,
     fresh: live.fresh,

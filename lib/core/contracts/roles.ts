@@ -25,7 +25,7 @@ export type Role = {
    * substitute is proposed for it, as for a helper.
    */
   readonly empty?: "allowed" | "usual"
-  /** Only a substitute is proposed for it, as for a report. Otherwise its line stays open until somebody is chosen. */
+  /** Only a substitute is proposed for it, as for a chair or a report. Otherwise its line stays open until somebody is chosen. */
   readonly personal?: boolean
   /** JSON that the way back needs beyond the two people. */
   readonly memo?: unknown

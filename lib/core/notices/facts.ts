@@ -71,8 +71,9 @@ function receiptsIn(rows: Read, answers: readonly StandingAnswer[], hasLooked: H
       const answer = answersOf.get(id)?.find((given) => answersNotice(given, notice))
       const answeredSince = answer !== undefined && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)
       const unseen = number > 1 && !answeredSince && readAt === null && !hasLooked(id, notice.createdAt)
-      // An approved leave holds whatever is published after it, and is itself what the next version publishes.
-      const isExcused = answer?.answer === "LEAVE" && answer.decision === "APPROVED"
+      // An approved leave or substitute holds whatever is published after it, and is itself what the next version publishes.
+      const isExcused =
+        (answer?.answer === "LEAVE" || answer?.answer === "SUBSTITUTE") && answer.decision === "APPROVED"
       return {
         id,
         unanswered: !answer,

@@ -34,12 +34,12 @@ export const applyChange = (actor: Actor, input: ApplyChangeInput): Promise<Outc
 export async function changeSeats(
   tx: Tx,
   actor: Actor,
-  fields: ApplyChangeInput,
+  fields: ApplyChangeInput & { isSettled?: boolean | undefined },
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
   const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value
-  const input = changeInput({ ...situation, hall, plan }, event.settings)
+  const input = { ...changeInput({ ...situation, hall, plan }, event.settings), isSettled: fields.isSettled }
   const { proposals, ranks } = proposeChange(input, fields.change, [fields.method])
   const [chosen] = proposals
   if (!chosen) return refuse({ code: "no_such_plan" })
@@ -62,10 +62,10 @@ export async function changeSeatsAsSolved(
   tx: Tx,
   actor: Actor,
   input: ApplyChangeInput,
-  { revision, proposal }: SolvedPlan,
+  { revision, proposal, isSettled }: SolvedPlan,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
   if ((await tx.seatingPlan.count({ where: { id: input.planId, revision } })) === 0)
-    return changeSeats(tx, actor, input)
+    return changeSeats(tx, actor, { ...input, isSettled })
   const opened = await openPlan(tx, actor, input, movesOf(proposal))
   return opened.ok ? writeChange(tx, actor, opened.value, input, proposal) : opened
 }

@@ -17,6 +17,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SeatingFacts } from "../facts"
 import { changeInput } from "../queries/change"
+import { loadSettledMeetings } from "../queries/settled"
 import { seatingSituations } from "../queries/situation"
 import { proposeChange } from "../rules/change/propose"
 import { sharedChange } from "../rules/shared-hall"
@@ -36,23 +37,31 @@ const lacksSeat = ({ meeting, plan, attendIds }: SeatingSituation, id: string, n
   plan.seats.every(({ participationId }) => participationId !== id)
 
 /** The late change that seats them. Null when no seat is free, or when the plan has to follow another one. */
-function seating(event: EventHead, situation: SeatingSituation, id: string) {
+function seating(event: EventHead, situation: SeatingSituation, id: string, settled: ReadonlySet<string>) {
   const { hall, plan, meeting } = situation
   if (!hall || !plan) return null
   const change = lateChange.parse({ added: [id] })
-  const [best] = proposeChange(changeInput({ ...situation, hall, plan }, event.settings), change, [
-    "recommended",
-  ]).proposals
+  const isSettled = settled.has(meeting.id)
+  const input = { ...changeInput({ ...situation, hall, plan }, event.settings), isSettled }
+  const [best] = proposeChange(input, change, ["recommended"]).proposals
   const to = best?.cards.find(({ participationId }) => participationId === id)?.to
   const seat = hall.geometry.seats.find((candidate) => candidate.id === to)
   if (!best || !seat || sharedChange(plan, hall.geometry, best.cards, new Set())) return null
-  const ask = { eventId: event.id, planId: plan.id, change, method: "recommended" as const, shown: [...best.cards] }
+  const ask = {
+    eventId: event.id,
+    planId: plan.id,
+    change,
+    method: "recommended" as const,
+    shown: [...best.cards],
+    isSettled,
+  }
   return { ask, title: meeting.title, seat: seatValues(seatName(seat)), moved: best.cards.length - 1 }
 }
 
 async function fillings({ event, now }: CoverageInput, id: string): Promise<Filling[]> {
   const open = (await seatingSituations(event.id)).filter((situation) => lacksSeat(situation, id, now))
-  const found = open.flatMap((situation) => seating(event, situation, id) ?? [])
+  const settled = await loadSettledMeetings(event.id)
+  const found = open.flatMap((situation) => seating(event, situation, id, settled) ?? [])
   if (found.length === 0) return []
   const words = say((t, locale) =>
     listed(
@@ -108,12 +117,13 @@ async function read(
 /** Plans that follow another one are seated with it, so each plan is read again when its turn comes. */
 async function fill({ tx, actor, event, now }: Writing, id: string): Promise<Outcome<null>> {
   const open = (await seatingSituations(event.id, null, tx)).filter((situation) => lacksSeat(situation, id, now))
+  const settled = await loadSettledMeetings(event.id, tx)
   let seated = 0
   for (const { meeting } of open.sort(
     (a, b) => Number(Boolean(a.plan?.hallFrom)) - Number(Boolean(b.plan?.hallFrom)),
   )) {
     const [situation] = await seatingSituations(event.id, meeting.id, tx)
-    const found = situation && lacksSeat(situation, id, now) && seating(event, situation, id)
+    const found = situation && lacksSeat(situation, id, now) && seating(event, situation, id, settled)
     if (!found) continue
     const done = await changeSeats(tx, actor, found.ask)
     if (!done.ok) return done

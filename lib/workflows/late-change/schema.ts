@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { calendarDay, idInput, zonedClockTime } from "@/lib/core/events/schema"
-import { CATEGORIES } from "@/lib/core/people/schema"
+import { CATEGORIES, participantPatch } from "@/lib/core/people/schema"
 import { FIELDS } from "@/lib/core/people/schema/fields"
 import { leavePart } from "@/lib/core/presence/schema"
 import { CHANGE_METHODS } from "@/lib/seating/schema/change"
@@ -39,10 +39,12 @@ const whatHappened = z.discriminatedUnion("what", [
     name: z.string().trim().min(1).max(50),
     category: z.enum(CATEGORIES),
     groupId: z.string().max(64).default(""),
-    post: line(100),
+    post: line(FIELDS.post.limit),
     ...contact,
     /** Their place in the order of the rostrum; null for somebody who sits in the hall. */
     rank: z.preprocess((given) => (given === "" ? null : given), rank.nullable()).default(null),
+    /** What else was entered in the form for adding a person. The fields above override it. */
+    details: participantPatch.optional(),
   }),
   /** A new place in the order of the rostrum. */
   z.object({ what: z.literal("rank"), who: idInput, rank }),
@@ -58,6 +60,10 @@ const whatHappened = z.discriminatedUnion("what", [
     meetingId: idInput,
     day: calendarDay,
     from: zonedClockTime,
+    /** Its new length, if that changes too. */
+    minutes: z.coerce.number().int().min(1).max(44_640).optional(),
+    /** The meetings below it stay where they are. */
+    alone: z.literal("yes").optional(),
     roomId: z.string().max(64).default(""),
   }),
   /** A room that cannot be used for a part of the event. */

@@ -61,7 +61,7 @@ describe("names that are script and formula", () => {
   async function enter(page: Page, name: string): Promise<void> {
     await page.goto(`/events/${eventId}/people/new`)
     await page.getByLabel("姓名", { exact: true }).fill(name)
-    await page.locator('main form button[type="submit"]').click()
+    await page.getByRole("button", { name: "仅存入草稿" }).click()
     await expect.poll(async () => (await rows(`select 1 from "Person" where name = $1`, [name])).length).toBe(1)
   }
 

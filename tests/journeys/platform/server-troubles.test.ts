@@ -108,12 +108,12 @@ test("a page left open over an upgrade offers to reload, and what was typed is t
   const page = await signedIn("zuzhi", `/events/${await sample.eventId()}/people/new`)
   await page.getByLabel("姓名", { exact: true }).fill("何立秋")
   await outdate(page)
-  await page.locator('main form button[type="submit"]').click()
+  await page.getByRole("button", { name: "仅存入草稿" }).click()
   await reloadAsOffered(page, "upgraded")
   await page.waitForFunction(() =>
     Array.from(document.querySelectorAll("input")).some(({ value }) => value === "何立秋"),
   )
-  await page.locator('main form button[type="submit"]').click()
+  await page.getByRole("button", { name: "仅存入草稿" }).click()
   await page.waitForURL((url) => !url.pathname.endsWith("/new"))
   expect(await rows(`select 1 from "Person" where name = '何立秋'`)).toHaveLength(1)
 })

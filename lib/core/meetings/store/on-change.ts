@@ -32,7 +32,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, people:
         : t(`onChange.${role}`, { title: meeting.title }),
     ),
     successors: [...new Set([...near, ...free])],
-    personal: role === "SPEAK",
+    personal: true,
     memo: { inScope: named.includes(person.id), texts: textsOfRole(meeting, role) },
   }
 }

@@ -1,4 +1,6 @@
 import type { Seat } from "@/lib/core/venues/schema"
+import type { SeatGiven } from "../../schema"
+import { companySeats, giveAccessible } from "../accessible"
 import { seatsByGivenRank, topTableSeats } from "../top-table"
 import { slotMap } from "./slots"
 import { type SortedOut, sitsByTable } from "./sort-out"
@@ -6,18 +8,42 @@ import { type SortedOut, sitsByTable } from "./sort-out"
 /** A neighbour sits closer than this, in seats. Having one is worth sitting that much further from the group. */
 const BESIDE = 1.5
 
+/** The accessible seats on the floor that are neither taken nor kept for a companion. */
+export function freeAccessibleSeats({ input, holds }: SortedOut, at: ReadonlyMap<string, string>): Seat[] {
+  const taken = new Set([...at.values(), ...holds.map(({ seatId }) => seatId)])
+  return input.geometry.seats.filter(
+    ({ id, area, accessible, blocked }) => accessible && !blocked && area !== "stage" && !taken.has(id),
+  )
+}
+
+/** Gives those of `ids` who use a wheelchair the free accessible seats nearest to their own people. Adds to `at`. */
+export function seatWheelchairUsers(plan: SortedOut, ids: readonly string[], at: Map<string, string>): SeatGiven[] {
+  const { participants, geometry } = plan.input
+  const users = participants.filter(({ id, wheelchair }) => wheelchair && ids.includes(id))
+  if (users.length === 0) return []
+  const seats = Array.from(at, ([participationId, seatId]) => ({ participationId, seatId }))
+  const companyOf = companySeats(participants, seats, geometry)
+  const given = giveAccessible(
+    users.map((person) => ({ id: person.id, company: companyOf(person), allows: () => true })),
+    freeAccessibleSeats(plan, at),
+  )
+  for (const { participationId, seatId } of given) at.set(participationId, seatId)
+  return given
+}
+
 /**
  * Seats newcomers for whom their block has no room: on the free hall seat nearest to their own people, or else on the first
- * one. Seats for wheelchairs and seats kept for others stay free. At an ordinary event the head table is the last resort for
+ * one. Accessible seats go only to wheelchair users, and kept seats stay free. At an ordinary event the head table is the last resort for
  * people without a rank, and their group's table the first choice. Adds to `at`.
  */
 export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
   const byTable = sitsByTable(plan.input)
   const byGivenRank = seatsByGivenRank(plan.input.customs)
-  const without = [...plan.waiting, ...(byGivenRank ? plan.at.keys() : [])].filter(
+  const without = [...plan.waiting, ...(byGivenRank || plan.input.isSettled ? plan.at.keys() : [])].filter(
     (id) => !at.has(id) && !plan.out.has(id),
   )
   if (without.length === 0) return
+  seatWheelchairUsers(plan, without, at)
   const { participants, geometry } = plan.input
   const { placeOf } = slotMap(geometry)
   const person = new Map(participants.map((participant) => [participant.id, participant]))
@@ -25,6 +51,7 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
   const top = byGivenRank ? topTableSeats(geometry) : new Set<string>()
   for (const id of without) {
+    if (at.has(id)) continue
     const own = person.get(id)
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
       const fellow = person.get(other)

@@ -4,6 +4,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
 import { excusedFromOrder } from "../check-constraints"
 import type { Asked } from "../constraints/asked"
+import { freeAccessibleSeats } from "./anywhere"
 import { blockLine } from "./block-line"
 import type { Line, LineContext } from "./line"
 import { rostrumLine } from "./rostrum-line"
@@ -55,6 +56,7 @@ function keyOf(person: Participant | undefined, seat: Seat | undefined): string 
 function keyOfWaiting({ person, members, vacated, plan }: LineContext, id: string): string | null {
   const row = plan.stageRows.get(id) ?? null
   if (row !== null) return `stage/${row}`
+  if (person.get(id)?.wheelchair && freeAccessibleSeats(plan, plan.at).length > 0) return null
   const key = keyOf(person.get(id), undefined)
   return members.has(key) || vacated.has(key) ? key : null
 }

@@ -20,6 +20,7 @@ import { seatsByGivenRank } from "../top-table"
 import { seatAnywhere } from "./anywhere"
 import { bestMix, type Mix, type Solvable, type Solved } from "./best-mix"
 import { type Judge, type Judgement, judgeOf } from "./judge"
+import { keepSeatsInPlace } from "./keep-seats"
 import type { Line } from "./line"
 import { linesOf } from "./lines"
 import { parityChange } from "./parity"
@@ -36,7 +37,7 @@ export type WorkedProposal = ChangeProposal & {
 }
 
 /** A proposal, and the revision of the plan it was worked out for. */
-export type SolvedPlan = { readonly revision: number; readonly proposal: WorkedProposal }
+export type SolvedPlan = { readonly revision: number; readonly proposal: WorkedProposal; readonly isSettled: boolean }
 
 export type Proposals = {
   proposals: WorkedProposal[]
@@ -70,6 +71,10 @@ export function proposeChange(
   // Around tables the order runs through all sides: whoever leaves a gap or closes up a single side breaks it.
   const around = !isRoundHall(input.geometry) && tableRoom(input.geometry, (seat) => !seat.blocked) !== null
   const proposals = methods.map((method) => {
+    if (method === "recommended" && input.isSettled) {
+      if (around && !onlyHandsOverSeats(change, plan)) return keptInPlace(plan, lines, judge)
+      if (!seatsByGivenRank(input.customs)) return byLines(plan, solvable.map(withFloorFixed), method, concerned, judge)
+    }
     if (method === "recommended" && seatsByGivenRank(input.customs)) {
       // Only the top table has an order to keep. Everybody else stays, and newcomers take free seats.
       const onStage = solvable.filter(({ line }) => line.rostrum)
@@ -85,6 +90,23 @@ export function proposeChange(
       : byLines(plan, solvable, method, concerned, judge)
   })
   return { proposals, problems: plan.problems, ranks: plan.ranks }
+}
+
+/** On the floor, only the way that moves nobody is left. */
+const withFloorFixed = ({ line, ways }: Solvable): Solvable => ({
+  line,
+  ways: (method) => (line.rostrum || method === "leaveGap" ? ways(method) : null),
+})
+
+/** Around a table whose seats are settled, only the head side follows the order of rank. */
+function keptInPlace(plan: SortedOut, lines: readonly Line[], judge: Judge): WorkedProposal {
+  const after = { ...plan.input, seats: seatsOf(plan.at), attendIds: [...plan.at.keys(), ...plan.waiting] }
+  const hasNewChair = after.chairIds?.some((id) => plan.reranked.has(id))
+  // `plan.before` already names a new chair, which would hide that the head has changed.
+  const kept = keepSeatsInPlace(hasNewChair ? { ...plan.before, chairIds: [] } : plan.before, after)
+  const at = new Map(kept.seats.map(({ participationId, seatId }) => [participationId, seatId]))
+  const everybody = new Set([...plan.was.keys(), ...at.keys()])
+  return proposal(plan, "recommended", at, kept, [], lines, everybody, judge(kept.seats, kept.holds, kept.reserves))
 }
 
 /** True when substitutes take over seats, or somebody of another delegation keeps theirs, and nothing else happens. Nobody has to move. */

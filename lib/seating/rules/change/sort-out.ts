@@ -12,6 +12,8 @@ import { newStageRows, precedenceOf } from "./stage-rows"
 export type ChangeInput = SeatHallInput & {
   /** Says which of the new chairs of a change is this plan's. */
   meetingId?: string
+  /** People know their seats, so the recommended solution moves nobody on the floor. */
+  isSettled?: boolean | undefined
   seats: readonly SeatTaken[]
   holds: readonly SeatHold[]
   reserves?: readonly SeatReserve[]

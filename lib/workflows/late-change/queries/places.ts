@@ -97,7 +97,8 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
     if (!meeting || !start.ok || meeting.from === null || meeting.to === null) return null
     const from = start.value
     const roomId = happened.roomId || meeting.roomId
-    const move = { meetingId: meeting.id, from, to: from + meeting.to - meeting.from, roomId, family: true }
+    const to = from + (happened.minutes ?? meeting.to - meeting.from)
+    const move = { meetingId: meeting.id, from, to, roomId, family: !happened.alone }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
     const { moved, offered } = withFollowers(before, { ...move, slot: wanted(WHOLE_SLOT) }, wanted)
     const offers = offered.map(({ id, title }) => ({

@@ -1,10 +1,11 @@
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { Tx } from "@/lib/platform/db"
 import type { SeatedMeeting } from "@/lib/seating/checks"
 import { changeInput } from "@/lib/seating/queries/change"
+import { loadSettledMeetings } from "@/lib/seating/queries/settled"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import { proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/propose"
@@ -12,8 +13,6 @@ import { outOf, regroupedOf } from "@/lib/seating/rules/change/sort-out"
 import { sharedChange } from "@/lib/seating/rules/shared-hall"
 import type { SeatingSituation } from "@/lib/seating/rules/situation"
 import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
-import { printedCards } from "@/lib/session/documents/queries/prints"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { fewestMoves, findingsOf } from "../rules/fewest"
 import { cardLines, nameIn, rowStrip } from "../rules/seat-lines"
 import { touchedOf } from "../rules/touched"
@@ -33,8 +32,8 @@ type Seats = ChangeInput["seats"]
 const GENTLE = CHANGE_METHODS.filter((method) => method !== "reseat")
 
 /**
- * How the seats of each meeting change. `chosen`: the solution by meeting id; without one it is the recommended one, or once cards are
- * printed, or seats are published of a small meeting or before a newcomer, the one that moves the fewest. `compared`: where all are worked out.
+ * How the seats of each meeting change. `chosen`: the solution by meeting id; without one it is the recommended one, or once the seats
+ * are settled, the one that moves the fewest. `compared`: where all are worked out.
  */
 export async function seatsLines(
   event: EventHead,
@@ -51,11 +50,7 @@ export async function seatsLines(
   const concerned = new Set([...outOf(change), ...regroupedOf(change)])
   const broken = new Set(change.broken)
   const solved = new Map<string, SolvedPlan>()
-  const printed = await printedCards(event.id, tx)
-  const announced =
-    isSmallMeeting(event) || change.added.length > 0 ? (await latestPublished(tx, event.id))?.snapshot.seating : []
-  const isKnown = (id: string): boolean =>
-    printed.has(id) || (announced ?? []).some(({ meetingId, seats }) => meetingId === id && seats.length > 0)
+  const settled = await loadSettledMeetings(event.id, tx)
   const problems: Record<keyof SeatProblems, SeatedMeeting[]> = { worse: [], excused: [] }
   const seats = situations.flatMap((situation): SeatsLine | [] => {
     const { meeting, hall, plan, roomHallId } = situation
@@ -67,13 +62,14 @@ export async function seatsLines(
       return { ...touchedOf(meeting), planId: plan.id, follows, method: "none" as const, ...NO_CARDS }
     }
     const known = { ...situation, hall, plan }
-    const asked = { input: changeInput(known, event.settings), change }
-    const own = wanted[meeting.id] ?? (isKnown(meeting.id) ? null : "recommended")
+    const isSettled = settled.has(meeting.id)
+    const asked = { input: { ...changeInput(known, event.settings), isSettled }, change }
+    const own = wanted[meeting.id] ?? (isSettled ? null : "recommended")
     const tried = own === "none" ? [] : solutions(known, asked, own ? [own] : GENTLE)
     const chosen = own ? tried[0] : fewestMoves(asked, tried)
     const method = own ?? chosen?.method ?? "recommended"
     if (chosen) {
-      solved.set(plan.id, { revision: plan.revision, proposal: chosen })
+      solved.set(plan.id, { revision: plan.revision, proposal: chosen, isSettled })
       const { worse, excused } = findingsOf(asked, chosen)
       const about = { meetingId: meeting.id, title: meeting.title, from: meeting.from, alarm: null }
       problems.worse.push({ ...about, findings: worse })

@@ -3,9 +3,10 @@ import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { GroupRow, Participant } from "@/lib/core/people/schema"
-import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
+import { BLANK_PERSON, PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { pick } from "@/lib/kernel/pick"
 import { changedRanks } from "@/lib/seating/rules/change/ranks"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import { isOfPlace, type WhatHappened } from "../schema"
@@ -50,12 +51,14 @@ export function suppose(
 ): Supposed | null {
   const { participants, presence } = before
   if (happened.what === "joins") {
-    const { name, post, category, groupId, rank } = happened
+    const { name, post, category, groupId, rank, details } = happened
     const fellow = participants.find((participant) => participant.groupId === groupId)
     const last = participants.reduce((highest, person) => Math.max(highest, person.listNumber), 0)
     // The numbers of a congress are those of its published list.
-    const listNumber = eventTraits(before.event).followsCongressRules ? 0 : Math.min(last + 1, 99_999)
-    const subject = { ...newcomer(NEWCOMER, { name, post, category }, groupId === "" ? undefined : fellow), listNumber }
+    const listNumber =
+      details?.listNumber || (eventTraits(before.event).followsCongressRules ? 0 : Math.min(last + 1, 99_999))
+    const entered = { ...pick({ ...BLANK_PERSON, ...details }, PLANNED_FIELDS), name, post, category, rank: null }
+    const subject = { ...newcomer(NEWCOMER, entered, groupId === "" ? undefined : fellow), listNumber }
     const people = withPerson(participants, subject)
     const ranks = rank === null ? [] : [{ participationId: NEWCOMER, rank }]
     // The ranks are stored before the newcomer is seated, so the seats are worked out on them too.

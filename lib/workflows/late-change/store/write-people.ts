@@ -42,9 +42,16 @@ export async function writePeople(
   }
   if (happened.what === "rank") return rank(changedRanks(participants, change.ranks), null)
   if (happened.what === "joins") {
-    const { what: _, rank: __, ...own } = happened
+    const { what: _, rank: __, details, ...own } = happened
     const listNumber = after.participants.find(({ id }) => id === NEWCOMER)?.listNumber ?? 0
-    const added = await addParticipant(tx, actor, { ...BLANK_PERSON, ...own, listNumber, eventId })
+    const added = await addParticipant(tx, actor, {
+      ...BLANK_PERSON,
+      ...details,
+      ...own,
+      rank: null,
+      listNumber,
+      eventId,
+    })
     if (!added.ok) return added
     const was = new Map(participants.map((person) => [person.id, person.rank]))
     const ranks = after.participants.flatMap(({ id, rank }): [string, number][] =>

@@ -32,7 +32,7 @@ export async function writeSeats(
       from: from?.seatId ?? null,
       to: to?.seatId ?? null,
     }))
-    const input = { eventId, planId, change: known, method, shown }
+    const input = { eventId, planId, change: known, method, shown, isSettled: solved?.get(planId)?.isSettled }
     // A newcomer had no id yet when it was solved.
     const solution = newcomerId === null ? solved?.get(planId) : undefined
     const done = await (solution ? changeSeatsAsSolved(tx, actor, input, solution) : changeSeats(tx, actor, input))

@@ -37,7 +37,7 @@ async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): P
   return announced.ok ? announced : accept(NOBODY_TOLD)
 }
 
-/** 更正: saves the form of a small meeting again. Seats are given anew only when people, chair or room have changed. */
+/** 更正: saves the form of a small meeting again. Seats are touched only when people, chair or room have changed. */
 export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date): Promise<Outcome<Announced>> =>
   ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
     const opened = await openMeeting(tx, actor, input.meetingId)

@@ -3,6 +3,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { seatingSettings } from "@/lib/seating/schema"
+import { adjustSeats, type SettledPlan } from "@/lib/seating/store/adjust"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { writePlan } from "@/lib/seating/store/plan"
 
@@ -14,16 +15,17 @@ const BY_RANK = seatingSettings.parse({
   gapRows: 0,
 })
 
-/** `after`: the meeting whose way of seating a new plan keeps. */
-type Seated = { eventId: string; meetingId: string; roomId: string; after?: string }
+/** `after`: the meeting whose way of seating a new plan keeps. `settled`: the plan before the change, if its seats were settled. */
+type Seated = { eventId: string; meetingId: string; roomId: string; after?: string; settled?: SettledPlan | null }
 
-/** Seats everybody by rank, in the room's own hall. Seats that were locked by hand stay, unless the room is another. */
+/** Seats everybody by rank, in the room's own hall. Settled and locked seats stay, unless the room is another. */
 export async function seatByRank(
   tx: Tx,
   actor: UserActor,
-  { eventId, meetingId, roomId, after }: Seated,
+  { eventId, meetingId, roomId, after, settled }: Seated,
 ): Promise<Outcome<unknown>> {
   const own = await tx.seatingPlan.findUnique({ where: { meetingId }, include: { hall: { select: { roomId: true } } } })
+  if (own?.hall.roomId === roomId && settled?.plan.id === own.id) return adjustSeats(tx, actor, eventId, settled)
   const model = own ?? (after ? await tx.seatingPlan.findUnique({ where: { meetingId: after } }) : null)
   const settings = model ? seatingSettings.parse(model.settings) : BY_RANK
   if (own?.hall.roomId === roomId) return arrangeSeats(tx, actor, { eventId, planId: own.id, settings })

@@ -18,6 +18,7 @@ import { roomFacts } from "@/lib/schedule/bookings/queries/room-facts"
 import { checkBookable } from "@/lib/schedule/bookings/rules/check-slot"
 import { grantRoom, requestRoom } from "@/lib/schedule/bookings/store/confirmations"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { loadSettledPlan } from "@/lib/seating/store/adjust"
 import { agendaItems, agendaLine } from "../rules/agenda"
 import { chairAmong } from "../rules/chair"
 import type { MeetingForm } from "../schema"
@@ -139,6 +140,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   await drawUsualHall(tx, actor, room)
   const chairOf = async () =>
     (await tx.meetingScope.findFirst({ where: { meeting: { eventId }, role: "CHAIR" } }))?.participationId
+  const settled = before ? await loadSettledPlan(tx, eventId, before.id) : null
   const chairBefore = await chairOf()
   const listed = await writePeople(tx, actor, eventId, wanted.people)
   if (!listed.ok) return listed
@@ -161,7 +163,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   const seatsStay = before?.roomId === room.id && !listed.value.changed && chairBefore === (await chairOf())
   const seated = seatsStay
     ? accept(null)
-    : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after })
+    : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after, settled })
   if (!seated.ok) return seated
   const { owners, answers } = form
   const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })

@@ -53,7 +53,9 @@ async function nameWho(page: Page, name: string): Promise<void> {
   await page.waitForURL(/who=/)
 }
 
-const seeSeats = (page: Page) => page.getByRole("heading", { name: /^座次与桌牌/ }).waitFor()
+/** The seats of a small change are folded. */
+const seeSeats = (page: Page) =>
+  page.getByRole("heading", { name: /^座次与桌牌/, includeHidden: true }).waitFor({ state: "attached" })
 
 type Person = { id: string; name: string }
 
@@ -102,7 +104,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   const { page, expectFewClicks } = await deskFor("请假")
   await nameWho(page, gone.name)
   await seeSeats(page)
-  const promised = Number((await page.getByText(/^\d+ 人的安排有变/).innerText()).match(/\d+/)?.[0])
+  const promised = Number((await page.getByText(/^\d+ 人的安排有变/).textContent())?.match(/\d+/)?.[0])
   await type(page.getByLabel("原因"), "因病住院")
   await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-leave")
@@ -199,7 +201,7 @@ test("somebody new at ten at night gets a seat in every meeting that is for them
   await choose(page.getByLabel("代表团、工作组"), { index: 1 })
   await page.getByRole("button", { name: "查看影响" }).click()
   await page
-    .getByText(/^欧阳晓燕：.+座$/)
+    .getByText(/^新增欧阳晓燕，.+其他人员座位不变/)
     .first()
     .waitFor()
   await axe(page)

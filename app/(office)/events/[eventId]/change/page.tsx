@@ -1,3 +1,4 @@
+import { cookies } from "next/headers"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
@@ -19,6 +20,7 @@ import { ChangeDesk } from "./_components/change-desk"
 import type { Choice, PlaceChoices, PlaceWords } from "./_components/types"
 import { confirmChangeAction } from "./actions"
 import { askedFor } from "./asked"
+import { ENTERED_PERSON } from "./entered-person"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
 
@@ -30,7 +32,8 @@ export default async function ChangePage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const [t, people] = await Promise.all([getTranslations("lateChange"), getTranslations("people")])
-  const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"))
+  const entered = (await cookies()).get(ENTERED_PERSON)?.value
+  const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"), entered)
   const pageData = await changePageData(actor, eventId, ask, compared, clock.now())
   if (!pageData) notFound()
   const { event, preview, published, waiting } = pageData

@@ -20,6 +20,7 @@ import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
 import { decideInput } from "@/lib/core/presence/schema"
+import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
@@ -53,6 +54,7 @@ import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { importReplies } from "@/lib/session/unit-receipts/store/import"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
+import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
@@ -67,7 +69,11 @@ export const sendNoticeAction = formAction(
 export const enterAnswerAction = formAction(
   "receipt.enter",
   enterAnswerInput,
-  followingAbsences((actor, { recipientId, ...fields }) => enterAnswer(actor, recipientId, fields, clock.now())),
+  async (actor, { recipientId, ...fields }) => {
+    const entered = await followingAbsences(enterAnswer)(actor, recipientId, fields, clock.now())
+    if (!entered.ok) return entered
+    return accept({ ...entered.value, preview: await findPreviewOfReply(actor, entered.value, clock.now()) })
+  },
   again,
 )
 export const decideAction = formAction(

@@ -24,6 +24,7 @@ import { approvalsOf } from "@/lib/schedule/bookings/queries/approval-states"
 import { dependentsOf } from "@/lib/schedule/conflicts/queries/dependents"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
+import { offersChangePreview } from "@/lib/workflows/late-change/queries/offered"
 import { askForRoomAction, confirmRoomAction } from "../../../rooms/actions"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { undoOrRedoAction } from "../history/actions"
@@ -110,6 +111,7 @@ export default async function SchedulePage({
         state={{
           bound: mayReadTasks(actor) ? bound : {},
           publishedVersion,
+          offersPreview: await offersChangePreview(actor, eventId),
           revision: found.event.draftRevision,
           cursor,
           kindLabels: labels,

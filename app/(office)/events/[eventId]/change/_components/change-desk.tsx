@@ -9,15 +9,15 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
-import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import { withTypedName } from "@/lib/workflows/late-change/rules/typed-name"
 import { type ChangeInput, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines, PlaceLine } from "@/lib/workflows/late-change/schema/lines"
-import { AnswerAreas } from "./answer-areas"
+import { forgetEnteredPerson } from "../entered-person"
 import { Area } from "./area"
 import { HappenedFields } from "./happened"
 import { type TypedWords, typedFor } from "./happened-fields"
 import { PlacesArea } from "./places-area"
+import { PreviewAreas } from "./preview-areas"
 import { SeatsArea } from "./seats-area"
 import { SumPanel } from "./sum-panel"
 import type { ChangeDeskProps, Choices } from "./types"
@@ -34,9 +34,15 @@ const NO_WORDS: TypedWords = {
   accessNeeds: "",
 }
 
+const initialWords = ({ address, details }: ChangeDeskProps): TypedWords => ({
+  ...NO_WORDS,
+  phone: details?.phone ?? address.phone ?? "",
+  email: details?.email ?? "",
+})
+
 /** 临时变动: who, what and which meetings on top; below it everything that is touched, and one confirmation. */
 export function ChangeDesk(props: ChangeDeskProps) {
-  const { eventId, zone, what, address, choices, confirm } = props
+  const { eventId, zone, what, address, choices, details, confirm } = props
   const t = useTranslations("lateChange")
   const assembly = useAssembly()
   const several = useSeveral()
@@ -46,7 +52,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   // The address that is on its way. A second choice adds to it, and not to the one that is still shown.
   const [wanted, foresee] = useOptimistic(address)
   const fields = fieldsOf(props, wanted)
-  const [words, setWords] = useState<TypedWords>({ ...NO_WORDS, phone: address.phone ?? "" })
+  const [words, setWords] = useState<TypedWords>(() => initialWords(props))
   const typed = what === "substitute" ? words.name : ""
   const preview = props.preview && {
     ...props.preview,
@@ -55,7 +61,10 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const action = useAction(confirm, {
     done: t("confirmed"),
     quiet: true,
-    onDone: ({ changeId }) => router.push(`/events/${eventId}/change/${changeId}`),
+    onDone: ({ changeId }) => {
+      if (details) forgetEnteredPerson(eventId)
+      router.push(`/events/${eventId}/change/${changeId}`)
+    },
   })
   const go = (next: Record<string, string>): void => {
     action.clear()
@@ -74,7 +83,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const send = (publish: boolean, ahead = ""): void => {
     if (!preview) return
     // The address holds what the schema reads: days, numbers and parts of the event as plain text.
-    const happened = { ...address, ...typedFor(what, words), ...preview.substitute } as never
+    const happened = { ...address, details, ...typedFor(what, words), ...preview.substitute } as never
     const { shown, lines } = preview
     void action
       .run({ eventId, happened, ...choices, places: placesOf(lines.places), shown, publish, ahead })
@@ -99,6 +108,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
         <RefusedFields prefix="happened." refusal={action.refusal}>
           <HappenedFields {...fields} wanted={wanted} key={fields.what} words={words} onWords={setWords} onShow={go} />
         </RefusedFields>
+        {address.form ? <p className="m-0 text-sm">{t(details ? "joins.fromForm" : "joins.formExpired")}</p> : null}
       </section>
       {!preview ? (
         <EmptyState
@@ -106,14 +116,16 @@ export function ChangeDesk(props: ChangeDeskProps) {
             props.asked ? (address.requestId ? "request.gone" : "unknown") : isOfPlace(what) ? "startPlace" : "start",
           )}
         />
-      ) : touchesNothing(preview.lines) ? (
+      ) : what !== "joins" && touchesNothing(preview.lines) ? (
         <EmptyState title={t("nothing")} />
       ) : (
         <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_18rem]">
-          <div className="overflow-hidden rounded-lg border border-line bg-white">
-            <AnswerAreas answers={preview.lines.answers.filter(({ by }) => by === PROBLEMS)} onChoose={answer} />
-            <PlacesArea {...props} lines={preview.lines} onPrefer={(prefer) => choose({ prefer })} />
-            <AnswerAreas answers={preview.lines.answers.filter(({ by }) => by !== PROBLEMS)} onChoose={answer} />
+          <PreviewAreas
+            what={what}
+            preview={preview}
+            onChoose={answer}
+            places={<PlacesArea {...props} lines={preview.lines} onPrefer={(prefer) => choose({ prefer })} />}
+          >
             {preview.lines.seats.length > 0 ? (
               <SeatsArea
                 lines={preview.lines.seats}
@@ -126,7 +138,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
               {recipients?.count ? t("toldSome", several(recipients)) : t("toldNone")}
               {recipients?.count ? <p className="m-0 text-[14px] text-ink-2">{t("toldHow", { mailed })}</p> : null}
             </Area>
-          </div>
+          </PreviewAreas>
           <SumPanel
             {...props}
             lines={preview.lines}

@@ -29,7 +29,9 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
   const assembly = useAssembly()
   const { scopes, categories, groups, places } = choices
   const { requestId: _, ...asked } = wanted
-  const show = (next: Record<string, string>): void => onShow({ ...asked, ...next })
+  // The length and extent of a move from the board hold only for that meeting.
+  const show = (next: Record<string, string>): void =>
+    onShow(next.meetingId && next.meetingId !== asked.meetingId ? { what, ...next } : { ...asked, ...next })
   const typed = (
     <TypedFields eventId={eventId} needsApprover={choices.needsApprover} what={what} words={words} onChange={onWords} />
   )

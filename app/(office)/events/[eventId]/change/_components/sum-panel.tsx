@@ -7,9 +7,12 @@ import { Button } from "@/components/ui/button"
 import { useList } from "@/components/ui/use-list"
 import { textIn } from "@/lib/kernel/worded"
 import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
+import { isBriefChange } from "@/lib/workflows/late-change/rules/brief"
 import { byTitle } from "@/lib/workflows/late-change/rules/by-title"
+import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 
 type Props = {
+  what: WhatHappened["what"]
   lines: ChangePreview["lines"]
   /** How many of those who are told get a mail. */
   mailed: number
@@ -31,6 +34,7 @@ type Props = {
 
 /** What it comes to, who still has to act afterwards, and the one confirmation. */
 export function SumPanel({
+  what,
   lines,
   published,
   waiting,
@@ -61,7 +65,7 @@ export function SumPanel({
     !unchecked || lacksSeats || open.length > 0 || (published && (told.count > mailed || waiting !== null))
   return (
     <aside aria-label={t("sum")} className="rounded-lg border border-line bg-white lg:sticky lg:top-4">
-      <div className="border-line-2 border-b px-4 py-3">
+      <div hidden={isBriefChange(what, lines)} className="border-line-2 border-b px-4 py-3">
         <p className="m-0 text-[14px] text-ink-2">{t("sum")}</p>
         <p className="m-0 font-bold font-serif text-[22px]">{t("sumText", { areas: areas.length, places: total })}</p>
         <dl className="m-0 mt-2 grid grid-cols-2 gap-y-1 text-[14px]">

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import type { ParticipantPatch } from "@/lib/core/people/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
 import type { ChangeInput, confirmChangeInput, undoChangeInput, WhatHappened } from "@/lib/workflows/late-change/schema"
@@ -32,6 +33,8 @@ export type ChangeDeskProps = {
   /** What happened, as it stands in the address. */
   address: Readonly<Record<string, string>>
   choices: Choices
+  /** What the form for adding a person has handed over. */
+  details: ParticipantPatch | undefined
   /** Whether enough is known to work the change out. */
   asked: boolean
   /** Null also when there is no such person, seat or room. */

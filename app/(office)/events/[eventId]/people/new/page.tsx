@@ -4,6 +4,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { rosterFor } from "@/lib/core/people/queries/roster"
 import { columnsInUse } from "@/lib/core/people/rules/roster-view"
 import { requireActor } from "@/lib/platform/auth"
+import { offersChangePreview } from "@/lib/workflows/late-change/queries/offered"
 import { EditPerson } from "../edit-person"
 
 export async function generateMetadata() {
@@ -19,7 +20,13 @@ export default async function NewPersonPage({ params }: { params: Promise<{ even
   return (
     <>
       <PageHead title={t("form.newTitle")} />
-      <EditPerson eventId={eventId} person={null} groups={roster.groups} inUse={columnsInUse(roster.rows)} />
+      <EditPerson
+        eventId={eventId}
+        person={null}
+        groups={roster.groups}
+        inUse={columnsInUse(roster.rows)}
+        offersPreview={await offersChangePreview(actor, eventId)}
+      />
     </>
   )
 }
