@@ -25,7 +25,7 @@ import { useSlotMove } from "./use-slot-move"
 function lateChangeAddress(
   meeting: MeetingPlan,
   { from, to, roomId }: Placement,
-  family: boolean,
+  withOthers: boolean,
   zone: string,
 ): string | null {
   if (meeting.from === null || (meeting.roomId && !roomId)) return null
@@ -37,7 +37,7 @@ function lateChangeAddress(
     minutes: String(to - from),
     roomId: roomId ?? "",
   })
-  if (!family) search.set("alone", "yes")
+  if (!withOthers) search.set("alone", "yes")
   return `/events/${meeting.eventId}/change?${search}`
 }
 
@@ -85,15 +85,14 @@ export function MoveDialog({
   const { slot, slotField, findings } = useSlotMove(scene, inHand, placement.alone)
   const bad = findings.some(blocksPublishing)
   const input = wanted ? { eventId: meeting.eventId, revision: seen, family, slot, ...wanted } : null
-  const address = scene.offersPreview && wanted && lateChangeAddress(meeting, wanted, family, zone)
+  const address = scene.offersPreview && wanted && lateChangeAddress(meeting, wanted, family || slot, zone)
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
   const now =
     meeting.from === null ? t("meeting.unscheduled") : `${scene.roomName(meeting.roomId)} ${scene.stampOf(meeting)}`
   const move = async () => {
     if (!wanted) return
     setBusy(true)
-    const { roomId: room, from: start, to: end } = wanted
-    if (await save(meeting, { roomId: room, from: start, to: end }, family, seen, slot)) onClose()
+    if (await save(meeting, wanted, family, seen, slot)) onClose()
     else setBusy(false)
   }
 

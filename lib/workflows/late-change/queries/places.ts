@@ -100,13 +100,14 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
     const to = from + (happened.minutes ?? meeting.to - meeting.from)
     const move = { meetingId: meeting.id, from, to, roomId, family: !happened.alone }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
-    const { moved, offered } = withFollowers(before, { ...move, slot: wanted(WHOLE_SLOT) }, wanted)
+    const { moved, offered } = withFollowers(before, { ...move, slot: move.family && wanted(WHOLE_SLOT) }, wanted)
     const offers = offered.map(({ id, title }) => ({
       key: id,
       ticked: wanted(id),
       words: say((t) => t("follow.along", { title })),
     }))
-    const slot = from === meeting.from ? undefined : draftSlots(plans).get(meeting.id)
+    const changesTime = move.from !== meeting.from || move.to !== meeting.to
+    const slot = move.family && changesTime ? draftSlots(plans).get(meeting.id) : undefined
     if (slot) {
       const values = { title: slot.title, count: slot.members.length }
       offers.unshift({
