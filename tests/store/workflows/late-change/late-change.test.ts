@@ -54,7 +54,7 @@ describe("somebody is away for the whole event", () => {
     expect(lines.seats).toMatchObject([
       { title: "第一次全体会议", cards: expect.arrayContaining([expect.objectContaining({ name: "李龚", to: null })]) },
     ])
-    expect(saidBy(lines, "meetings.roles")).toEqual(["第一次全体会议主持人：李龚改为王伟"])
+    expect(saidBy(lines, "meetings.roles")).toEqual(["第一次全体会议主持人：原为李龚，请指定接替人员"])
     expect(saidBy(lines, "attendance.quorum")).toEqual(["第一次全体会议：预计出席 4 人减为 3 人，法定人数 3 人，符合"])
     expect(await seats()).toEqual(before)
     const suspended = { participationId: idOf("赵四"), cause: "suspended", at: new Date(0), basis: "" }

@@ -85,7 +85,7 @@ async function fullRostrum(): Promise<void> {
   await published(session)
 }
 
-it("moves the fewest cards once they are printed, names what that costs, and still publishes", async () => {
+it("moves the fewest cards once the seats are settled, names what that costs, and still publishes", async () => {
   await fullRostrum()
   const moved = ({ seats }: ChangeLines) => seats.flatMap(({ cards }) => cards.filter(({ to }) => to)).length
   const before = await late.seats()
@@ -97,7 +97,8 @@ it("moves the fewest cards once they are printed, names what that costs, and sti
     accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId: id }, later(9)))
   expect(await late.seats()).toEqual(before)
   await unprinted()
-  const { lines: unbound } = await late.desk(leave("张三"))
+  expect(moved((await late.desk(leave("张三"))).lines)).toBe(1)
+  const { lines: unbound } = await late.desk({ ...leave("张三"), seats: { [late.session.opening]: "reseat" } })
   expect(moved(unbound)).toBeGreaterThan(1)
   expect(problemsOf(unbound)).toEqual([])
 })
@@ -117,7 +118,7 @@ it("does not reshuffle the published seats for a newcomer, though no card is pri
   const cards = async (more: object = {}) =>
     (await late.desk({ ...joins, ...more })).lines.seats.flatMap((line) => line.cards).length
   await unprinted()
-  expect(await cards({ seats: { [session.opening]: "recommended" } })).toBeGreaterThan(1)
+  expect(await cards({ seats: { [session.opening]: "closeUp" } })).toBeGreaterThan(1)
   expect(await cards()).toBe(1)
 })
 
