@@ -32,6 +32,7 @@ const FORMS: Readonly<Record<FormName, Decision>> = {
   "take-over": "asks",
   "unit-reply": "asks",
   "unit-replies": "asks",
+  "give-name": "asks",
   "notice-reply": "asks",
   endorse: "asks",
   "name-approver": "asks",

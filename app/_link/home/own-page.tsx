@@ -35,6 +35,7 @@ export async function ownPage(address: string, search: URLSearchParams): Promise
   const eventId = (tab === "schedule" && address.startsWith("/s/") && search.get("event")) || undefined
   const holder = await holderAt(address, now, eventId)
   if (!holder || (eventId && holder.places.length === 0)) return gonePage()
+  if (holder.isPlaceholder) return seeOther(`${address}/unit`)
   if (!holder.standing && holder.places.length === 0) return seeOther(`${address}/tasks`)
   const [words, size] = await Promise.all([ownWords(), currentTextSize()])
   const { t, locale } = words

@@ -17,6 +17,7 @@ export type FormName =
   | "take-over"
   | "report-incident"
   | "unit-reply"
+  | "give-name"
   | "notice-reply"
   | "unit-replies"
   | "endorse"

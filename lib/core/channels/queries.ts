@@ -52,9 +52,22 @@ export async function openChannels(tx: Tx = db()): Promise<OpenChannels> {
 export async function routedPeople(tx: Tx, eventId: string, ids: readonly string[]) {
   const open = await openChannels(tx)
   const rows = await tx.$queryRaw<
-    { id: string; personId: string; name: string; email: string; phone: string; channels: string[] | null }[]
+    {
+      id: string
+      personId: string
+      name: string
+      email: string
+      phone: string
+      channels: string[] | null
+      isPlaceholder: boolean
+    }[]
   >`
-    SELECT place.id, "personId", name, email, phone, channels FROM "Participation" place JOIN "Person" person ON person.id = "personId"
+    SELECT place.id, "personId", person.name, person."isPlaceholder", channels,
+      coalesce(contact.email, person.email) AS email, coalesce(contact.phone, person.phone) AS phone
+    FROM "Participation" place JOIN "Person" person ON person.id = "personId"
+    -- A placeholder without an address is reached through its unit's contact.
+    LEFT JOIN LATERAL (SELECT liaison.email, liaison.phone FROM "Unit" unit JOIN "Person" liaison ON liaison.id = unit."liaisonId"
+      WHERE person."isPlaceholder" AND person.email = '' AND person.phone = '' AND unit.name = person.unit LIMIT 1) contact ON true
     LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids})
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
   return {

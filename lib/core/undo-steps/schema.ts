@@ -26,6 +26,7 @@ export type RowArea =
   | "absence-rules"
   | "suggestions"
   | "replies"
+  | "placeholders"
   | "seat-history"
   | "task-templates"
 

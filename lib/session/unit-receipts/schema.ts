@@ -66,6 +66,8 @@ export type ReplyLine = z.output<typeof replyLine>
 
 /** Somebody of a unit, with where they stand to the event and what the unit said. `disputed`: the two differ, and the office has not chosen. */
 export type UnitMember = Pick<Participant, "id" | "name" | "post" | "category"> & {
+  /** A place for which the unit has yet to name somebody. */
+  readonly awaitsName?: boolean
   readonly units: readonly string[]
   readonly standing: Standing
   readonly presenceId: string

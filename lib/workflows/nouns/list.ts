@@ -63,6 +63,7 @@ import { holidays } from "@/lib/workflows/holidays/noun"
 import { lateChange } from "@/lib/workflows/late-change/noun"
 import { lessons } from "@/lib/workflows/lessons/noun"
 import { links } from "@/lib/workflows/links/noun"
+import { placeholders } from "@/lib/workflows/placeholders/noun"
 import { publishing } from "@/lib/workflows/publishing/noun"
 import { readiness } from "@/lib/workflows/readiness/noun"
 import { smallMeetings } from "@/lib/workflows/small-meetings/noun"
@@ -133,6 +134,7 @@ export const DECLARED = [
   commandBoard,
   handbook,
   publishing,
+  placeholders,
   smallMeetings,
   screens,
   year,

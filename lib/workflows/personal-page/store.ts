@@ -14,6 +14,7 @@ export type Holder = {
   readonly places: readonly LinkedPlace[]
   /** Places of which only the tasks are shown, because the holder does not attend or the event is not announced yet. */
   readonly taskPlaces: readonly LinkedPlace[]
+  readonly isPlaceholder?: boolean
 }
 
 /** Null for an address that opens nothing. `eventId`: a standing link's place in this event alone. No personal link is noted as opened. */
@@ -28,6 +29,7 @@ export async function holderAt(home: string, now: Date, eventId?: string): Promi
       home,
       name,
       standing: null,
+      isPlaceholder: delegate.isPlaceholder,
       places: delegate.tasksOnly ? [] : own,
       taskPlaces: delegate.tasksOnly ? own : [],
     }

@@ -197,6 +197,7 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
       "take-over": "no_such_shift",
       "answer-swap": "swap_not_open",
       "report-incident": "not_allowed",
+      "give-name": "not_allowed",
       "notice-reply": "not_allowed",
       "unit-reply": "not_allowed",
       "unit-replies": "not_allowed",

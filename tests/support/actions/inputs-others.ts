@@ -66,6 +66,7 @@ export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   "report-incident": { planId: "other", place: "东门" },
   "unit-reply": { participationId: personId, answer: "ATTEND" },
   "unit-replies": { lines: JSON.stringify([{ participationId: personId, answer: "ATTEND" }]) },
+  "give-name": { participationId: personId, text: "张三" },
   "notice-reply": { noticeId, participationId: personId, answer: "ATTEND" },
   endorse: { presenceId: leaveId, decision: "APPROVED" },
   "name-approver": { unit: "教育局", role: "approver", participationId: staffId },

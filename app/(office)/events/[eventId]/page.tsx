@@ -1,5 +1,6 @@
 import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { AwaitedNames } from "@/app/(office)/events/[eventId]/people/awaited-names"
 import { FindingList } from "@/components/core/findings/finding-list"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
@@ -112,6 +113,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
       {found.mayRun || waiting.length > 0 ? (
         <NextPanel base={base} steps={found.mayRun ? found.steps : []} waiting={waiting} />
       ) : null}
+      <AwaitedNames eventId={eventId} className="mb-4" />
       <DayStrip eventId={eventId} days={found.days} zone={event.zone} />
       {actor.role === "DOOR" ? (
         <DoorsPanel base={base} zone={event.zone} doors={found.doors} />

@@ -1,6 +1,7 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { AwaitedNames } from "@/app/(office)/events/[eventId]/people/awaited-names"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
@@ -81,6 +82,7 @@ export default async function MeetingPage({ params }: Params) {
             <Callout title={states("title")}>{states("text")}</Callout>
           ) : null}
           {isOut ? null : <NoticePanel meetingId={meetingId} />}
+          <AwaitedNames eventId={event.id} />
           <LinesPanel page={page} />
           {isOut ? <NoticePanel meetingId={meetingId} /> : null}
           {small && !cancelled ? <MeetingTasks actor={actor} eventId={event.id} /> : null}

@@ -23,6 +23,8 @@ import {
 } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { replyToNotice, takeReplies } from "@/lib/session/unit-receipts/store/replies"
+import { giveNameInput } from "@/lib/workflows/placeholders/schema"
+import { giveName } from "@/lib/workflows/placeholders/store/give-name"
 
 type InEvent = LinkHolder & { readonly eventId: string }
 
@@ -86,6 +88,7 @@ export const REPLY_FORMS = {
     const input = readInput(repliesInput, { eventId: actor.eventId, lines: parsed(lines) })
     return input.ok ? takeReplies(actor, input.value, now) : input
   }),
+  "give-name": replyForm("give_name", giveNameInput, giveName),
   "notice-reply": replyForm("notice_reply", noticeReplyInput, replyToNotice),
 }
 

@@ -17,6 +17,7 @@ import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
 import { awaitsConfirming, occasionFor, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
 import { answerableBy, headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
+import { NameForms } from "./name-forms"
 import { OccasionCard } from "./occasion-card"
 import { HeadPart, LinesForm, MemberForm, MemberList, NoticeReplyForm, type UnitPlace, UploadForm } from "./parts"
 
@@ -46,8 +47,10 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
       <HeadPart link={home.slice("/p/".length)} words={words} pageData={head} />
     ) : null
   if (!own) return actor.kind === "delegate" ? linkPage({ ...frame, title: words.t("forUnit") }, headPart) : gonePage()
-  const { event, members } = own
-  const [occasion, marks] = await Promise.all([occasionFor(event, members, clock.now()), replyMarksOf(members)])
+  const { event } = own
+  const members = own.members.filter(({ awaitsName }) => !awaitsName)
+  const places = own.members.filter(({ awaitsName }) => awaitsName)
+  const [occasion, marks] = await Promise.all([occasionFor(event, own.members, clock.now()), replyMarksOf(members)])
   const title = listed(own.units, words.locale)
   if (occasion.isCalledOff) return linkPage({ ...frame, title }, <OccasionCard {...{ words, occasion }} />)
   const member = members.find(({ id }) => id === search.get("person"))
@@ -68,10 +71,13 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
     <>
       {headPart}
       <OccasionCard {...{ words, occasion, hasMoved }} />
+      {occasion.isOver ? null : <NameForms {...{ at, words, places }} />}
       {(await openNoticesOf(eventId, members, clock.now())).map((notice) => (
         <NoticeReplyForm key={notice.id} {...{ at, words, notice }} />
       ))}
-      {occasion.isOver ? null : <MemberList {...{ at, words, members, marks }} hasFiles={mayTakeFiles(actor)} />}
+      {occasion.isOver || members.length === 0 ? null : (
+        <MemberList {...{ at, words, members, marks }} hasFiles={mayTakeFiles(actor)} />
+      )}
     </>,
   )
 }

@@ -8,7 +8,7 @@ import { previewPage, UNIT_ROUTE_LIMITS, type UnitReader, unitPage } from "./ans
 async function readerOf({ params }: LinkContext): Promise<UnitReader | null> {
   const { link } = await params
   const actor = await delegateByToken(link, { polled: true })
-  if (!actor?.actsForUnit) return null
+  if (!actor || !(actor.actsForUnit || actor.isPlaceholder)) return null
   const home = `/p/${link}`
   return { actor, eventId: actor.eventId, home, page: `${home}/unit`, forms: `${home}/forms/` }
 }

@@ -14,6 +14,7 @@ export type LinkedDelegate = DelegateActor & {
   readonly keepsDuty?: boolean
   readonly actsForUnit?: boolean
   readonly tasksOnly?: boolean
+  readonly isPlaceholder?: boolean
 }
 
 type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
@@ -29,7 +30,7 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
 const linkRow = readTogether<string, LinkRow>(
   (tx, hashes) => tx.$queryRaw`
     ${PREPARED} SELECT ask.nth::int, link.id AS "linkId", link."participationId", link."seenVersion", link.language,
-      link."lastOpenedAt", place."eventId", place."tasksOnly", person.name, EXISTS (
+      link."lastOpenedAt", place."eventId", place."tasksOnly", person."isPlaceholder", person.name, EXISTS (
         SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
         WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
       ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
@@ -51,12 +52,18 @@ export async function delegateByToken(
   if (!looksLikeLinkToken(token)) return null
   const row = await linkRow(db(), linkTokenHash(token))
   if (!row || (row.tasksOnly && !forTasks)) return null
-  const { nth: _, lastOpenedAt, hasNews, language, tasksOnly, ...delegate } = row
+  const { nth: _, lastOpenedAt, hasNews, language, tasksOnly, isPlaceholder, ...delegate } = row
   const now = clock.now()
   // The office waits to hear who has seen a notice. Other visits are noted now and then.
   const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS
   if (due && !polled) await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
-  return { kind: "delegate", ...delegate, ...(tasksOnly && { tasksOnly }), language: readerLocale(language) }
+  return {
+    kind: "delegate",
+    ...delegate,
+    ...(tasksOnly && { tasksOnly }),
+    ...(isPlaceholder && { isPlaceholder }),
+    language: readerLocale(language),
+  }
 }
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */

@@ -20,7 +20,7 @@ export async function standingAddresses(
   const isOpen = { OR: [{ links: { some: { revokedAt: null } } }, { links: { none: {} } }] }
   const read = () =>
     tx.participation.findMany({
-      where: { id: { in: [...participationIds] }, AND: [placesOnHome(), isOpen] },
+      where: { id: { in: [...participationIds] }, person: { isPlaceholder: false }, AND: [placesOnHome(), isOpen] },
       select: {
         id: true,
         eventId: true,

@@ -1,11 +1,12 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import type { AsksAbout, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import { perLanguage } from "@/lib/platform/messages"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { whoHasAnswered } from "../queries/receipts"
 import { noticeRound } from "../rules/mail-key"
@@ -75,19 +76,31 @@ export async function createNotice(
     ...draft.words(locale),
     answerBy: answerBy && dayAndTime(answerBy, event.zone, locale),
   }))
+  const waiting = wantsAnswer
+    ? await tx.participation.findMany({
+        where: { eventId: event.id, ...AWAITS_NAME },
+        select: { id: true, person: true },
+      })
+    : []
+  const askForNames = (locale: Locale, id: string): string[] => {
+    const { unit, post = "" } = waiting.find((place) => place.id === id)?.person ?? {}
+    const count = waiting.filter(({ person }) => person.unit === unit).length
+    return unit ? [wordsFor(locale, "notices")("askForNames", { unit, count, post: post || "none" })] : []
+  }
   const words = (locale: Locale, id: string): ToldWords => {
     const copy = byPerson.get(id)
+    const request = askForNames(locale, id)
     return {
       ...shared(locale),
       ...copy?.words?.(locale),
       wantsAnswer: !answered(id),
-      lines: copy?.lines(locale) ?? [],
+      lines: [...(copy?.lines(locale) ?? []), ...request],
       about: copy?.about,
       audience: copy?.audience,
-      afresh: copy?.afresh,
+      afresh: copy?.afresh && { ...copy.afresh, lines: [...copy.afresh.lines, ...request] },
       outset: copy?.outset,
       essentials: copy?.essentials?.(locale),
-      short: copy?.short?.(locale) ?? { kind: "notice" },
+      short: { ...(copy?.short?.(locale) ?? { kind: "notice" }), ...(request[0] ? { gist: request[0] } : {}) },
     }
   }
   // The group hears only of what goes to most people.

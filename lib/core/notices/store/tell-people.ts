@@ -109,6 +109,14 @@ function handWordsOf(topic: string, signature: string[], content: ToldWords): Pi
   }
 }
 
+/** A unit gets one message for all the places that it holds. */
+const oncePerUnit = <P extends { name: string; isPlaceholder: boolean }>(people: readonly P[]): P[] =>
+  people.filter(
+    (person) =>
+      !person.isPlaceholder ||
+      person === people.find(({ name, isPlaceholder }) => isPlaceholder && name === person.name),
+  )
+
 /** When a round to so many people begins. An urgent one does not wait. */
 export const roundStart = (people: number, now: Date, urgent = false): Date =>
   new Date(now.getTime() + (people >= MASS && !urgent ? UNDO_SECONDS * 1000 : 0))
@@ -124,11 +132,12 @@ export async function tellPeople(
   now: Date,
 ): Promise<{ mails: number; reached: number; toCall: string[] }> {
   const { id: eventId, shortTitle, zone, settings } = event
-  const { open, people } = await routedPeople(
+  const { open, people: addressed } = await routedPeople(
     tx,
     eventId,
     to.flatMap((id) => id ?? []),
   )
+  const people = oncePerUnit(addressed)
   const reached = people.filter(({ route }) => route.length > 0)
   await makeMissingLinks(
     tx,

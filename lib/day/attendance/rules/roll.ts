@@ -131,7 +131,7 @@ export function buildRoll(
   const seated = seatsAtMeeting(plan, meetingId)
   const elsewhere = otherMeetings(plan, meeting)
   const people = new Map<string, RollPerson>()
-  for (const { id, name, unit, post, groupName, duty, category } of inRollOrder(plan.people, settings)) {
+  for (const { id, name, unit, post, groupName, duty, category, entryKind } of inRollOrder(plan.people, settings)) {
     const seat = seated?.seats.get(id)
     const expected = invited.has(id) && mayCome(id)
     const standing = absent.get(id)?.standing
@@ -144,6 +144,7 @@ export function buildRoll(
       duty,
       category,
       expected,
+      ...(isPlaceholder({ entryKind }) && { awaitsName: true }),
       member: expected && members.has(id),
       seat: seat && { ...seatValues(seatName(seat)), x: tenths(seat.x), y: tenths(seat.y) },
       away: standing && isAway(standing) ? standing : undefined,

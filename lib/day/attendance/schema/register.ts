@@ -44,6 +44,8 @@ export type DayStanding = (typeof DAY_STANDINGS)[number]
 /** Somebody of the event, as a door and the board know them. */
 export type RollPerson = {
   readonly id: string
+  /** A place that a unit holds without a name. */
+  readonly awaitsName?: boolean
   /** With what tells namesakes apart. */
   readonly name: string
   readonly unit: string

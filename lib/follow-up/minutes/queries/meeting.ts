@@ -4,6 +4,7 @@ import { chairCalledAs, onlyOneCalled } from "@/lib/core/meetings/rules/calling"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { barredAbsences, barsIn } from "@/lib/core/presence/queries/bars"
@@ -56,11 +57,11 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
   const roll = entries.length > 0 ? await readRoll({ eventId, meetingId }, now, tx) : null
   if (!roll) return null
   return rollLines(roll, entries).flatMap(
-    ({ person: { name, category, expected, member, barred }, standing }): Attender[] => {
+    ({ person: { name, category, expected, member, barred, awaitsName }, standing }): Attender[] => {
       const where = WHEREABOUTS[standing]
       const was = where === "inside" || where === "out" ? "there" : where
       const counts = category === "STAFF" ? member : expected || was === "there"
-      return counts && !barred ? [{ name, category, was }] : []
+      return counts && !barred && !awaitsName ? [{ name, category, was }] : []
     },
   )
 }
@@ -76,6 +77,7 @@ async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): P
   const barOf = await barsIn(meeting.eventId, [...called], tx)
   const scope = { meetingId: meeting.id, from: null, to: null }
   return participants
+    .filter((person) => !isPlaceholder(person))
     .filter(({ id }) => (called.has(id) && !barred.includes(id)) || coming.has(id))
     .filter(({ id }) => !barOf(id, scope, fromMinutes(meeting.from ?? 0)))
     .sort((a, b) => importanceOf(a) - importanceOf(b))

@@ -59,7 +59,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
   const rows: Prisma.InvitationModel[] = []
   const invite = ([participationId, entries]: Part) => {
     const person = listedNow.get(participationId)
-    if (person && !person.route.includes("mail")) return []
+    if (person && (person.isPlaceholder || !person.route.includes("mail"))) return []
     const locale = languageOfPerson(participationId)
     const { t, words, times } = wording(locale)
     return entries.flatMap((entry) => {

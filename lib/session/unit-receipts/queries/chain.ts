@@ -44,14 +44,24 @@ export async function chainNoticeFor(
   const askingIds = new Map(asking.map(({ id, participationId }) => [participationId, id]))
   const places = await tx.participation.findMany({
     where: { eventId, tasksOnly: false },
-    select: { id: true, person: { select: { post: true } } },
+    select: { id: true, person: { select: { post: true, isPlaceholder: true } } },
   })
   const posts = new Map(places.map(({ id, person }) => [id, person.post]))
+  const waiting = new Set(places.filter(({ person }) => person.isPlaceholder).map(({ id }) => id))
   const people = rows.map(({ participationId: id, readAt, ...row }) => {
     const post = posts.get(id) ?? ""
     const belongs = [row.groupName, row.unit, post].filter((text) => text !== "")
     const label = [row.name, ...belongs].join(" ")
-    return { ...row, id, post, belongs, label, isAsked: askingIds.has(id), hasRead: readAt !== null }
+    return {
+      ...row,
+      id,
+      post,
+      belongs,
+      label,
+      awaitsName: waiting.has(id),
+      isAsked: askingIds.has(id),
+      hasRead: readAt !== null,
+    }
   })
   const copies = new Map(
     people.map(({ id, recipientId }) => [id, { sentId: recipientId, askingId: askingIds.get(id) }]),

@@ -7,6 +7,7 @@ import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { isForOldTime, saidAbout } from "@/lib/core/notices/queries/said-about"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { isHead } from "@/lib/core/people/rules/heads"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
@@ -50,7 +51,11 @@ export async function ofLiaison(eventId: string, participationId: string, tx: Tx
     where: { eventId, participationId, role: "liaison" },
     orderBy: { unit: "asc" },
   })
-  if (own.length === 0) return null
+  if (own.length === 0) {
+    // The link of a placeholder answers for the places that its unit has yet to name.
+    const places = await loadSiblingPlaces(participationId, tx)
+    return places && { units: [places.unit], members: await unitMembersOf(eventId, tx, places.ids) }
+  }
   const units = own.map(({ unit }) => unit)
   const members = await unitMembersOf(eventId, tx)
   return { units, members: members.filter((member) => member.units.some((unit) => units.includes(unit))) }
@@ -59,9 +64,14 @@ export async function ofLiaison(eventId: string, participationId: string, tx: Tx
 /** For a unit that has a contact in the directory: its people who have been sent a notice, and for whom the event has named no liaison. */
 async function ofContact({ linkId }: LinkActor, eventId: string, tx: Tx = db()): Promise<Answering | null> {
   const link = await tx.standingLink.findFirst({ where: { id: linkId, revokedAt: null }, include: { unit: true } })
-  if (!link?.unit?.liaisonId || (await limitsOf(link, tx)).reach?.includes(eventId) === false) return null
+  if (!link?.unit || (await limitsOf(link, tx)).reach?.includes(eventId) === false) return null
   const recipients = await tx.participation.findMany({
-    where: { eventId, event: { archivedAt: null }, person: { unit: link.unit.name }, receipts: { some: {} } },
+    where: {
+      eventId,
+      event: { archivedAt: null },
+      person: { unit: link.unit.name, ...(link.unit.liaisonId ? {} : { isPlaceholder: true }) },
+      receipts: { some: {} },
+    },
     select: { id: true },
   })
   if (recipients.length === 0) return null

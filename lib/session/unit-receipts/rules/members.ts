@@ -1,3 +1,4 @@
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { receiptStateOf } from "@/lib/core/presence/rules/answer"
 import type { Said } from "@/lib/core/presence/rules/at-meeting"
@@ -34,6 +35,7 @@ export function unitMembers(
       const disputed = Boolean(reply && own && own.id !== row?.yieldsToId && !answersAgree(reply, own))
       return {
         ...pick(person, ["id", "name", "post", "category"]),
+        ...(isPlaceholder(person) && { awaitsName: true }),
         reply,
         disputed,
         units: unitsOfPerson(person),

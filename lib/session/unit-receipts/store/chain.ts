@@ -4,21 +4,32 @@ import type { Counts } from "@/lib/core/imports/schema/preview"
 import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { enterAnswerIn } from "@/lib/core/notices/store/answer"
-import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
+import { keepStep, unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
 import { type ChainFile, plannedChain } from "../queries/chain"
 import { RECEIPT_STEPS } from "./steps"
 
+/** Giving a name publishes, which this noun cannot do itself. */
+type NameWriter = (tx: Tx, names: { participationId: string; text: string }[]) => Promise<Outcome<unknown>>
+
 /** Enters the answers of a chain as its preview showed them, and notes that its writers know. Refuses as `plannedChain`, `confirmImport` and `enterAnswerIn`. */
-export const importChain = (actor: Actor, input: ChainFile & ConfirmInput, now: Date): Promise<Outcome<Counts>> =>
+export const importChain = (
+  actor: Actor,
+  input: ChainFile & ConfirmInput,
+  now: Date,
+  writeNames?: NameWriter,
+): Promise<Outcome<Counts>> =>
   inEventAs(actor, input.eventId, maySendNotices, async (tx): Promise<Outcome<Counts>> => {
     const { eventId } = input
     const planned = await plannedChain(tx, actor, input)
     if (!planned.ok) return planned
     const { copies } = planned.value
     await keepStep(tx, actor, RECEIPT_STEPS, eventId)
-    return confirmImport(tx, actor, planned.value, input, async (writes): Promise<Outcome<unknown>> => {
+    return confirmImport(tx, actor, planned.value, input, async (all): Promise<Outcome<unknown>> => {
+      const writes = all.filter(({ naming }) => !naming)
+      const names = all.flatMap(({ participationId, naming }) => (naming ? [{ participationId, text: naming }] : []))
       for (const { participationId, fields } of writes) {
         const askingId = copies.get(participationId)?.askingId
         const entered = fields && askingId ? await enterAnswerIn(tx, actor, askingId, fields, now) : null
@@ -39,6 +50,7 @@ export const importChain = (actor: Actor, input: ChainFile & ConfirmInput, now: 
           subject: { kind: "participation", id, title: person.name },
         })),
       )
-      return accept(null)
+      if (names.length === 0) return accept(null)
+      return writeNames ? unnoted(tx, () => writeNames(tx, names)) : refuse({ code: "not_allowed" })
     })
   })

@@ -39,8 +39,9 @@ export function withoutPerson(stored: unknown, who: Erased, column = ""): unknow
       return items.some((item, index) => item !== value[index]) ? items : value
     }
     if (!isRecord(value)) return value
-    const id = value.id ?? value.participationId
-    const own = typeof id === "string" && who.ids.has(id) && "name" in value
+    // A unit's place keeps its id when it passes to somebody else.
+    const ids = [value.id ?? value.participationId, "listNumber" in value && value.personId]
+    const own = "name" in value && ids.some((id) => typeof id === "string" && who.ids.has(id))
     const entries = Object.entries(value).map(([key, inner]): [string, unknown] => {
       if (own) return [key, key === "name" ? who.pseudonym : KEPT.has(key) ? inner : emptied(key, inner)]
       if (field === "sortAs" && who.ids.has(key)) return [key, who.pseudonym]

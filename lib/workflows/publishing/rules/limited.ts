@@ -45,6 +45,23 @@ export function limitedPlan(
   }
 }
 
+/** A plan as if these people had not been on it. */
+export function withoutParticipants(plan: PlanSnapshot, ids: readonly string[]): PlanSnapshot {
+  if (ids.length === 0) return plan
+  const others = (listed: readonly string[]): string[] => listed.filter((id) => !ids.includes(id))
+  return {
+    ...plan,
+    people: plan.people.filter(({ id }) => !ids.includes(id)),
+    meetings: plan.meetings.map((meeting) => ({
+      ...meeting,
+      attend: others(meeting.attend),
+      chair: others(meeting.chair),
+      speak: others(meeting.speak),
+      serve: others(meeting.serve),
+    })),
+  }
+}
+
 /** What late changes have touched. */
 export type Touched = {
   /** Meetings with other people or seats, including the following. */

@@ -18,6 +18,7 @@ import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot, PublishDraftInput } from "@/lib/session/itineraries/schema"
 import { addresseesOf } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
+import { withoutParticipants } from "../rules/limited"
 import { followVersion } from "./at-once"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockEventToRun, lockVersion } from "./lock"
@@ -95,6 +96,8 @@ export async function publish(
   versionId: string,
   now: Date,
   answerBy: Date | null,
+  /** Places that have a new holder, who gets a first notice. */
+  newcomerIds: readonly string[] = [],
 ): Promise<Published> {
   const last = await latestPublished(tx, event.id)
   const number = (last?.number ?? 0) + 1
@@ -102,7 +105,8 @@ export async function publish(
   if (!plan) throw new Error(`Version ${versionId} is published without a plan.`)
   const writing = { tx, actor, event, now }
   const following = last ? await followDelegations(writing, versionId, last.snapshot, plan) : []
-  const parts = await writeItineraries(writing, versionId, last, following)
+  const known = last && { ...last, snapshot: withoutParticipants(last.snapshot, newcomerIds) }
+  const parts = await writeItineraries(writing, versionId, known, following)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
   const version = await tx.planVersion.update({
     where: { id: versionId },
@@ -111,7 +115,7 @@ export async function publish(
   })
   await followPublished(tx, event.id)
   const step = {
-    before: last?.snapshot ?? null,
+    before: known?.snapshot ?? null,
     after: plan,
     changes: new Map(parts.map(([id, part]) => [id, part.changes])),
   }
@@ -123,7 +127,7 @@ export async function publish(
   await inviteByMail(
     tx,
     event,
-    parts.map(([id, part]) => [id, part.revised]),
+    parts.map(([id, part]) => [id, newcomerIds.includes(id) ? part.entries : part.revised]),
     now,
   )
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))

@@ -12,6 +12,7 @@ import { keptInEvent } from "@/lib/core/people/queries/kept-columns"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -33,6 +34,8 @@ import { proposeTopTable } from "../rules/top-table"
 export type Guide = {
   event: EventHead
   people: { category: Category; count: number }[]
+  /** How many of those are places without a name. */
+  placeholders: number
   /** Meetings without a time are headings, or are not placed yet. */
   meetings: { id: string; revision: number; timed: boolean; hasRoom: boolean }[]
   rooms: { all: number; withHall: number }
@@ -80,6 +83,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   const unranked = findings.filter(({ code }) => code === "rostrum_unranked")
   return {
     event,
+    placeholders: participants.filter(isPlaceholder).length,
     people: CATEGORIES.map((category) => ({ category, count: byCategory.get(category)?.length ?? 0 })).filter(
       ({ count }) => count > 0,
     ),

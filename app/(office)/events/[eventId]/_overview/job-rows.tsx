@@ -17,14 +17,18 @@ import { JobLink, JobRow } from "./job-row"
 type Props = { guide: Guide; overview: Overview }
 type RowProps = Props & { base: string }
 
-function PeopleRow({ guide: { people, ranks }, base }: RowProps): ReactElement {
+function PeopleRow({ guide: { people, ranks, placeholders }, base }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.people")
   const count = people.reduce((sum, category) => sum + category.count, 0)
   return (
     <JobRow
       job="people"
       state={count > 0 ? "done" : "notStarted"}
-      summary={t("summary", { count, ranked: ranks.given })}
+      summary={
+        placeholders > 0
+          ? t("withPlaces", { named: count - placeholders, places: placeholders })
+          : t("summary", { count, ranked: ranks.given })
+      }
     >
       {count > 0 ? <JobLink href={`${base}/${RANKS_PATH}?from=overview`}>{t("rank")}</JobLink> : null}
       <JobLink href={`${base}/people/import`}>{t("add")}</JobLink>

@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactElement, ReactNode } from "react"
+import { AwaitedNames } from "@/app/(office)/events/[eventId]/people/awaited-names"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
@@ -34,7 +35,10 @@ export function ShortOverview({ guide, overview, daysLeft, children }: Props): R
           <JobRows guide={guide} overview={overview} />
         </Panel>
         {children}
-        <TasksPanel overview={overview} />
+        <div className="grid items-start gap-4 xl:auto-cols-fr xl:grid-flow-col">
+          <TasksPanel overview={overview} />
+          <AwaitedNames eventId={guide.event.id} />
+        </div>
       </div>
     </>
   )

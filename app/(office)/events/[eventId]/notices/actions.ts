@@ -50,12 +50,12 @@ import {
   unitAgentInput,
 } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
-import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { importReplies } from "@/lib/session/unit-receipts/store/import"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
 import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
@@ -133,7 +133,7 @@ export const importChainAction = timedAction(
   "receipt.import",
   chainInput.extend({ digest: z.string().length(64) }),
   (actor, input, now) =>
-    importUpload(input.file, (file) => followingAbsences(importChain)(actor, { ...input, file }, now)),
+    importUpload(input.file, (file) => followingAbsences(importChainWithNames)(actor, { ...input, file }, now)),
   again,
 )
 export const adoptRepliesAction = timedAction("receipt.check", adoptRepliesInput, adoptReplies, again)

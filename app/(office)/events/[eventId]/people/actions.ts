@@ -11,12 +11,14 @@ import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/peo
 import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/people/store/groups"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
-import { formAction } from "@/lib/platform/action"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { importPeople } from "@/lib/workflows/late-change/store/import-people"
+import { giveNameInput } from "@/lib/workflows/placeholders/schema"
+import { giveName } from "@/lib/workflows/placeholders/store/give-name"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
@@ -41,6 +43,9 @@ export const createParticipantAction = formAction(
   participantInput.extend({ eventId: idInput }),
   createParticipant,
   () => refresh(),
+)
+export const giveNameAction = timedAction("people.giveName", giveNameInput, followingAbsences(giveName), () =>
+  refresh(),
 )
 const update = inEvent.extend({ id: idInput, patch: participantPatch })
 export const updateParticipantAction = formAction("people.update", update, followingAbsences(updateParticipant), () =>

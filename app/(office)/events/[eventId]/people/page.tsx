@@ -18,6 +18,7 @@ import { clock } from "@/lib/platform/clock"
 import { undoOrRedoAction } from "../history/actions"
 import { SignUpWarning } from "../schedule/sign-up-warning"
 import { bulkUpdateAction, deleteParticipantsAction, editCellAction, revealPhoneAction } from "./actions"
+import { AwaitedNames } from "./awaited-names"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("people"))("title") }
@@ -114,6 +115,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           }}
         />
       )}
+      <AwaitedNames eventId={event.id} className="mt-4" />
     </>
   )
 }

@@ -13,7 +13,12 @@ export type ChainEntry = {
 }
 
 /** `names`: the keys of the names on the list. `belongs`: their units, delegations and posts, one on each line. */
-export type ChainNames = { readonly names: ReadonlySet<string>; readonly belongs: string }
+export type ChainNames = {
+  readonly names: ReadonlySet<string>
+  readonly belongs: string
+  /** The units that owe a name. */
+  readonly awaited?: readonly string[]
+}
 
 /** The number before an entry. 8:30 and 1.5 are none. */
 export const ENTRY_NUMBER = /^(\d{1,4}) ?(?:[.．](?!\d{1,2}(?!\d))|[、)）]) ?/u

@@ -2,6 +2,7 @@ import { SHOWN_CHARACTERS } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { ANSWER_START } from "./answer"
 import { type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
+import { readNaming } from "./given-names"
 
 /** `row`: the line of the paste, from 1. `joins`: the line of the entry that it continues. */
 export type ChainRow = { readonly row: number; readonly text: string; readonly isNote?: true; readonly joins?: number }
@@ -41,7 +42,10 @@ function runsIn(chain: readonly Line[]): { lines: Line[]; hasExample: boolean }[
 function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
   const entriesOf = (text: string): ReturnType<typeof readEntry> =>
     text.length < SHOWN_CHARACTERS ? readEntry(text, known) : []
-  const isListed = ({ text }: Line): boolean => entriesOf(text).some(({ name }) => known.names.has(nameKey(name)))
+  const isListed = ({ text }: Line): boolean =>
+    entriesOf(text).some(
+      ({ name, belongs }) => known.names.has(nameKey(name)) || readNaming([...belongs, name].join(" "), known) !== null,
+    ) || readNaming(text, known) !== null
   const answers = (line: Line): boolean => ANSWER_START.test(line.text)
   const all = runsIn(chain)
   const last = all.at(-1)?.lines ?? []

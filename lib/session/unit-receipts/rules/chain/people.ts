@@ -10,8 +10,9 @@ import type { ChainImportRow } from "./list"
 /** So many people are offered for one entry. */
 const OFFERED = 12
 
-export const chainNames = (people: readonly KnownPerson[]): ChainNames => ({
-  names: new Set(people.map(({ name }) => nameKey(name))),
+export const chainNames = (people: readonly (KnownPerson & { readonly awaitsName?: boolean })[]): ChainNames => ({
+  awaited: [...new Set(people.filter(({ awaitsName }) => awaitsName).map(({ name }) => name))],
+  names: new Set(people.filter(({ awaitsName }) => !awaitsName).map(({ name }) => nameKey(name))),
   belongs: [...new Set(people.flatMap(({ belongs }) => belongs))].join("\n"),
 })
 

@@ -9,6 +9,7 @@ import { type AnswerFields, type AnswerState, answerFields } from "@/lib/core/pr
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainAnswer, readChainAnswer } from "./answer"
 import { plainLine, readEntry } from "./entry"
+import { readNaming } from "./given-names"
 import type { ChainImportRow } from "./list"
 import { chainFinder, chainNames } from "./people"
 
@@ -17,6 +18,7 @@ export type ChainPerson = KnownPerson & {
   readonly post: string
   readonly category: string
   readonly isAsked: boolean
+  readonly awaitsName?: boolean
   readonly hasRead: boolean
   readonly presenceId: string | null
   readonly answer: AnswerState
@@ -36,6 +38,8 @@ export type ChainWrite = {
   readonly participationId: string
   readonly fields: AnswerFields | null
   readonly replaces: string | null
+  /** The person whom a unit names for this place, as written. */
+  readonly naming?: string
 }
 
 type Read = {
@@ -173,6 +177,20 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
   const bearers = groupedBy(notice.people, ({ name }) => nameKey(name))
   const posts = new Map([...bearers].map(([key, [only, other]]) => [key, (!other && only?.post) || ""]))
   const seen = new Map<string, number>()
+  const namings = new Map<string, ChainWrite>()
+  const freePlaces = groupedBy(
+    notice.people.filter(({ awaitsName }) => awaitsName),
+    ({ name }) => name,
+  )
+  function nameRow(row: ChainImportRow, { unit, name, text }: NonNullable<ReturnType<typeof readNaming>>): undefined {
+    const label = `${name} ${unit}`
+    if (namings.has(label)) return row.settle("unchanged")
+    const place = freePlaces.get(unit)?.shift()
+    if (!place) return row.note(null, "chain_no_place", "error", { value: unit })
+    namings.set(label, { participationId: place.id, fields: null, replaces: null, naming: text })
+    row.show("name", [label])
+    return row.settle("update", [{ label: { word: "unitReceipts.fields.name" }, from: unit, to: name }])
+  }
   function readRow(row: ChainImportRow): Read | undefined {
     const text = plainLine(row.values.entry ?? "")
     const [joining] = row.line.problems ?? []
@@ -182,6 +200,8 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
       return row.settle("joined")
     }
     seen.set(text, row.number)
+    const naming = readNaming(text, known)
+    if (naming) return nameRow(row, naming)
     const [entry, second] = readEntry(text, known)
     if (!entry || second) return row.note(null, "chain_unreadable", "error")
     const person = find(row, entry, keyOf("person", notice, row))
@@ -191,5 +211,5 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
   }
   const reads = rows.flatMap((row) => (row.isStopped ? [] : (readRow(row) ?? [])))
   const standing = [...groupedBy(reads, ({ person }) => person).values()].flatMap((own) => standingRead(own) ?? [])
-  return { writes: standing.flatMap((read) => writeOf(read, notice) ?? []), notes: [] }
+  return { writes: [...standing.flatMap((read) => writeOf(read, notice) ?? []), ...namings.values()], notes: [] }
 }

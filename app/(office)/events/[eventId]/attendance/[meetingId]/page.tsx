@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { z } from "zod"
+import { AwaitedNames } from "@/app/(office)/events/[eventId]/people/awaited-names"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { Badge } from "@/components/ui/badge"
 import { SelectField } from "@/components/ui/field"
@@ -86,6 +87,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
         actions={keeps ? <BookActions book={book} target={input} now={now} /> : null}
       />
       {chosen ? <PersonLog book={book} line={chosen} target={keeps ? input : null} /> : null}
+      <AwaitedNames eventId={input.eventId} className="mb-4" />
       <Panel padded className="mb-4">
         <p className="mt-0 mb-2 font-serif text-[19px]">{chairSentence(headFigures(roll, lines, "opening"), t)}</p>
         <div className="flex flex-wrap gap-2">

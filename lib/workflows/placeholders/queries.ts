@@ -1,0 +1,44 @@
+import { mayEditArea } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
+import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
+import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
+import { seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { Actor } from "@/lib/kernel/actor"
+import { db, type Tx } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { mayGiveNames } from "./policy"
+import { NAME_GIVEN } from "./schema"
+
+/** A place that is or was held for a unit. `name` is "" while it waits. */
+export type UnitPlaceRow = {
+  id: string
+  unit: string
+  name: string
+  post: string
+  seat: ReturnType<typeof seatValues> | null
+}
+
+/** The ids of the places for which a name has been given. Callers check permissions. */
+export async function loadNamedIds(eventId: string, tx: Tx = db()): Promise<string[]> {
+  const entries = await tx.auditEntry.groupBy({ by: ["subjectId"], where: { eventId, action: NAME_GIVEN } })
+  return entries.map(({ subjectId }) => subjectId)
+}
+
+/** The units' places, each with its first published seat. Null for somebody who may not enter names. */
+export async function loadUnitPlaces(actor: Actor, eventId: string): Promise<UnitPlaceRow[] | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayGiveNames(actor, access.membership)) return null
+  const namedIds = mayEditArea(actor, access.membership, "people") ? await loadNamedIds(eventId) : []
+  const places = await db().participation.findMany({
+    where: { eventId, event: { archivedAt: null }, NOT: TAKEN_OFF, OR: [AWAITS_NAME, { id: { in: namedIds } }] },
+    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+    select: { id: true, person: true },
+  })
+  if (places.length === 0 || (await closedOf(eventId, db())).isAdjourned || (await isCalledOff(eventId))) return []
+  const seats = (await latestPublished(db(), eventId))?.snapshot.seating.flatMap((plan) => plan.seats) ?? []
+  return places.map(({ id, person: { name, unit, post, isPlaceholder } }) => {
+    const seat = seats.find(({ participationId }) => participationId === id)
+    return { id, unit, post, name: isPlaceholder ? "" : name, seat: seat ? seatValues(seat) : null }
+  })
+}

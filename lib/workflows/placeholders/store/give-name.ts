@@ -1,0 +1,122 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { closedOf, isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
+import { openDraft } from "@/lib/core/events/store/draft"
+import { lockEvent } from "@/lib/core/events/store/lock"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { NO_GUEST, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
+import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
+import { type GivenName, readGivenName } from "@/lib/core/people/rules/import/given-name"
+import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
+import { type Actor, isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import type { Tx } from "@/lib/platform/db"
+import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
+import { importChain } from "@/lib/session/unit-receipts/store/chain"
+import { mayGiveNames } from "../policy"
+import { loadNamedIds } from "../queries"
+import { type GiveNameInput, NAME_GIVEN } from "../schema"
+import { finishHandOver, vacate } from "./hand-over"
+import { NAME_STEPS } from "./steps"
+
+/** The directory's person of this name and unit, or else a new one. A unit's link never changes a known person's details. */
+async function findOrCreatePerson(
+  { tx, actor, event }: Writing,
+  given: GivenName,
+  unit: string,
+): Promise<Outcome<string>> {
+  const fits = (person: Pick<GivenName, "phone" | "email"> & { unit: string }): boolean =>
+    person.unit === unit &&
+    (["phone", "email"] as const).every((field) => !given[field] || !person[field] || given[field] === person[field])
+  const listed = await tx.person.findMany({
+    where: { name: given.name, participations: { some: { eventId: event.id } } },
+  })
+  if (listed.some(fits)) return refuse({ code: "already_listed", name: given.name })
+  const candidates = isLinkHolder(actor)
+    ? await tx.person.findMany({ where: { name: given.name, AND: [NO_GUEST, SHARED_PERSONS] } })
+    : await personsNamed(tx, actor, [given.name])
+  const [known, namesake] = candidates.filter(fits)
+  if (known && !namesake) {
+    if ((await tx.participation.count({ where: { eventId: event.id, personId: known.id } })) > 0)
+      return refuse({ code: "already_listed", name: known.name })
+    const missing = (["post", "phone", "email"] as const).filter((field) => given[field] && !known[field])
+    if (missing.length > 0 && !isLinkHolder(actor) && (await keptElsewhere(tx, actor, event.id, [known.id])).size === 0)
+      await tx.person.update({ where: { id: known.id }, data: pick(given, missing) })
+    return accept(known.id)
+  }
+  return accept((await tx.person.create({ data: { ...given, unit } })).id)
+}
+
+/** Points each place at the person who is named, and publishes that. Callers check permissions. */
+async function writeNames(
+  tx: Tx,
+  actor: Actor,
+  { eventId, names }: { eventId: string; names: readonly Omit<GiveNameInput, "eventId">[] },
+  now: Date,
+): Promise<Outcome<null>> {
+  const opened = await openDraft(tx, THE_PROGRAM, eventId, "people")
+  if (!opened.ok) return opened
+  const writing = { tx, actor, event: opened.value.event, now }
+  if ((await closedOf(eventId, tx)).isAdjourned) return refuse({ code: "meeting_closed", title: writing.event.title })
+  if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
+  const formerIds: string[] = []
+  for (const { participationId: id, text, replaces = "" } of names) {
+    const place = await tx.participation.findFirst({ where: { id, eventId, NOT: TAKEN_OFF }, select: { person: true } })
+    if (!place) return refuse({ code: "no_such_person" })
+    const { name, unit, isPlaceholder } = place.person
+    if (!isPlaceholder && !(await loadNamedIds(eventId, tx)).includes(id)) return refuse({ code: "place_taken", name })
+    if (!isPlaceholder && replaces !== name) return refuse({ code: "place_taken", name })
+    const given = isPendingName(text) ? null : readGivenName(text, unit)
+    if (!given && (isPlaceholder || !isPendingName(text))) return refuse({ code: "given_name_unread", input: "text" })
+    const person = given
+      ? await findOrCreatePerson(writing, given, unit)
+      : accept((await tx.person.create({ data: { name: unit, unit, isPlaceholder: true } })).id)
+    if (!person.ok) return person
+    const vacated = await vacate(writing, id)
+    if (!vacated.ok) return vacated
+    formerIds.push(vacated.value)
+    await tx.participation.update({ where: { id }, data: { personId: person.value } })
+    const after = { name: given?.name ?? unit }
+    const subject = { kind: "participation", id, title: after.name }
+    await writeAudit(tx, actor, { eventId, action: NAME_GIVEN, subject, before: { name }, after })
+  }
+  await finishHandOver(
+    writing,
+    names.map(({ participationId }) => participationId),
+    formerIds,
+  )
+  return accept(null)
+}
+
+/**
+ * Gives a unit's place a name, or another name; 待定 makes it wait again. Seat, rank and meetings stay, and nobody else is told.
+ * A unit's link fills only its own waiting places. Refusals: not_allowed, replies_closed, place_taken, given_name_unread,
+ * already_listed, place_in_use.
+ */
+export const giveName = (actor: Actor, { eventId, ...name }: GiveNameInput, now: Date): Promise<Outcome<null>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<null>> => {
+    const locked = await lockEvent(tx, isLinkHolder(actor) ? THE_PROGRAM : actor, eventId)
+    if (!locked.ok) return locked
+    const { membership } = locked.value
+    if (isLinkHolder(actor)) {
+      const members = (await answerableBy(actor, eventId, tx))?.members ?? []
+      if (!members.some(({ id, awaitsName }) => awaitsName && id === name.participationId))
+        return refuse({ code: "not_allowed" })
+      if (await isPastReplies(eventId, null, now, tx)) return refuse({ code: "replies_closed" })
+    } else if (!(name.replaces ? mayEditArea(actor, membership, "people") : mayGiveNames(actor, membership)))
+      return refuse({ code: "not_allowed" })
+    await keepStep(tx, actor, NAME_STEPS, eventId)
+    return writeNames(tx, actor, { eventId, names: [name] }, now)
+  })
+
+/** `importChain`, which also enters the names that units give in it. */
+export const importChainWithNames = (
+  actor: Actor,
+  input: Parameters<typeof importChain>[1],
+  now: Date,
+): ReturnType<typeof importChain> =>
+  importChain(actor, input, now, (tx, names) => writeNames(tx, actor, { eventId: input.eventId, names }, now))

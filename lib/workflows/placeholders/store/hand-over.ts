@@ -1,0 +1,137 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { unusedPersons } from "@/lib/core/events/store/unused-persons"
+import type { ToldWords } from "@/lib/core/notices/store/tell-people"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
+import { actorId } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { inviteByMail } from "@/lib/session/invitations/store/send"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { publish } from "@/lib/workflows/publishing/store/publish"
+import { writeVersion } from "@/lib/workflows/publishing/store/write-version"
+
+/** What a participation says of its holder rather than of the place. */
+export const NO_NEEDS = { diet: "", accessNeeds: "", wheelchair: false, nearExit: false, companions: 0 } as const
+
+/** The relations that belong to the place, or that `vacate` clears. Any other, such as a bed or a task, needs a late change. */
+const HANDLED: readonly string[] = ["seats", "scopes", "links", "receipts", "presence", "mealChoices", "rideChoices"]
+
+async function hasOwnRecords(tx: Tx, id: string): Promise<boolean> {
+  const { eventId, person, _count } = await tx.participation.findUniqueOrThrow({
+    where: { id },
+    select: { eventId: true, person: true, _count: true },
+  })
+  const absence = { participationId: id, decision: "APPROVED", answer: { not: "ATTEND" }, endedAt: null } as const
+  if ((await tx.presence.count({ where: absence })) > 0) return true
+  if (person.isPlaceholder) return false
+  const registered = { eventId, OR: [{ memberIds: { has: id } }, { entries: { some: { participationId: id } } }] }
+  return (
+    Object.entries(_count).some(([relation, count]) => count > 0 && !HANDLED.includes(relation)) ||
+    (await tx.register.count({ where: registered })) > 0
+  )
+}
+
+/** Tells somebody who has had the notice that they are no longer expected, and clears their calendar. */
+async function tellFormerHolder({ tx, event, now }: Writing, id: string, personId: string): Promise<void> {
+  const heard =
+    (await tx.outboxMessage.count({ where: { payload: { path: ["pageOf"], equals: id }, sentAt: { not: null } } })) +
+    (await tx.handMessage.count({ where: { participationId: id, toldAt: { not: null } } })) +
+    (await tx.noticeRecipient.count({ where: { participationId: id, readAt: { not: null } } }))
+  if (heard === 0) return
+  const plan = (await latestPublished(tx, event.id))?.snapshot
+  const entries = (plan && itinerariesOf(plan, new Set([id])).get(id)) ?? []
+  await inviteByMail(tx, event, [[id, entries.map((entry) => ({ ...entry, cancelled: true, removed: true }))]], now)
+  // The cancellation must not lead to the page of the next holder.
+  await tx.$executeRaw`
+    UPDATE "OutboxMessage" SET payload = jsonb_set(payload - 'pageOf', '{text}', payload->'subject')
+    WHERE payload->>'pageOf' = ${id} AND payload->'calendar'->>'cancelled' = 'true'`
+  const words = (locale: Locale): ToldWords => {
+    const t = wordsFor(locale, "placeholders")
+    return { title: t("released.title"), body: t("released.body", { event: event.title }), lines: [] }
+  }
+  await tellPersons(tx, { noun: "unit", topic: event.shortTitle, personIds: [personId], words }, now)
+}
+
+/**
+ * Takes from a place all that is its holder's own: links, messages, answers and needs. A placeholder's link and waiting messages pass
+ * to the unit's next placeholder. Returns the holder's person id. Refuses place_in_use.
+ */
+export async function vacate(writing: Writing, id: string): Promise<Outcome<string>> {
+  const { tx } = writing
+  const place = await tx.participation.findUnique({ where: { id }, select: { person: true } })
+  if (!place) return refuse({ code: "no_such_person" })
+  const { person } = place
+  if (await hasOwnRecords(tx, id)) return refuse({ code: "place_in_use", name: person.name })
+  const where = { participationId: id }
+  const nextId = (await loadSiblingPlaces(id, tx))?.ids.find((other) => other !== id)
+  if (nextId) {
+    await tx.personalLink.updateMany({ where, data: { participationId: nextId } })
+    await tx.handMessage.updateMany({ where, data: { participationId: nextId } })
+    await tx.$executeRaw`
+      UPDATE "OutboxMessage" SET payload = replace(payload::text, ${id}, ${nextId})::jsonb WHERE payload->>'pageOf' = ${id}`
+  }
+  if (!person.isPlaceholder) {
+    await tellFormerHolder(writing, id, person.id)
+    await tx.participation.update({ where: { id }, data: NO_NEEDS })
+    await tx.checkInCard.deleteMany({ where })
+    await tx.mealChoice.deleteMany({ where })
+    await tx.bedNeed.deleteMany({ where })
+    await tx.arrival.deleteMany({ where })
+    await tx.subsidyClaim.deleteMany({ where })
+  }
+  await tx.outboxMessage.deleteMany({ where: { payload: { path: ["pageOf"], equals: id } } })
+  await tx.handMessage.deleteMany({ where })
+  await tx.personalLink.deleteMany({ where })
+  await tx.invitation.deleteMany({ where })
+  await tx.channelChoice.deleteMany({ where })
+  await tx.unitReply.deleteMany({ where })
+  await tx.presence.deleteMany({ where })
+  // Written notices still concern the place. The notice of the plan is sent anew.
+  await tx.noticeRecipient.deleteMany({ where: { ...where, notice: { kind: "PUBLISHED" } } })
+  await tx.noticeRecipient.updateMany({ where, data: { readAt: null } })
+  return accept(person.id)
+}
+
+/** Deletes the former holders whom nothing needs, and publishes the new ones without anything else of the draft. */
+export async function finishHandOver(
+  { tx, actor, event, now }: Writing,
+  ids: readonly string[],
+  formerIds: readonly string[],
+): Promise<void> {
+  const unused = (await unusedPersons(tx, formerIds)).map(({ id }) => id)
+  await tx.person.deleteMany({
+    where: { id: { in: unused }, liaisonOf: { none: {} }, leaderRanks: { none: {} }, veteran: null },
+  })
+  const holders = new Map((await participantsOf(event.id, tx, ids)).map((person) => [person.id, person]))
+  const withHolders = (plan: PlanSnapshot): PlanSnapshot => ({
+    ...plan,
+    people: plan.people.map((old) => {
+      const holder = holders.get(old.id)
+      return holder
+        ? { ...holder, ...pick(old, ["category", "rank", "groupId", "groupName", "groupShortName", "groupPosition"]) }
+        : old
+    }),
+  })
+  // A proposal that waits for its check would bring the former holders back.
+  const waiting = await tx.planVersion.findMany({
+    where: { eventId: event.id, status: { in: ["PROPOSED", "CHECKED"] } },
+  })
+  for (const { id, snapshot } of waiting) {
+    const frozen = JSON.stringify(planFormat.freeze(withHolders(planFormat.open(snapshot))))
+    await tx.$executeRaw`UPDATE "PlanVersion" SET snapshot = ${frozen}::jsonb WHERE id = ${id}`
+  }
+  const last = await latestPublished(tx, event.id)
+  if (!last?.snapshot.people.some(({ id }) => holders.has(id))) return
+  // `event` was read before this change raised the revision.
+  const draftRevision = last.draftRevision + (last.draftRevision === event.draftRevision ? 1 : 0)
+  const head = { eventId: event.id, draftRevision, authorId: actorId(actor), authorName: actor.name, proposedAt: now }
+  await publish(tx, actor, event, await writeVersion(tx, head, withHolders(last.snapshot)), now, null, ids)
+}
