@@ -11,6 +11,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/today/untold": "untold",
   "/my-tasks": "tasks",
   "/meetings": "next-meeting",
+  "/meetings/chart": "seats",
   "/meetings/new": "small-meeting",
   "/meetings/*/edit": "small-meeting",
   "/meetings/*/minutes/**": "minutes",

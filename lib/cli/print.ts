@@ -9,12 +9,12 @@ import { wordsFor } from "@/lib/platform/messages"
 import { chartWays } from "@/lib/session/documents/rules/chart/advice"
 import type { Paper } from "@/lib/session/documents/rules/paper"
 import { rareNames } from "@/lib/session/documents/rules/rare-names"
+import { singleMeetingSnapshot } from "@/lib/session/documents/rules/single-meeting"
 import { type DocumentInput, documentInput, hasFormat } from "@/lib/session/documents/schema"
 import { makeFile } from "@/lib/session/documents/store/make-file"
 import { InputError, inputSentence } from "./input-error"
 import { localeOf } from "./language"
 import { readPlanFile } from "./seat/plan-file"
-import { snapshotOf } from "./seat/snapshot"
 
 /** Documents that can be printed from a plan file. Others need a complete session. */
 const KINDS = ["seat-chart", "name-cards", "index", "sign-in", "table-plan", "photo", "read-aloud"] as const
@@ -79,7 +79,7 @@ export async function run(argv: string[]): Promise<number> {
   try {
     const { ask, plan, output } = read(argv)
     const now = clock.now()
-    const { snapshot, meetingId } = snapshotOf(readPlanFile(plan, locale), now)
+    const { snapshot, meetingId } = singleMeetingSnapshot(readPlanFile(plan, locale), now)
     const t = wordsFor(locale, "documents")
     const paper: Paper = { plan: snapshot, version: null, now, locale, t }
     const made = await makeFile(paper, { ...ask, meeting: meetingId }, new Map())

@@ -133,6 +133,7 @@ export default async function MeetingsPage({ searchParams }: { searchParams: Pro
           <>
             {mayEditOffice(actor) ? <CheckerSetting /> : null}
             <LinkButton href="/rooms/week-list">{t("list.week")}</LinkButton>
+            {mayHold ? <LinkButton href="/meetings/chart">{t("quick.title")}</LinkButton> : null}
             {mayHold ? (
               <LinkButton href="/meetings/new" tone="primary">
                 {t("new")}

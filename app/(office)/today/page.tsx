@@ -86,6 +86,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           <>
             {decidedIn ? <StepButtons area="leave" eventId={decidedIn} /> : null}
             <LinkButton href="/rooms/week-list">{t("weekList")}</LinkButton>
+            {mayHoldMeetings(actor) ? <LinkButton href="/meetings/chart">{t("quickChart")}</LinkButton> : null}
             {(mayCreate ? steps || !isEmpty : mayHoldMeetings(actor)) ? newMeeting : null}
           </>
         }

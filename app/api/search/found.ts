@@ -20,6 +20,7 @@ import { searchFor } from "@/lib/workflows/search/queries/search"
 import { best } from "@/lib/workflows/search/rules/best"
 import { happenedIn } from "@/lib/workflows/search/rules/happened"
 import type { SearchInput } from "@/lib/workflows/search/schema"
+import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
 
 const PAGES = 6
 
@@ -57,6 +58,9 @@ export async function foundLinks(
         ]
       : []),
     ...officePagesOf(actor, off).map((key) => page(key, t(`nav.${key}`), "page", OFFICE_PAGES[key].path)),
+    ...(mayHoldMeetings(actor)
+      ? [page("quickChart", wordsFor(locale, "smallMeetings")("quick.title"), "action", "/meetings/chart")]
+      : []),
   ]
   const happened = access && mayRunEvent(actor, access.membership) ? happenedIn(q) : null
   if (access && happened) {

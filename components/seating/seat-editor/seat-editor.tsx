@@ -17,6 +17,7 @@ import { Legend } from "./legend"
 import { LastMessage } from "./said"
 import type { SeatCanvasHandle } from "./seat-canvas"
 import { SideColumn } from "./side-column"
+import { Toolbar } from "./toolbar"
 import type { SeatEditorProps } from "./types"
 import { useCompare } from "./use-compare"
 import { useDrag } from "./use-drag"
@@ -67,11 +68,8 @@ export function SeatEditor(props: SeatEditorProps) {
     <div ref={root} className="grid gap-4 pb-14 lg:grid-cols-[minmax(0,1fr)_300px] lg:pb-0">
       <section className="flex min-w-0 flex-col self-start overflow-hidden rounded-lg border border-line bg-white">
         <EditorHead
-          {...{ scene, hand, view, list, show, search }}
-          onView={setView}
-          onList={(on) => setShown(on ? "list" : "map")}
+          {...{ scene, show, search }}
           history={steps.history}
-          onGroup={group.carry}
           // Round tables are arranged on a separate page, which handles hosts and diets.
           onArrange={() =>
             isRoundHall(plan.geometry) ? router.push(`${path}/tables`) : setDialog({ kind: "arrange" })
@@ -93,6 +91,13 @@ export function SeatEditor(props: SeatEditorProps) {
             open={setDialog}
           />
         </div>
+        <Toolbar
+          {...{ scene, hand, view, list }}
+          onView={setView}
+          onList={(on) => setShown(on ? "list" : "map")}
+          history={steps.history}
+          onGroup={group.carry}
+        />
         <div className="border-line-2 border-t px-3 py-2">
           <Legend groups={plan.groups} seats={seats} people={people} only={group.only} onOnly={group.choose} />
         </div>

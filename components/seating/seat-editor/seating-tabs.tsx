@@ -34,6 +34,7 @@ export function SeatingTabs({
   if (tabs.length < 2) return null
   return (
     <Tabs
+      max={4}
       label={t("tabs.label")}
       tabs={tabs.map(({ segment, label }) => {
         const href = segment === "" ? base : `${base}/${segment}`

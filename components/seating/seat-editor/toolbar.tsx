@@ -4,8 +4,6 @@ import { BoxSelect, Lock, MousePointer2, Redo2, Undo2, Users } from "lucide-reac
 import { useTranslations } from "next-intl"
 import { once } from "@/components/core/undo/undo-buttons"
 import type { PageHistory } from "@/components/core/undo/use-history"
-import { Button } from "@/components/ui/button"
-import { Menu, type MenuEntry } from "@/components/ui/menu"
 import type { HallView } from "@/lib/core/venues/rules/view"
 import type { Hand } from "./hand/make-hand"
 import { useHandState } from "./hand-store"
@@ -23,7 +21,7 @@ const TOOLS = [
   { name: "lock", Icon: Lock },
 ] as const satisfies readonly { name: Tool; Icon: typeof Lock }[]
 
-/** The actions for the whole drawing. */
+/** Below the drawing: undo, the pointer tools and the views. */
 export function Toolbar({
   scene: { index, people, mayEdit },
   hand,
@@ -32,9 +30,7 @@ export function Toolbar({
   list,
   onList,
   history,
-  onArrange,
   onGroup,
-  entries,
 }: {
   scene: SeatScene
   hand: Hand
@@ -43,17 +39,15 @@ export function Toolbar({
   list: boolean
   onList: (list: boolean) => void
   history: PageHistory
-  onArrange: () => void
   /** 整团移动: moves the delegation of the selected person. */
   onGroup: () => void
-  entries: MenuEntry[]
 }) {
   const { t, assembly } = useSeatingWords()
   const undoing = useTranslations("undo")
   const tool = useHandState(hand.store, (state) => state.tool)
   const inGroup = useHandState(hand.store, ({ selectedId }) => groupOfSelected(selectedId, index, people) !== null)
   return (
-    <div className="flex flex-wrap items-center gap-1">
+    <div className="flex flex-wrap items-center gap-1 border-line-2 border-t px-3 py-2">
       {mayEdit ? (
         <>
           <Step
@@ -110,14 +104,6 @@ export function Toolbar({
       >
         {t("toolbar.list")}
       </button>
-      {mayEdit ? (
-        <>
-          <Button tone="primary" className="h-9" onClick={onArrange}>
-            {t("arrange.title")}
-          </Button>
-          <Menu label={t("toolbar.more")} entries={entries} />
-        </>
-      ) : null}
     </div>
   )
 }

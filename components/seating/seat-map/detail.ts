@@ -5,7 +5,7 @@ export type Detail = (typeof DETAILS)[number]
 /** The scale (pixels per drawing unit) from which each level is legible. */
 const FROM: readonly (readonly [number, Detail])[] = [
   [1.55, "full"],
-  [0.66, "name"],
+  [0.55, "name"],
   [0.4, "surname"],
 ]
 

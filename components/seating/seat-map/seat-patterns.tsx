@@ -17,7 +17,7 @@ export function SeatPatterns({ prefix, only }: { prefix: string; only?: number }
           width="5"
           height="5"
           patternUnits="userSpaceOnUse"
-          patternTransform="rotate(45)"
+          patternTransform={`rotate(${look.angle})`}
         >
           <rect width="5" height="5" fill={look.fill} fillOpacity="0.45" />
           <rect width="1.3" height="5" fill={look.line} fillOpacity="0.55" />

@@ -8,6 +8,8 @@ import type { SeatLook } from "./seat-look"
 const SURNAME_FONT = 14
 /** Names in letters are longer than Chinese ones, so they are set smaller instead of being squeezed. */
 const ALPHABETIC_FONT = 6.4
+/** Letters. A longer line would be too small to read, and is cut off. */
+const LONGEST_LINE = 12
 const SMALL = 5.4
 /** Red that can be read on the colour of every delegation. */
 const PROBLEM = "#8f1e18"
@@ -37,7 +39,8 @@ export function SeatText({
   if (detail === "surname")
     return <Line x={x} y={y + SURNAME_FONT * 0.36} size={SURNAME_FONT} fill={fill} text={[...name][0] ?? ""} />
   if (isAlphabetic(name) && name.includes(" "))
-    return nameLines(name).map((text, line) => {
+    return nameLines(name).map((whole, line) => {
+      const text = whole.trim().length > LONGEST_LINE ? `${whole.slice(0, LONGEST_LINE - 2)}…` : whole
       const size = Math.min(ALPHABETIC_FONT, (SEAT_WIDTH - 2) / visualLength(text.trim()))
       const baseline = y + ALPHABETIC_FONT * (line * 1.1 - 0.2)
       return <Line key={baseline} x={x} y={baseline} size={size} fill={fill} text={text} />

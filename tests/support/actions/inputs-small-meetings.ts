@@ -15,6 +15,8 @@ export const smallMeetingInputs: Record<string, Trial> = {
     input: { day: form.day, from: form.from, to: form.to, endDay: "", names: "张三" },
     allowedFor: holders,
   },
+  previewQuickChartAction: { input: { names: "张三" }, allowedFor: holders },
+  printQuickChartAction: { input: { names: "张三" }, allowedFor: holders },
   holdMeetingAction: { input: form, allowedFor: holders, mayRefuse: ["names_unsettled"] },
   holdBookedMeetingAction: { input: { bookingId: ROOMS_WORLD.bookingId }, allowedFor: ["other_organiser"] },
   correctMeetingAction: { input: { ...form, ...ofLargeEvent, revision: 0 }, mayRefuse },

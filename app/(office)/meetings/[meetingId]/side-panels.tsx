@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server"
+import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { SeatMap } from "@/components/seating/seat-map/seat-map"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
@@ -47,7 +48,11 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
   return (
     <>
       {chart ? (
-        <Panel padded title={t("seats")}>
+        <Panel
+          padded
+          title={t("seats")}
+          actions={<PrintChartLink actor={actor} eventId={event.id} meetingId={meeting.id} />}
+        >
           <SeatMap geometry={chart.geometry} seats={chart.names} title={t("seats")} />
         </Panel>
       ) : null}

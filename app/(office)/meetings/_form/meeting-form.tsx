@@ -18,7 +18,7 @@ import { pick } from "@/lib/kernel/pick"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { FormStart } from "@/lib/workflows/small-meetings/queries/start"
 import type { MeetingForm as Values } from "@/lib/workflows/small-meetings/schema"
-import { correctMeetingAction, holdMeetingAction } from "../actions"
+import { correctMeetingAction, holdMeetingAction, previewMeetingAction } from "../actions"
 import { useAnnouncedWords } from "../announced-words"
 import { type FieldErrors, GroupError, useFieldErrors } from "./field-errors"
 import { NoticeFields } from "./more-fields"
@@ -107,7 +107,7 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   const { form, change: changeForm, wasPutBack, forget, startOver } = useKeptForm(key, start.form)
   const [tries, setTries] = useState(0)
   const [isSaved, setSaved] = useState(false)
-  const hints = usePreview({ ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
+  const hints = usePreview(previewMeetingAction, { ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
   const save = async (typed: Values, editing?: Editing): Promise<Outcome<{ meetingId: string; words: string }>> => {
     const values = { ...typed, showsQuestions: true }
     if (corrects) {

@@ -81,7 +81,9 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
               onChange={({ target }) => change({ asListed: target.checked })}
             />
           </div>
-          <p className="m-0 text-[13px] text-ink-2">{t("order")}</p>
+          <p className="m-0 text-[13px] text-ink-2">
+            {t(form.asListed && form.bodyId === "" ? "typedOrder" : "order")}
+          </p>
         </>
       )}
     </>
@@ -115,6 +117,8 @@ export function PeopleField({ form, bodies, preview, isCurrent, error, change }:
     change({ personIds: [...new Set([...form.personIds, id])], without: form.without.filter((key) => key !== id) })
   const isListed = (id: string): boolean =>
     form.without.includes(id) || (preview?.people.some(({ key }) => key === id) ?? true)
+  // A pasted list keeps its order unless the box is unticked afterwards. A body has its own order.
+  const startsOwnList = form.names === "" && form.bodyId === ""
   const unavailable = isCurrent ? form.personIds.filter((id) => !isListed(id)) : []
   return (
     <div className="grid gap-3">
@@ -149,7 +153,7 @@ export function PeopleField({ form, bodies, preview, isCurrent, error, change }:
         rows={4}
         value={form.names}
         error={error}
-        onChange={({ target }) => change({ names: target.value })}
+        onChange={({ target }) => change({ names: target.value, ...(startsOwnList ? { asListed: true } : {}) })}
       />
       {unavailable.length > 0 ? (
         <Callout

@@ -1,20 +1,21 @@
 "use client"
 
 import { useEffect, useEffectEvent, useState } from "react"
-import type { Refusal } from "@/lib/kernel/outcome"
-import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
-import type { PreviewInput } from "@/lib/workflows/small-meetings/schema"
-import { previewMeetingAction } from "../actions"
+import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 
 const PAUSE_MS = 250
 
-type Answer = { preview: MeetingPreview | null; refusal: Refusal | null; question: string }
+type Answer<T> = { preview: T | null; refusal: Refusal | null; question: string }
 
-/** Asks the server about people, rooms and conflicts whenever typing pauses. The last answer stays until the next one comes. */
-export function usePreview(input: PreviewInput, round: number): Answer & { isCurrent: boolean } {
-  const [answer, setAnswer] = useState<Answer>({ preview: null, refusal: null, question: "" })
+/** Asks the server for a preview whenever typing pauses. The last answer stays until the next one comes. */
+export function usePreview<I, T>(
+  action: (input: I) => Promise<Outcome<T>>,
+  input: NoInfer<I>,
+  round = 0,
+): Answer<T> & { isCurrent: boolean } {
+  const [answer, setAnswer] = useState<Answer<T>>({ preview: null, refusal: null, question: "" })
   const question = JSON.stringify([input, round])
-  const send = useEffectEvent(() => previewMeetingAction(input))
+  const send = useEffectEvent(() => action(input))
   useEffect(() => {
     let isWanted = true
     const timer = setTimeout(async () => {

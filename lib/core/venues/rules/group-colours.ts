@@ -1,4 +1,7 @@
-export type GroupColour = { fill: string; line: string; ink: string; hatched: boolean }
+export type GroupColour = { fill: string; line: string; ink: string; hatched: boolean; angle: number }
+
+/** The direction of the hatching in degrees, for each round of the colours. */
+const ANGLES = [45, 45, 135, 90, 0] as const
 
 /**
  * Nine muted colours: blue, amber, green, plum, teal, orange, olive, violet, grey. Text on them has a contrast of at
@@ -19,13 +22,13 @@ const HUES = [
 /**
  * The look of the nth delegation (from 0), on screen and on paper. Every second one is hatched, so that neighbours
  * differ in black and white and for colour-blind people. After nine delegations the colours repeat with the other
- * filling.
+ * filling, and then with hatching in other directions.
  */
 export function groupColour(index: number): GroupColour {
-  const place = Math.max(0, Math.trunc(index))
+  const place = Math.max(0, Math.trunc(index)) % GROUP_LOOKS
   const hue = HUES[place % HUES.length] ?? HUES[0]
   const round = Math.floor(place / HUES.length)
-  return { ...hue, hatched: ((place % HUES.length) + round) % 2 === 1 }
+  return { ...hue, hatched: round > 1 || place % 2 === 1, angle: ANGLES[round] ?? ANGLES[0] }
 }
 
 /** Which look each delegation has, by id: its place among the event's delegations. Screens and paper both ask here. */
@@ -33,4 +36,4 @@ export const groupPlaces = (delegations: readonly { readonly id: string }[]): Ma
   new Map(delegations.map(({ id }, index) => [id, index]))
 
 /** The number of different looks. */
-export const GROUP_LOOKS = HUES.length * 2
+export const GROUP_LOOKS = HUES.length * ANGLES.length

@@ -85,7 +85,7 @@ export async function printPageData(
     staleCatering: await staleCateringLists(actor, eventId),
     hasUnpublishedChanges: (since?.changes ?? 0) > 0,
     offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
-    offersBadges: eventTraits(access.event).hasShortMenu && mayIssueLinks(actor, access.membership),
+    offersBadges: mayIssueLinks(actor, access.membership),
     prints: records,
   }
 }

@@ -25,6 +25,8 @@ export type ChartSeat = Box & {
   /** Size of the name in points, and how far it is condensed (1 = not). */
   size: number
   narrow: number
+  /** The name did not fit, and is complete only in the guest list. */
+  isCut?: boolean
   /** What tells namesakes apart, below the name, with its size in points. */
   addition?: { text: string; size: number }
   /** Index into `looks`; -1 = empty. */
@@ -54,6 +56,8 @@ export type SeatChartDocument = {
   tables: readonly (Box & { round: boolean; main: boolean; label: string; size: number })[]
   fixtures: readonly (Box & { kind: string; name: string; size: number })[]
   seats: readonly ChartSeat[]
+  /** Full names by table or row, printed after the plan. Empty unless a name was cut off. */
+  guests: readonly (readonly { seat: string; name: string }[])[]
   looks: readonly SeatLookOnPaper[]
   /** Text of the legend; "" when the hall has no such seat. */
   accessible: string

@@ -294,4 +294,18 @@
   v(8mm)
   legend
 }
+
+#if data.guests.len() > 0 {
+  pagebreak()
+  title-block(head, size: if big { 22pt } else { 15pt })
+  set text(size: 9pt)
+  columns(if data.flipped { 3 } else { 2 }, for group in data.guests {
+    block(breakable: group.len() > 12, below: 5mm, grid(
+      columns: (auto, 1fr),
+      column-gutter: 3mm,
+      row-gutter: 2mm,
+      ..group.map(guest => (text(fill: soft, guest.seat), person(guest.name))).flatten(),
+    ))
+  })
+}
 ]

@@ -1,4 +1,5 @@
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
+import { joinParts } from "@/lib/kernel/join-parts"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { placeOf } from "../rules/diff"
 import type { ItineraryEntry } from "../schema"
@@ -46,7 +47,7 @@ export const personalEntry = (
     : entry.away
       ? words.away(entry.title, entry.bar ?? entry.away)
       : entry.title,
-  place: [placeOf(entry), entry.floor, entry.address].filter((part) => part !== "").join(" "),
+  place: joinParts([placeOf(entry), entry.floor, entry.address]),
   text: describe(entry, words),
   kind: "",
   free: entry.open,

@@ -1,5 +1,6 @@
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
+import { joinParts } from "@/lib/kernel/join-parts"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import type { EventFeed } from "../queries/feeds/event"
 import type { PersonFeed } from "../queries/feeds/person"
@@ -33,7 +34,7 @@ function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): 
     start: new Date(meeting.startsAt),
     end: new Date(meeting.endsAt),
     cancelled: meeting.cancelled,
-    place: [meeting.room, meeting.floor, meeting.address].filter((part) => part !== "").join(" "),
+    place: joinParts([meeting.room, meeting.floor, meeting.address]),
     text: lines(meeting.chairText === "" ? "" : words.chair(meeting.chairText), meeting.dress, meeting.note),
   }))
 }

@@ -16,12 +16,11 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { readTables } from "@/lib/platform/xlsx"
-import { readPastedNames } from "../rules/pasted-names"
 import { settleName } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion } from "../schema/people"
 import { ownerQuestions } from "./owner-questions"
+import { readPastedText } from "./pasted-text"
 
 const known = ({ id, name, unit, post }: Pick<Invitee, "name" | "unit" | "post"> & { id: string }): Invitee => ({
   key: id,
@@ -81,10 +80,8 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
 
 /** `listedIds`: those who come anyway, and are therefore not what a near name means. */
 async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly string[], tx: Tx): Promise<Invited> {
-  const tables = /[\t,;]/.test(who.names) ? await readTables({ name: "", bytes: Buffer.from(who.names) }) : null
-  const { names, unread } = readPastedNames(
+  const { names, unread } = await readPastedText(
     who.names,
-    tables?.ok ? tables.value[0] : undefined,
     who.names.includes("各") ? await loadUnitNames(tx, actor) : [],
   )
   // The body is the group that such words name.

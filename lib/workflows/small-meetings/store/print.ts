@@ -6,9 +6,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { documentInput } from "@/lib/session/documents/schema"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { smallMeetingFor } from "../queries/meeting"
-
-/** Up to so many people the chart is on A4 like the rest, so that the file goes through one printer in one run. */
-const MOST_ON_A4 = 80
+import { MOST_ON_A4 } from "../rules/seating-defaults"
 
 /** 全部印制: seat chart, name cards and sign-in sheet of a small meeting as it stands, in one PDF. */
 export async function printMeetingPapers(

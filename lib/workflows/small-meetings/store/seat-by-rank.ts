@@ -6,14 +6,7 @@ import { seatingSettings } from "@/lib/seating/schema"
 import { adjustSeats, type SettledPlan } from "@/lib/seating/store/adjust"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { writePlan } from "@/lib/seating/store/plan"
-
-/** In rows, too, people sit by rank: from the front, and from the middle outwards. */
-const BY_RANK = seatingSettings.parse({
-  deputyLayout: "rows",
-  insideOrder: "centreLeft",
-  zoneOrder: "centreLeft",
-  gapRows: 0,
-})
+import { BY_RANK } from "../rules/seating-defaults"
 
 /** `after`: the meeting whose way of seating a new plan keeps. `settled`: the plan before the change, if its seats were settled. */
 type Seated = { eventId: string; meetingId: string; roomId: string; after?: string; settled?: SettledPlan | null }

@@ -103,6 +103,7 @@ test("a meeting of 20 from pasted names is sent and printed in at most 8 clicks"
   await pressButton(page, /均作为新人员/)
   await page.getByRole("radio", { name: ROOM }).click()
   await seeText(page, "共 20 人")
+  await seeText(page, /其余按名单原顺序就座/)
   await lookAt(page, "meeting-form")
   await pressButton(page, MAKE)
   await seeText(page, "尚未发出")
@@ -185,4 +186,14 @@ test("a booking becomes a meeting with one click", async () => {
   await pressButton(page, "转为会议")
   await seeText(page, "尚无参加人员")
   expect(await textOfPage(page)).toContain(ROOM)
+})
+
+test("pasted names give a chart and cards without a meeting", async () => {
+  const page = await signedIn("zuzhi", "/today")
+  await page.getByRole("link", { name: "快速座次图" }).click()
+  await page.getByRole("textbox", { name: /^名单/ }).fill(NAMES.join("\n"))
+  await seeText(page, "20 人已就座")
+  const download = page.waitForEvent("download")
+  await pressButton(page, "下载座次图和桌牌")
+  expect(await (await download).failure()).toBeNull()
 })

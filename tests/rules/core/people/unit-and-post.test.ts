@@ -7,6 +7,8 @@ it.each([
   ["县财政局", "县财政局局长", "县财政局局长"],
   ["县财政局", "", "县财政局"],
   ["", "农民", "农民"],
+  ["Harbour Trust", "President", "Harbour Trust, President"],
+  ["Harbour Trust", "", "Harbour Trust"],
   ["", "", ""],
 ])("names the unit once: %s and %s", (unit, post, line) => {
   expect(unitAndPost({ unit, post })).toBe(line)

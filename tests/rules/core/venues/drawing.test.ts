@@ -58,7 +58,7 @@ describe("the looks of delegations", () => {
   }
   test("are all different, every second one hatched, names readable on all", () => {
     const looks = Array.from({ length: GROUP_LOOKS }, (_, index) => groupColour(index))
-    expect(new Set(looks.map(({ fill, hatched }) => `${fill}${hatched}`)).size).toBe(GROUP_LOOKS)
+    expect(new Set(looks.map(({ fill, hatched, angle }) => `${fill}${hatched && angle}`)).size).toBe(GROUP_LOOKS)
     expect(looks.slice(0, 9).map((look) => look.hatched)).toEqual([
       false,
       true,

@@ -37,5 +37,5 @@ test("numbers and names on seats can be read on every colour", () => {
   const groups = Array.from({ length: GROUP_LOOKS }, (_, index) => groupColour(index))
   for (const { fill, ink } of [...looks, ...groups])
     expect(contrast(fill, ink), `${ink} on ${fill}`).toBeGreaterThan(4.5)
-  expect(groups.length).toBe(18)
+  expect(groups.length).toBe(45)
 })

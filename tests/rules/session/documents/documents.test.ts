@@ -115,6 +115,12 @@ describe("the seat chart", () => {
     expect(new Set(looks.map((look) => look.pattern)).size).toBe(PATTERNS.length)
   })
 
+  it("gives forty delegations different looks", () => {
+    const many = Array.from({ length: 40 }, (_, n) => person(`p${n}`, `王${n}`, group(n + 1, `团${n}`)))
+    const { looks } = seatChartDocument(paperOf(planOf(many, bigHall(8, 8))), "opening", choice({ size: "a4" }))
+    expect(new Set(looks.map(({ fill, pattern }) => `${fill} ${pattern}`)).size).toBe(40)
+  })
+
   it("leaves out an empty balcony and says so", () => {
     const hall = {
       ...smallHall,

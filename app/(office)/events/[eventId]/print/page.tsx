@@ -18,6 +18,7 @@ import { env } from "@/lib/platform/env"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
 import { CateringRow } from "./catering-row"
+import { OtherPrints } from "./other-prints"
 import { SchedulePictures } from "./schedule-pictures"
 
 export async function generateMetadata() {
@@ -132,6 +133,11 @@ export default async function PrintPage({ params, searchParams }: Props) {
             <SchedulePictures actor={actor} eventId={eventId} />
           </WholeEvent>
         ) : null}
+        <OtherPrints
+          actor={actor}
+          eventId={eventId}
+          offersLinks={pageData.offersBadges && pageData.versions.length > 0}
+        />
         <PrintRecords pageData={pageData} />
       </div>
     </>

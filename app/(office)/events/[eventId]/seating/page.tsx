@@ -5,6 +5,7 @@ import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
+import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
@@ -23,8 +24,10 @@ export async function generateMetadata() {
 async function AssignButton(input: { eventId: string; meetingId: string }): Promise<ReactElement> {
   const t = await getTranslations("seating")
   return (
-    <div className="px-4 pb-3 text-right">
-      <ActionButton label={t("assignEverybody")} action={seatEverybodyAction} input={{ ...input }} />
+    <div className="pr-4">
+      <More>
+        <ActionButton label={t("assignEverybody")} action={seatEverybodyAction} input={{ ...input }} />
+      </More>
     </div>
   )
 }
@@ -81,7 +84,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
         }
       />
       <SignUpWarning eventId={eventId} />
-      <Panel>
+      <Panel className="!overflow-visible">
         {states.length === 0 ? (
           <EmptyState title={t("empty.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>
             {t("empty.text")}
@@ -89,22 +92,24 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
         ) : (
           <ul className="m-0 list-none p-0">
             {states.map((state) => (
-              <li key={state.meetingId} className="border-line-2 border-b last:border-b-0">
+              <li key={state.meetingId} className="flex items-center border-line-2 border-b last:border-b-0">
                 <Link
                   href={`/events/${eventId}/seating/${state.meetingId}`}
-                  className="flex flex-wrap items-center gap-x-4 gap-y-1 px-4 py-3 text-ink no-underline hover:bg-paper-2"
+                  className="flex min-w-0 flex-1 flex-wrap items-center gap-x-4 gap-y-1 px-4 py-3 text-ink no-underline hover:bg-paper-2"
                 >
                   <span className="w-36 text-[14px] text-ink-2 tabular-nums">{when(state.from)}</span>
                   {/* On a phone the title has a line of its own. */}
                   <span className="order-last min-w-0 grow basis-full sm:order-none sm:basis-0">
                     <b className="font-semibold">{state.title}</b>
                     <span className="ml-2 text-[14px] text-ink-2">
-                      {state.hallName} ·{" "}
-                      {open.has(state.meetingId) ? t("freeSeating") : t("attending", { count: state.attending })}
+                      {state.hallName}
+                      {open.has(state.meetingId) ? null : ` · ${t("attending", { count: state.attending })}`}
                     </span>
                   </span>
                   <span className="ml-auto flex flex-wrap gap-1.5">
-                    {state.plan === null ? (
+                    {open.has(state.meetingId) ? (
+                      <Badge>{t("freeSeating")}</Badge>
+                    ) : state.plan === null ? (
                       <Badge>{t("state.none")}</Badge>
                     ) : (
                       <>

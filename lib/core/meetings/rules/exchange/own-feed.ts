@@ -10,7 +10,9 @@ export const feedUid = (id: string): string => `${id}${DOMAIN}`
 
 /** The place in a feed begins with the room and continues with floor and address. The longest matching title wins. */
 function roomNamed(place: string, rooms: readonly RoomDto[]): string {
-  const titles = rooms.map(roomTitle).filter((title) => place === title || place.startsWith(`${title} `))
+  const titles = rooms
+    .map(roomTitle)
+    .filter((title) => place === title || place.startsWith(`${title} `) || place.startsWith(`${title}, `))
   return titles.sort((a, b) => b.length - a.length)[0] ?? place
 }
 

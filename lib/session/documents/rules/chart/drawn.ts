@@ -9,7 +9,8 @@ import { areasToDraw, cropTo, withoutEmptyTables } from "./crop"
 import { foldEmptyRows } from "./fold-rows"
 import { enlargeTableSeats, type TableSeat } from "./table-seats"
 
-export type ChartChoice = Pick<DocumentInput, "size" | "tiles" | "view" | "section">
+export type ChartChoice = Pick<DocumentInput, "size" | "tiles" | "view" | "section"> &
+  Partial<Pick<DocumentInput, "format">>
 
 export type DrawnHall = {
   meeting: SnapshotMeeting

@@ -46,7 +46,8 @@ export function looksFor(
   for (const group of delegations) {
     const place = places.get(group.id) ?? 0
     const { fill, line, ink } = groupColour(place)
-    const pattern = PATTERNS[place % PATTERNS.length] ?? "plain"
+    // There are as many patterns as colours, so each round of colours begins one pattern later.
+    const pattern = PATTERNS[(place + Math.floor(place / PATTERNS.length)) % PATTERNS.length] ?? "plain"
     add(`group ${group.id}`, {
       fill,
       line,

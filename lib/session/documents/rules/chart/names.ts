@@ -1,4 +1,5 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { splitName } from "@/lib/core/names/rules/latin-names"
 import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../fit"
 import { shorterForms } from "../latin-names"
 
@@ -87,4 +88,40 @@ export function setName(
   const narrow = Math.min(1, Math.floor((area.width / wide) * 100) / 100)
   const lines = way?.lines.join("\n") ?? name
   return { name: lines, plain: /^[\p{Script=Han}\u3000]+$/u.test(lines), size: points, narrow }
+}
+
+/** Points. No name in Latin letters is smaller on a chart that can have a guest list. */
+export const SMALLEST_LATIN = 6.5
+
+/** Cuts a line to a width in ems; "" if not even one letter fits. */
+function cutLine(line: string, width: number): string {
+  if (ems(line) <= width) return line
+  const letters = [...line]
+  while (letters.length > 0 && ems(`${letters.join("")}.`) > width) letters.pop()
+  return letters.length === 0 ? "" : `${letters.join("").replace(/[ .-]+$/, "")}.`
+}
+
+/** A Latin name at the smallest size: condensed or with an initial if that is enough, and otherwise cut off. */
+export function abbreviateName(
+  name: string,
+  area: NameArea,
+  assembly?: Assembly,
+): ReturnType<typeof setName> & { isCut: boolean } {
+  const em = SMALLEST_LATIN / POINTS_PER_MM
+  const width = area.width / em / NARROWEST
+  const maxLines = Math.floor(area.height / em / LINE)
+  const fitting = waysByForm(name, assembly)
+    .flat()
+    .find((way) => way.width <= width && way.lines.length <= maxLines)
+  const { given, surname } = splitName(name)
+  const parts = [given[0] ?? "", surname.join(" ")].filter(Boolean)
+  const lines =
+    fitting?.lines ??
+    parts
+      .slice(Math.max(0, parts.length - maxLines))
+      .map((line) => cutLine(line, width))
+      .filter(Boolean)
+  const widest = Math.max(1, ...lines.map((line) => ems(line))) * em
+  const narrow = Math.min(1, Math.floor((area.width / widest) * 100) / 100)
+  return { name: lines.join("\n"), plain: false, size: SMALLEST_LATIN, narrow, isCut: !fitting }
 }

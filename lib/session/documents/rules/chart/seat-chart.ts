@@ -2,11 +2,12 @@ import { spacedName } from "@/lib/core/names/rules/normalise"
 import { seatTurn } from "@/lib/core/venues/rules/seat-turn"
 import type { HallDoor, Seat } from "@/lib/core/venues/schema"
 import type { ChartSeat, SeatChartDocument } from "../../schema/chart"
-import { fitSize, type NameLines, POINTS_PER_MM } from "../fit"
+import { fitSize, isSetAsLatin, type NameLines, POINTS_PER_MM } from "../fit"
 import { headOf, type Paper, peopleById, placeWords, rankWords, shortAddition, timeWords } from "../paper"
 import { type ChartChoice, type DrawnHall, drawnHall } from "./drawn"
+import { listGuests } from "./guest-list"
 import { looksFor } from "./looks"
-import { nameSet, nameSizes, setName } from "./names"
+import { abbreviateName, type NameArea, nameSet, nameSizes, SMALLEST_LATIN, setName } from "./names"
 import { type ChartScale, chartScale, labelSize, nameArea, OVERLAP, seatSize } from "./scale"
 import { cutIntoTiles } from "./tiles"
 
@@ -62,14 +63,14 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
   const { geometry, meeting } = drawn
   const scale = chartScale(geometry, choice.size, choice.tiles, legendTexts(paper, drawn))
   const { looks, lookOf } = looksFor(paper, [...drawn.taken.values()])
-  const seats = chartSeats(paper, drawn, scale, lookOf)
+  const seats = chartSeats(paper, drawn, scale, lookOf, (choice.format ?? "pdf") === "pdf")
   const { t } = paper
   const width = round(geometry.width * scale.x)
   const height = round(geometry.height * scale.y)
   const words = [
     paper.small ? "" : paper.plan.event.title,
     drawn.section,
-    timeWords(paper, meeting),
+    paper.small && !meeting.startsAt ? "" : timeWords(paper, meeting),
     placeWords(paper, meeting.roomId),
     choice.view === "stage" ? t("stageView") : "",
     choice.section === "" || choice.section === "stage" ? rankWords(paper, meetingId) : "",
@@ -83,6 +84,7 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
     labelSize: round(Math.min(...[...seatSizes(drawn, scale).values()].map(labelSize))),
     ...furniture(paper, drawn, scale),
     seats,
+    guests: seats.some((seat) => seat.isCut) ? listGuests(paper, drawn) : [],
     looks,
     accessible: seats.some((seat) => seat.accessible) ? t("accessible") : "",
     blocked: seats.some((seat) => seat.blocked) ? t("blocked") : "",
@@ -104,12 +106,18 @@ function chartSeats(
   drawn: DrawnHall,
   scale: ChartScale,
   lookOf: ReadonlyMap<string, number>,
+  mayListGuests: boolean,
 ): ChartSeat[] {
   const { geometry, taken, companions } = drawn
   const people = peopleById(paper)
   const sizes = seatSizes(drawn, scale)
   const { usual } = nameSizes(namesOn(paper, drawn), [...sizes.values()].map(nameArea))
   const labelled = [...sizes.values()].every((size) => labelSize(size) > 0)
+  const fitName = (name: string, area: NameArea): ReturnType<typeof setName> => {
+    const fitted = setName(name, area, usual, paper.assembly)
+    const isTooSmall = fitted.size < SMALLEST_LATIN && isSetAsLatin(name, paper.assembly)
+    return isTooSmall && mayListGuests ? abbreviateName(name, area, paper.assembly) : fitted
+  }
   return geometry.seats.map((seat) => {
     const id = taken.get(seat.id)
     const size = sizes.get(seatShape(seat)) ?? { w: 1, h: 1 }
@@ -129,7 +137,7 @@ function chartSeats(
       w,
       h,
       label: seat.label,
-      ...(person === "" ? NOBODY : setName(person, room, usual, paper.assembly)),
+      ...(person === "" ? NOBODY : fitName(person, room)),
       look: id === undefined ? -1 : (lookOf.get(id) ?? -1),
       turn: round(seatTurn(seat)),
       blocked: seat.blocked,

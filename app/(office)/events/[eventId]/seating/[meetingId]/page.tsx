@@ -4,6 +4,7 @@ import type { z } from "zod"
 import { SeatEditor } from "@/components/seating/seat-editor/seat-editor"
 import { StartPlan } from "@/components/seating/seat-editor/start-plan"
 import type { ComparedWith, PreviewFigures } from "@/components/seating/seat-editor/types"
+import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
@@ -96,7 +97,13 @@ export default async function MeetingSeatingPage({ params, searchParams }: Props
             ) : null}
           </span>
         }
-        actions={<LinkButton href={`/events/${eventId}/seating`}>{t("back")}</LinkButton>}
+        actions={
+          plan ? (
+            <PrintChartLink actor={actor} eventId={eventId} meetingId={meetingId} />
+          ) : (
+            <LinkButton href={`/events/${eventId}/seating`}>{t("back")}</LinkButton>
+          )
+        }
       />
       {plan ? (
         <SeatEditor

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { DifferencePanel } from "@/components/seating/seat-release/difference-panel"
 import { NextStep } from "@/components/seating/seat-release/next-step"
 import { ReadingPanel } from "@/components/seating/seat-release/reading-panel"
@@ -79,6 +80,7 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
         serif
         title={`${pageData.title} · ${t("title")}`}
         lead={t(pageData.publishes ? "leadPublishes" : "lead")}
+        actions={<PrintChartLink actor={actor} eventId={eventId} meetingId={meetingId} />}
       />
       <div className="flex flex-col gap-4">
         <Panel padded>

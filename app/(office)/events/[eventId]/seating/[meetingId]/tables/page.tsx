@@ -1,6 +1,7 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { StartPlan } from "@/components/seating/seat-editor/start-plan"
+import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
@@ -40,7 +41,13 @@ export default async function TablesPage({ params }: Props) {
               })
             : t("attending", { people: page.attending })
         }
-        actions={<LinkButton href={`/events/${eventId}/seating`}>{t("back")}</LinkButton>}
+        actions={
+          plan ? (
+            <PrintChartLink actor={actor} eventId={eventId} meetingId={meetingId} />
+          ) : (
+            <LinkButton href={`/events/${eventId}/seating`}>{t("back")}</LinkButton>
+          )
+        }
       />
       {plan && tables && has ? (
         <TablePlan

@@ -1,6 +1,7 @@
 "use client"
 
 import { memo } from "react"
+import { nameLines, visualLength } from "@/components/seating/seat-map/name-lines"
 import { classNames } from "@/components/ui/class-names"
 import { groupColour } from "@/lib/core/venues/rules/group-colours"
 import { CHAIR } from "./round-places"
@@ -41,8 +42,10 @@ export const Chair = memo(function Chair({
   const paint = look && look.groupIndex !== null ? groupColour(look.groupIndex) : null
   // The addition for people with the same name is on a second line: 王伟 / （城关）.
   const [, name = "", apart = ""] = /^([^（(]*)(.*)$/u.exec(look?.name ?? "") ?? []
+  const lines = !apart && visualLength(name) > 5 ? nameLines(name) : [name]
+  const length = Math.ceil(Math.max(...lines.map((line) => visualLength(line.trim())), lines.length > 1 ? 4 : 0))
   const hatch = paint?.hatched
-    ? `repeating-linear-gradient(45deg, ${paint.fill} 0 4px, rgba(255,255,255,.55) 4px 6px)`
+    ? `repeating-linear-gradient(${paint.angle + 90}deg, ${paint.fill} 0 4px, rgba(255,255,255,.55) 4px 6px)`
     : paint?.fill
   return (
     <button
@@ -64,7 +67,7 @@ export const Chair = memo(function Chair({
         top: at.y - CHAIR.height / 2,
         width: CHAIR.width,
         height: CHAIR.height,
-        fontSize: look ? SIZES[apart ? 4 : Math.min(SIZES.length - 1, name.length)] : 12,
+        fontSize: look ? SIZES[apart ? 4 : Math.min(SIZES.length - 1, length)] : 12,
         background: look ? (hatch ?? "#ffffff") : undefined,
         color: paint?.ink,
         borderColor: BORDER[look?.state ?? ""] ?? paint?.line ?? "#b9b2a4",
@@ -78,8 +81,8 @@ export const Chair = memo(function Chair({
         />
       ) : null}
       {look?.locked ? <span aria-hidden="true" className="absolute right-0.5 bottom-0.5 h-1.5 w-1.5 bg-ink" /> : null}
-      <span className="max-w-full overflow-hidden text-ellipsis">
-        {look ? name : blocked ? "×" : label}
+      <span className="max-w-full overflow-hidden text-ellipsis whitespace-pre">
+        {look ? lines.join("\n") : blocked ? "×" : label}
         {apart ? <span className="block text-[9px]">{apart}</span> : null}
       </span>
     </button>

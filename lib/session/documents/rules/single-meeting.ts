@@ -1,17 +1,31 @@
-import { groupKindOf } from "@/lib/core/people/schema"
+import type { EventSettings } from "@/lib/core/events/schema"
+import { groupKindOf, type Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
+import type { HallDescription } from "@/lib/core/venues/schema"
 import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import type { PlanFile } from "./plan-file"
 
 const HALL = "hall"
 
-/** A plan file as the papers read plans: one event with one hall and one meeting. `now` gives a day to a meeting without one. */
-export function snapshotOf(file: PlanFile, now: Date): { snapshot: PlanSnapshot; meetingId: string } {
+type SingleMeeting = {
+  meeting: Pick<PlanSnapshot["meetings"][number], "id" | "title" | "kind" | "startsAt" | "endsAt"> &
+    Record<"attend" | "chairs" | "speakers", string[]>
+  hall: HallDescription
+  roster: Participant[]
+  customs: EventSettings
+  assignments: readonly { seatId: string; person: { id: string } }[]
+}
+
+/** Seats that are not stored, as the papers read plans: one event with one hall and one meeting. `now` gives a day to a meeting without one. */
+export function singleMeetingSnapshot(
+  file: SingleMeeting,
+  now: Date,
+  zone: string = DEFAULT_ZONE,
+): { snapshot: PlanSnapshot; meetingId: string } {
   const { meeting, hall, roster, customs } = file
   const seatOf = new Map(hallGeometry(hall).seats.map((seat) => [seat.id, seat]))
-  const day = dayOf(meeting.startsAt ? new Date(meeting.startsAt) : now, DEFAULT_ZONE)
+  const day = dayOf(meeting.startsAt ? new Date(meeting.startsAt) : now, zone)
   const groups = new Map<string, PlanSnapshot["groups"][number]>()
   for (const { groupId, groupName, groupShortName, groupPosition, category } of roster) {
     if (groupId === null || groups.has(groupId)) continue
@@ -29,7 +43,7 @@ export function snapshotOf(file: PlanFile, now: Date): { snapshot: PlanSnapshot;
         shortTitle: title,
         startsOn: day,
         endsOn: day,
-        zone: DEFAULT_ZONE,
+        zone,
         settings: customs,
       },
       groups: [...groups.values()],
