@@ -20,7 +20,7 @@ export const peopleInputs: Record<string, Trial> = {
   updateParticipantAction: { input: { eventId, id: personId, patch: { name: "改名" } } },
   giveNameAction: {
     input: { eventId, participationId: personId, text: "张三", replaces: "王伟" },
-    mayRefuse: ["place_taken"],
+    mayRefuse: ["place_has_name"],
   },
   editCellAction: { input: { eventId, id: personId, patch: { unit: "县中学" } } },
   bulkUpdateAction: { input: { eventId, ids: [personId, thirdPersonId], patch: { diet: "清真" } } },

@@ -68,8 +68,9 @@ async function writeNames(
     const place = await tx.participation.findFirst({ where: { id, eventId, NOT: TAKEN_OFF }, select: { person: true } })
     if (!place) return refuse({ code: "no_such_person" })
     const { name, unit, isPlaceholder } = place.person
-    if (!isPlaceholder && !(await loadNamedIds(eventId, tx)).includes(id)) return refuse({ code: "place_taken", name })
-    if (!isPlaceholder && replaces !== name) return refuse({ code: "place_taken", name })
+    if (!isPlaceholder && !(await loadNamedIds(eventId, tx)).includes(id))
+      return refuse({ code: "place_has_name", name })
+    if (!isPlaceholder && replaces !== name) return refuse({ code: "place_has_name", name })
     const given = isPendingName(text) ? null : readGivenName(text, unit)
     if (!given && (isPlaceholder || !isPendingName(text))) return refuse({ code: "given_name_unread", input: "text" })
     const person = given
@@ -94,8 +95,8 @@ async function writeNames(
 
 /**
  * Gives a unit's place a name, or another name; 待定 makes it wait again. Seat, rank and meetings stay, and nobody else is told.
- * A unit's link fills only its own waiting places. Refusals: not_allowed, replies_closed, place_taken, given_name_unread,
- * already_listed, place_in_use.
+ * A unit's link fills only its own waiting places. Refusals: not_allowed, replies_closed, place_has_name, given_name_unread,
+ * already_listed, holder_has_records.
  */
 export const giveName = (actor: Actor, { eventId, ...name }: GiveNameInput, now: Date): Promise<Outcome<null>> =>
   ledgerTransaction(async (tx): Promise<Outcome<null>> => {

@@ -62,14 +62,14 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
 
 /**
  * Takes from a place all that is its holder's own: links, messages, answers and needs. A placeholder's link and waiting messages pass
- * to the unit's next placeholder. Returns the holder's person id. Refuses place_in_use.
+ * to the unit's next placeholder. Returns the holder's person id. Refuses holder_has_records.
  */
 export async function vacate(writing: Writing, id: string): Promise<Outcome<string>> {
   const { tx } = writing
   const place = await tx.participation.findUnique({ where: { id }, select: { person: true } })
   if (!place) return refuse({ code: "no_such_person" })
   const { person } = place
-  if (await hasOwnRecords(tx, id)) return refuse({ code: "place_in_use", name: person.name })
+  if (await hasOwnRecords(tx, id)) return refuse({ code: "holder_has_records", name: person.name })
   const where = { participationId: id }
   const nextId = (await loadSiblingPlaces(id, tx))?.ids.find((other) => other !== id)
   if (nextId) {

@@ -73,7 +73,7 @@ it("names, replaces, undoes and redoes in one seat, and tells nobody else", asyn
   await db().handMessage.updateMany({ where: { participationId: ids[0] }, data: { toldAt: MONDAY, how: "page" } })
   await db().participation.update({ where: { id: ids[0] }, data: { diet: "halal" } })
   const diet = async () => (await db().participation.findUnique({ where: { id: ids[0] } })).diet
-  expect(refusalOf(await give(0, "吴刚"))).toBe("place_taken")
+  expect(refusalOf(await give(0, "吴刚"))).toBe("place_has_name")
   accepted(await give(0, "吴刚", "周平"))
   expect([await delegateByToken(link), await diet()]).toEqual([null, ""])
   expect(await db().handMessage.count({ where: { kind: "unit" } })).toBe(1)
