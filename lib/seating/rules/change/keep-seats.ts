@@ -74,6 +74,14 @@ export function keepSeatsInPlace(before: ChangeInput, after: ChangeInput): KeptP
     return seatId && isFree(seatId) && !seatOf.get(seatId)?.accessible ? [{ seatId, owner }] : []
   })
   passSeatsOn(freed, newcomers, at)
+  // Gaps that earlier removals have left come before seats at the edge.
+  const gaps = anew
+    .filter(({ seatId }) => isFree(seatId) && !seatOf.get(seatId)?.accessible)
+    .flatMap(({ seatId, participationId }) => {
+      const owner = after.participants.find(({ id }) => id === participationId)
+      return owner ? [{ seatId, owner }] : []
+    })
+  passSeatsOn(gaps, newcomers, at)
   seatAnywhere(plan, at)
   // In a full room, accessible and reserved seats are used too.
   for (const id of waiting.filter((other) => !at.has(other))) {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { leaveInput } from "@/app/p/[link]/forms/inputs"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { initialSettings } from "@/lib/core/events/rules/assembly"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave } from "@/lib/core/leave/store/request"
@@ -15,6 +16,7 @@ import { printCateringList } from "@/lib/session/documents/store/catering"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
 import { tablesWith } from "../privacy/traces"
@@ -65,6 +67,9 @@ test.each(["office", "phone"])(
     const { changeId } = accepted(await confirm(asked(happened, { answers: chairedBy("") })))
     expect(sumOf(await receiptTallies(eventId))).toMatchObject({ total: before.total, attends: 0 })
     expect(await replacedCategories(eventId)).toHaveLength(1)
+    await db().noticeRecipient.updateMany({ data: { readAt: later(6) } })
+    const { findings } = await findingStream((await eventFor(organiser, eventId)).event, db())
+    expect(findings.map(({ code }) => code)).not.toContain("receipt_outdated")
 
     const substitute = () => db().participation.findFirstOrThrow({ where: { standsForId: who } })
     expect((await seats())["Ann Lee"]).toBe(seat)

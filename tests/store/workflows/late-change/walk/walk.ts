@@ -125,8 +125,14 @@ export class Walk {
     for (const part of isAway ? [undo, reseat] : [reseat, undo]) await part()
   }
 
-  /** Takes the last step back and publishes that. The office is then as it was before the step, in what `compared` keeps of it. */
-  private async undoLast(compared = (reading: Reading): Reading => reading): Promise<void> {
+  /** A second correction of the small meeting moves as few people as it can, so it need not restore the seats. */
+  private differencesFrom(earlier: Reading): string[] {
+    const { smallId } = this.office
+    return differences(withoutSeatsAt(smallId, earlier), withoutSeatsAt(smallId, this.reading))
+  }
+
+  /** Takes the last step back and publishes that. The office is then as it was before the step. */
+  private async undoLast(): Promise<void> {
     const taken = this.standing.pop()
     const name = `undo of ${taken.name}`
     await this.watch(name, async () => {
@@ -134,7 +140,7 @@ export class Walk {
       await this.publish(taken)
       return taken.about ?? []
     })
-    expect(differences(compared(taken.before), compared(this.reading)), name).toEqual([])
+    expect(this.differencesFrom(taken.before), name).toEqual([])
   }
 
   /** Takes the steps in the order of the seed, and some of them back at once. */
@@ -148,8 +154,7 @@ export class Walk {
 
   /** Takes back all steps that stand, the last one first. `singly`: each undo is published and read, and not only the end. */
   async back({ singly }: { singly: boolean }): Promise<void> {
-    const compared = (reading: Reading): Reading => (singly ? withoutSeatsAt(this.office.smallId, reading) : reading)
-    while (singly && this.standing.length > 0) await this.undoLast(compared)
+    while (singly && this.standing.length > 0) await this.undoLast()
     await this.watch("undo of all", async () => {
       for (const taken of this.standing.splice(0).reverse()) {
         await this.undo(taken).catch((cause: Error) => {
@@ -162,6 +167,6 @@ export class Walk {
       await publishDraft(this.office)
       return null
     })
-    expect(differences(compared(this.start), compared(this.reading)), "undo of all").toEqual([])
+    expect(this.differencesFrom(this.start), "undo of all").toEqual([])
   }
 }
