@@ -1,4 +1,5 @@
 import { expect, it } from "vitest"
+import { readGivenName } from "@/lib/core/people/rules/import/given-name"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 
 const UNITS = ["城关镇", "城关镇人民政府", "白沙乡", "县财政局"]
@@ -33,4 +34,16 @@ it.each([
       : name,
   )
   expect(read.join(" ")).toBe(expected)
+})
+
+it.each([
+  ["张立，副局长，13800000001", { name: "张立", post: "副局长", phone: "13800000001" }],
+  ["县财政局 扎西顿珠", { name: "扎西顿珠", post: "" }],
+  ["Tom Reyes, Director, tom@example.org", { name: "Tom Reyes", post: "Director", email: "tom@example.org" }],
+])("reads the given name %j", (text, person) => {
+  expect(readGivenName(text, "县财政局")).toMatchObject(person)
+})
+
+it.each(["张立、李文", "副局长", "张立 1380000000", "张立（请假）"])("refuses %j as a given name", (text) => {
+  expect(readGivenName(text, "县财政局")).toBeNull()
 })

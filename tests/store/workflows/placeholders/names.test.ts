@@ -113,15 +113,15 @@ it.each([
   ["Ann Lee, Acme Ltd\nHarlow Trust, to be confirmed\nFenwick Ltd x2", ["Fenwick Ltd", "Fenwick Ltd", "Harlow Trust"]],
 ])("imports %j, and adds nothing when it comes again after a name", async (text, units) => {
   const { eventId } = await office.hold({ day: `2027-03-${day++}` })
-  const importList = async () => {
+  const importList = async (outcome: string) => {
     const input = { eventId, file: { name: "list.txt", bytes: Buffer.from(text) }, answers: {} }
     const { digest } = accepted(await previewImport(office.admin, input))
-    accepted(await importEventPeople(office.admin, { ...input, digest }))
+    expect(refusalOf(await importEventPeople(office.admin, { ...input, digest }))).toBe(outcome)
     return loadUnitPlaces(office.admin, eventId)
   }
-  const [first] = await importList()
+  const [first] = await importList("ok")
   accepted(await giveName(office.admin, { eventId, participationId: first.id, text: "Tom Reyes, Director" }, MONDAY))
-  const places = await importList()
+  const places = await importList("nothing_to_import")
   expect(places.map(({ unit }) => unit).sort()).toEqual(units)
   expect(places.map(({ name }) => name)).toEqual(["Tom Reyes", "", ""])
 })
