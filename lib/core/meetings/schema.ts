@@ -27,7 +27,13 @@ export const SCOPE_KINDS = [
   "TEXT",
 ] as const
 export type ScopeKind = (typeof SCOPE_KINDS)[number]
-export type ScopeItem = {
+/** Somebody is called for these agenda items only, numbered from 1. `arrivalMinutes`: a typed time, counted from the meeting's start. */
+export type ItemCall = { agendaItems: number[]; arrivalMinutes?: number }
+export type CallRefusal =
+  | { readonly code: "call_item_missing"; readonly name: string; readonly number: number }
+  | { readonly code: "call_item_removed" | "call_time_outside" | "call_unread"; readonly name: string }
+
+export type ScopeItem = Partial<ItemCall> & {
   role: ScopeRole
   kind: ScopeKind
   ref: string
@@ -219,6 +225,7 @@ export type MeetingRefusal =
   | { readonly code: "no_such_person" }
   | { readonly code: "meeting_ring" }
   | { readonly code: "meeting_waits_ring" }
+  | CallRefusal
   | { readonly code: "code_taken"; readonly meetingCode: string; readonly title: string }
   | LocalTimeRefusal
   | { readonly code: "ends_before_start" }

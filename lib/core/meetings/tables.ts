@@ -65,7 +65,7 @@ export const meetingTables = {
     participationId: cascading(perhaps("Participation")),
     position: whole,
     agendaItems: code(z.array(z.int32().min(1)).max(200).default([])),
-    arrivalMinutes: count,
+    arrivalMinutes: code(z.int32().nullable().default(null)),
   }),
   AgendaItem: planTable({
     id,

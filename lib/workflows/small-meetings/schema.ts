@@ -29,6 +29,8 @@ const whoFields = z.object({
   /** Members and pasted people who were taken off the list. */
   without: z.array(personKey).max(MOST_PEOPLE).default([]),
   parts: z.record(personKey, z.enum(PARTS_TAKEN)).default({}),
+  /** People who were called for agenda items and now come to the whole meeting. */
+  wholeMeeting: z.array(personKey).max(MOST_PEOPLE).optional(),
   /** True: people are seated in the order of the list, whatever rank the directory gives them. */
   asListed: z.boolean().default(false),
 })
@@ -85,7 +87,7 @@ export const checkerInput = z.object({ checkerId: someId })
 
 /** `meetingId`, `bookingId`: what the form changes or replaces, which is not in its own way. */
 export const previewInput = whoFields.extend({
-  ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true, owners: true }).shape,
+  ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true, owners: true, agenda: true }).shape,
   meetingId: someId,
   bookingId: someId,
 })

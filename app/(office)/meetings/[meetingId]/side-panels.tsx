@@ -4,6 +4,9 @@ import { SeatMap } from "@/components/seating/seat-map/seat-map"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { describeCalls } from "@/lib/core/meetings/rules/call-text"
+import { callsIn } from "@/lib/core/meetings/rules/item-calls"
+import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
@@ -36,6 +39,8 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
     smallChartFor(actor, page, meeting.id),
     changesOf(actor, event.id),
   ])
+  const people = callsIn(meeting.scopes).size > 0 ? await participantsOf(event.id) : []
+  const calls = describeCalls(meeting, people, event.zone, locale)
   const starts = startsOf(meeting)
   const agenda = meeting.agenda.map((item, at) => ({
     ...item,
@@ -64,7 +69,16 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
                 <span className="w-10 shrink-0 text-ink-2 text-sm">
                   {start === null ? number : timeOf(fromMinutes(start), event.zone)}
                 </span>
-                <span className="min-w-0 flex-1">{title}</span>
+                <span className="min-w-0 flex-1">
+                  {title}
+                  {calls
+                    .filter(({ agendaItems }) => agendaItems.includes(number))
+                    .map(({ id, text }) => (
+                      <span key={id} className="block text-ink-2 text-sm">
+                        {text}
+                      </span>
+                    ))}
+                </span>
                 <span className="max-w-32 text-ink-2 text-sm">
                   {speaker} {minutes === null ? null : t("minutes", { minutes })}
                 </span>

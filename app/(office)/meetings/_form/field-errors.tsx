@@ -27,6 +27,9 @@ const FIELD_OF_REFUSAL: Readonly<Record<string, Field>> = {
   no_such_person: "names",
   no_such_body: "names",
   already_listed: "names",
+  call_item_missing: "names",
+  call_item_removed: "names",
+  call_time_outside: "names",
   agenda_too_long: "agenda",
   owner_unavailable: "owners",
 }

@@ -36,6 +36,8 @@ const PREVIEWED = [
   "without",
   "parts",
   "asListed",
+  "agenda",
+  "wholeMeeting",
   "day",
   "from",
   "to",

@@ -11,13 +11,14 @@ import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices
 import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
 import { chairAmong } from "@/lib/workflows/small-meetings/rules/chair"
 import { type MeetingForm, NO_CHAIR } from "@/lib/workflows/small-meetings/schema"
+import { useFieldErrors } from "./field-errors"
 import { NameQuestions } from "./name-questions"
 import type { ChangeForm } from "./use-kept-form"
 
 type Listed = { form: MeetingForm; preview: MeetingPreview; change: ChangeForm }
 
 /** Who comes, in the order in which they are seated, with what else they have at that time. */
-function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
+function Invitees({ form, preview: { people: all, busy, calls }, change }: Listed) {
   const t = useTranslations("smallMeetings.people")
   const list = useList()
   const people = all.filter(({ key }) => !form.without.includes(key))
@@ -37,7 +38,7 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
       {people.length === 0 ? null : (
         <>
           <ol className="m-0 max-h-80 list-none divide-y divide-line-2 overflow-y-auto rounded-md border border-line p-0">
-            {people.map(({ key, personId, name, unit, post, part }, index) => (
+            {people.map(({ key, personId, name, unit, post, part, calls: typedCalls }, index) => (
               <li key={key} className="flex items-center gap-2 px-2 py-0.5 text-[14px]">
                 <span className="w-6 shrink-0 text-right text-ink-2">{index + 1}</span>
                 <span className="min-w-0 flex-1 break-words">
@@ -45,6 +46,16 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
                   <span className="text-ink-2">
                     {[unit, post, personId ? "" : t("isNew")].filter(Boolean).join(" ")}
                   </span>
+                  {calls[key] ? <b className="font-medium"> {calls[key]}</b> : null}
+                  {calls[key] && !typedCalls ? (
+                    <Button
+                      size="sm"
+                      tone="quiet"
+                      onClick={() => change({ wholeMeeting: [...(form.wholeMeeting ?? []), key] })}
+                    >
+                      {t("wholeMeeting")}
+                    </Button>
+                  ) : null}
                   {busy[key] ? <span className="text-amber"> ▲ {t("busy", { titles: list(busy[key]) })}</span> : null}
                 </span>
                 <CheckField
@@ -104,6 +115,7 @@ type Props = {
 export function PeopleField({ form, bodies, preview, isCurrent, error, change }: Props) {
   const t = useTranslations("smallMeetings.people")
   const list = useList()
+  const { names: callFault } = useFieldErrors(preview?.callFault ?? null)
   const chooseBody = (bodyId: string): void => {
     const body = bodies.find(({ id }) => id === bodyId)
     const isOwnTitle = form.title !== "" && !bodies.some(({ title }) => title === form.title)
@@ -176,6 +188,7 @@ export function PeopleField({ form, bodies, preview, isCurrent, error, change }:
           {preview.unread.length > 0 ? (
             <p className="m-0 break-words text-[13px] text-ink-2">{t("unread", { lines: list(preview.unread) })}</p>
           ) : null}
+          {callFault && callFault !== error ? <Callout tone="amber" title={callFault} /> : null}
           <Invitees form={form} preview={preview} change={change} />
         </>
       ) : null}

@@ -1,5 +1,6 @@
 import type { MeetingPlan } from "../schema"
 import type { MeetingChange, MeetingState } from "../schema/step"
+import { pickCall } from "./item-calls"
 
 /** A meeting as it is kept for undo. */
 export const stateOf = (meeting: MeetingPlan): MeetingState => ({
@@ -11,12 +12,13 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   to: meeting.to,
   roomId: meeting.roomId,
   layout: meeting.layout,
-  scopes: meeting.scopes.map(({ role, kind, ref, participationId, optional }) => ({
+  scopes: meeting.scopes.map(({ role, kind, ref, participationId, optional, ...call }) => ({
     role,
     kind,
     ref,
     participationId,
     ...(optional ? { optional } : {}),
+    ...pickCall(call),
   })),
   scopeText: meeting.scopeText,
   chairText: meeting.chairText,

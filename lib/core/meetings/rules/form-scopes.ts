@@ -1,5 +1,6 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { MeetingPlan, ScopeItem, ScopeRole } from "../schema"
+import { pickCall } from "./item-calls"
 import { meetingScopes } from "./meeting-scopes"
 import type { ScopeRoster } from "./scope"
 import { plainWord, sameItem } from "./scope-words"
@@ -62,17 +63,22 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): Required<P
  * The scope items of a form: those named in its text, people added by hand, and existing items that no text names.
  * Saving loses nothing: a person who need not attend stays optional unless the form changes that.
  */
-export function scopesOfForm(fields: ScopeFields, before: Before | null, roster: ScopeRoster): ScopeItem[] {
+export function scopesOfForm(
+  fields: ScopeFields,
+  before: Before | null,
+  roster: ScopeRoster,
+  start: number | null = null,
+): ScopeItem[] {
   const wasOptional = (item: ScopeItem): boolean =>
     before?.scopes.some((scope) => scope.optional === true && sameItem(scope, item)) ?? false
-  const items = meetingScopes(fields.scopeText, fields.chairText, roster).items.map((item) =>
+  const items = meetingScopes(fields.scopeText, fields.chairText, roster, start).items.map((item) =>
     wasOptional(item) ? { ...item, optional: true } : item,
   )
   for (const { role, participationId, optional = false } of fields.people) {
     const item: ScopeItem = { role, kind: "PERSON", ref: "", participationId, ...(optional ? { optional } : {}) }
     const at = items.findIndex((known) => sameItem(known, item))
     if (at < 0) items.push(item)
-    else items[at] = item
+    else items[at] = { ...item, ...pickCall(items[at]) }
   }
   // The browser does not know the sign-ups.
   if (!roster.signUps && before?.scopeText === fields.scopeText) items.push(...before.scopes.filter(isSignedUp))
@@ -82,5 +88,16 @@ export function scopesOfForm(fields: ScopeFields, before: Before | null, roster:
     )
   for (const item of scopesNotInWords(before, roster))
     if (!gone(item) && !items.some((known) => sameItem(known, item))) items.push(item)
-  return items
+  return before?.scopes.some(pickCall) ? keepCalls(items, before, roster) : items
+}
+
+/** A stored call stays, with its time, unless the text now says something else of that person. */
+function keepCalls(items: readonly ScopeItem[], before: Before, roster: ScopeRoster): ScopeItem[] {
+  const named = meetingScopes(before.scopeText, before.chairText, roster).items
+  return items.map((item) => {
+    const isSamePerson = (other: ScopeItem): boolean => sameItem(other, item)
+    const isRetyped =
+      item.arrivalMinutes !== undefined || String(named.find(isSamePerson)?.agendaItems) !== String(item.agendaItems)
+    return isRetyped ? item : { ...item, ...pickCall(before.scopes.find(isSamePerson)) }
+  })
 }

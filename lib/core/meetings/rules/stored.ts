@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { toMinutes } from "@/lib/kernel/interval"
 import { type MeetingPlan, type ScopeItem, waitsFor } from "../schema"
+import { pickCall } from "./item-calls"
 
 /** A meeting as the database and an event file hold it, with its scopes and its agenda in their order. */
 export type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsFor" | "scopes"> & {
@@ -14,6 +15,8 @@ export type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsF
     ref: string
     participationId: string | null
     optional: boolean
+    agendaItems?: readonly number[] | null
+    arrivalMinutes?: number | null
   }[]
   readonly createdAt?: unknown
   readonly imported: unknown
@@ -42,8 +45,8 @@ export const planOfRow = ({
   ...(keptColumns?.length ? { keptColumns } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
-    ({ role, kind, ref, participationId, optional }) =>
-      ({ role, kind, ref, participationId, ...(optional ? { optional } : {}) }) as ScopeItem,
+    ({ role, kind, ref, participationId, optional, ...call }) =>
+      ({ role, kind, ref, participationId, ...(optional ? { optional } : {}), ...pickCall(call) }) as ScopeItem,
   ),
   agenda: agenda.map(({ title, minutes, speaker }) => ({ title, minutes, speaker })),
 })

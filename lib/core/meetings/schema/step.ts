@@ -20,6 +20,8 @@ const stateV1 = z.object({
       ref: text,
       participationId: text.nullable(),
       optional: z.boolean().optional(),
+      agendaItems: z.array(z.number()).optional(),
+      arrivalMinutes: z.number().optional(),
     }),
   ),
   scopeText: text,

@@ -2,10 +2,13 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import { writtenMeeting } from "../queries/plan"
+import { changeAgenda } from "../rules/change-agenda"
 import type { MeetingRefusal, SetAgenda } from "../schema"
 import { keepMeetings } from "./keep"
 import { expectCurrent, openMeetings } from "./open"
+import { scopeRows } from "./write"
 
 /** Replaces the agenda of a meeting, in the given order. */
 export const setAgenda = (actor: Actor, input: SetAgenda): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
@@ -15,13 +18,20 @@ export const setAgenda = (actor: Actor, input: SetAgenda): Promise<Outcome<{ rev
     const found = await expectCurrent(opened.value, input.meetingId, input.revision)
     if (!found.ok) return found
     const { id, title, agenda } = found.value
+    const changed = changeAgenda(found.value, input.items, await opened.value.roster(), opened.value.event.zone)
+    if (!changed.ok) return changed
+    const { scopes, scopeText } = changed.value
+    if (!isSame(scopes, found.value.scopes)) {
+      await tx.meetingScope.deleteMany({ where: { meetingId: id } })
+      await tx.meetingScope.createMany({ data: scopeRows(scopes).map((item) => ({ ...item, meetingId: id })) })
+    }
     await tx.agendaItem.deleteMany({ where: { meetingId: id } })
     await tx.agendaItem.createMany({
-      data: input.items.map((item, position) => ({ ...item, meetingId: id, position })),
+      data: changed.value.agenda.map((item, position) => ({ ...item, meetingId: id, position })),
     })
     const row = await tx.meeting.update({
       where: { id },
-      data: { revision: { increment: 1 } },
+      data: { scopeText, revision: { increment: 1 } },
     })
     opened.value.wrote([await writtenMeeting(tx, row)])
     await writeAudit(tx, actor, {

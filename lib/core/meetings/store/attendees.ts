@@ -2,13 +2,17 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
+import { clauses } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { writtenMeeting } from "../queries/plan"
 import type { MeetingRoster } from "../queries/roster"
 import { everybodyText, signUpChanges, withAttendees } from "../rules/attendees"
+import { describeCalls } from "../rules/call-text"
+import { withCalls } from "../rules/item-calls"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
-import type { MeetingPlan, MeetingRefusal } from "../schema"
+import type { ItemCall, MeetingPlan, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
 import { type OpenedMeetings, openMeetings } from "./open"
@@ -26,9 +30,12 @@ const writeAttendees = (
     if (!opened.ok) return opened
     const roster = await opened.value.roster()
     const changed = change(opened.value, roster)
-    const summary = ({ scopeText, scopes }: MeetingPlan): { scope: string } => ({
-      scope: scopeText && `${scopeText} (${resolveScope(scopes, roster.participants, ["ATTEND"]).size})`,
-    })
+    const summary = (meeting: MeetingPlan): { scope: string } => {
+      const { scopeText, scopes } = meeting
+      const all = scopeText && `${scopeText} (${resolveScope(scopes, roster.participants, ["ATTEND"]).size})`
+      const calls = describeCalls(meeting, roster.participants, opened.value.event.zone, officeLocale())
+      return { scope: clauses([all, ...calls.map(({ text }) => text)], officeLocale()) }
+    }
     for (const meeting of changed) {
       const { id, title, scopeText, scopes } = meeting
       await tx.meetingScope.deleteMany({ where: { meetingId: id } })
@@ -64,4 +71,16 @@ export const assignEverybody = (
     meetings
       .filter((meeting) => meeting.id === meetingId && isOpenSession(meeting, eventTraits(event)))
       .map((meeting) => withAttendees(meeting, everybodyText(), roster)),
+  )
+
+/** Calls people for items of a meeting's agenda. `calls`: by participation id, checked by the caller. */
+export const callForItems = (
+  actor: Actor,
+  { eventId, meetingId }: { eventId: string; meetingId: string },
+  calls: ReadonlyMap<string, ItemCall>,
+): Written =>
+  writeAttendees(actor, eventId, ({ meetings }) =>
+    meetings
+      .filter(({ id }) => id === meetingId)
+      .map((meeting) => ({ ...meeting, scopes: withCalls(meeting.scopes, calls) })),
   )

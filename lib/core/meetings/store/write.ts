@@ -1,6 +1,10 @@
 import { fromMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { minuteOfDay } from "@/lib/kernel/zoned"
+import { rewriteCalls } from "../rules/call-text"
 import { scopesOfForm } from "../rules/form-scopes"
+import { callsIn, checkCall } from "../rules/item-calls"
+import { meetingScopes } from "../rules/meeting-scopes"
 import { slotOf } from "../rules/meeting-time"
 import { makesRing } from "../rules/tree"
 import { waitsInRing } from "../rules/waits"
@@ -63,8 +67,19 @@ export async function checkFields(
   const roster = await opened.roster()
   const known = new Set(roster.participants.map(({ id }) => id))
   if (people.some(({ participationId }) => !known.has(participationId))) return refuse({ code: "no_such_person" })
-  const items = scopesOfForm(fields, (ownId !== null && opened.find(ownId)) || null, roster)
   const { from, to } = slot.value
+  const before = (ownId !== null && opened.find(ownId)) || null
+  const start = from === null ? null : minuteOfDay(fromMinutes(from), opened.event.zone)
+  const items = scopesOfForm(fields, before, roster, start)
+  if (fields.scopeText !== before?.scopeText) {
+    const [unread] = meetingScopes(fields.scopeText, "", roster, start).unreadCalls ?? []
+    if (unread) return refuse({ code: "call_unread", name: unread })
+    for (const [id, call] of callsIn(items)) {
+      const name = roster.participants.find((person) => person.id === id)?.name ?? ""
+      const fault = checkCall(call, name, before?.agenda.length ?? 0, (to ?? Infinity) - (from ?? 0))
+      if (fault) return refuse(fault)
+    }
+  }
   const data = {
     code: texts.code,
     title: texts.title,
@@ -74,7 +89,7 @@ export async function checkFields(
     endsAt: asDate(to),
     roomId: texts.roomId,
     layout: texts.layout,
-    scopeText: texts.scopeText,
+    scopeText: rewriteCalls(texts.scopeText),
     chairText: texts.chairText,
     note: texts.note,
     dress: texts.dress,

@@ -14,6 +14,7 @@ import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Roll, RollHall, RollPerson } from "../schema/register"
 import { type QuorumBody, quorumRuleOf } from "./quorum"
@@ -113,9 +114,13 @@ export function buildRoll(
   const quorum = quorumRuleOf(meeting.kind, settings)
   const formerSubstitutes = new Set(meeting.away?.map((absence) => absence.substituteId))
   const called = new Set(attendersOf(meeting).filter((id) => !formerSubstitutes.has(id)))
+  const calls = publishedCalls(meeting, plan.event.zone)
+  // The law counts every deputy of a congress.
+  const mayCount = ({ id, category }: Listed): boolean =>
+    !calls.has(id) || (quorum?.body === "congress" && category === "DEPUTY")
   const members = new Set(
     membersOf(
-      plan.people.filter((person) => !isPlaceholder(person)),
+      plan.people.filter((person) => !isPlaceholder(person) && mayCount(person)),
       called,
       quorum?.body,
     ).map(({ id }) => id),
@@ -135,6 +140,7 @@ export function buildRoll(
     const seat = seated?.seats.get(id)
     const expected = invited.has(id) && mayCome(id)
     const standing = absent.get(id)?.standing
+    const call = calls.get(id)
     people.set(id, {
       id,
       name: names.get(id) ?? name,
@@ -145,6 +151,7 @@ export function buildRoll(
       category,
       expected,
       ...(isPlaceholder({ entryKind }) && { awaitsName: true }),
+      ...(call && { due: { from: Date.parse(call.startsAt), to: Date.parse(call.endsAt) } }),
       member: expected && members.has(id),
       seat: seat && { ...seatValues(seatName(seat)), x: tenths(seat.x), y: tenths(seat.y) },
       away: standing && isAway(standing) ? standing : undefined,

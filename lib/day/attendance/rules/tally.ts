@@ -31,7 +31,12 @@ export function rollLines(roll: Roll, entries: readonly LogEntry[]): RollLine[] 
   const all = replay(entries, roll.endedAt)
   return roll.people.map((person) => {
     const moves = all.get(person.id) ?? NO_MOVEMENTS
-    return { person, moves, standing: dayStanding(person.away, moves, roll), late: minutesLate(moves, roll) }
+    const { due } = person
+    // A head count does not make somebody absent who comes for a later item, and they may go when it is over.
+    const times = due
+      ? { ...roll, startsAt: due.from, endedAt: roll.endedAt && Math.min(roll.endedAt, due.to), counted: false }
+      : roll
+    return { person, moves, standing: dayStanding(person.away, moves, times), late: minutesLate(moves, times) }
   })
 }
 

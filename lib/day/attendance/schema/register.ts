@@ -55,6 +55,8 @@ export type RollPerson = {
   /** Whether the meeting is for them, and whether they count for its quorum. */
   readonly expected: boolean
   readonly member: boolean
+  /** Their own times, if they are called for some agenda items only. */
+  readonly due?: { readonly from: number; readonly to: number }
   readonly seat?: SeatName & { readonly x: number; readonly y: number }
   readonly away?: "onLeave" | "substituted"
   /** Why a listed deputy may not take part. */

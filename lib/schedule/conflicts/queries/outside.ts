@@ -83,17 +83,17 @@ async function meetingsElsewhere(tx: Tx, { eventId, within, rooms, participants 
       const { from, to, cancelled, roomId, id: causeId, title } = meeting
       if (cancelled || from === null || to === null || !overlaps({ from, to }, within)) continue
       const venueId = roomId === null ? null : (venueOf.get(roomId) ?? null)
-      const { people, optional } = peopleAt(meeting, roster, presence)
+      const { people, optional, windows } = peopleAt(meeting, roster, presence)
       for (const number of people) {
         const subjectId = roster.people[number]?.personId ?? ""
-        if (personIds.has(subjectId))
+        const span = windows?.get(number) ?? { from, to }
+        if (personIds.has(subjectId) && overlaps(span, within))
           holds.push({
             subjectKind: "PERSON",
             subjectId,
-            from,
-            to,
-            heldFrom: from,
-            heldTo: to,
+            ...span,
+            heldFrom: span.from,
+            heldTo: span.to,
             causeId,
             title,
             venueId,

@@ -36,9 +36,29 @@ function against(a: Slot, b: Slot, people: number[], from: number, to: number): 
   return { a: first.id, b: second.id, outsideTitle: second.outsideTitle, from, to, people, mild: isMild(a, b, people) }
 }
 
-/** Two slots of the same people that overlap; `a` begins first. */
-export const twiceAgainst = (a: Slot, b: Slot, people: number[]): Against =>
-  against(a, b, people, Math.max(a.from, b.from), Math.min(a.to, b.to))
+/** The time that a person needs in both slots. It ends before it begins if there is a gap. */
+function sharedTime(a: Slot, b: Slot, person: number): { from: number; to: number } {
+  const first = a.windows?.get(person) ?? a
+  const second = b.windows?.get(person) ?? b
+  return { from: Math.max(first.from, second.from), to: Math.min(first.to, second.to) }
+}
+
+/** Leaves out those who come for agenda items that are at least `needed` minutes away from the other slot. */
+function stillAffected(a: Slot, b: Slot, people: number[], needed: number): number[] {
+  if (!a.windows && !b.windows) return people
+  return people.filter((person) => {
+    const { from, to } = sharedTime(a, b, person)
+    return from - to < needed
+  })
+}
+
+/** Two slots of the same people that overlap; `a` begins first. Nobody may be left who is needed in both at once. */
+export function twiceAgainst(a: Slot, b: Slot, people: number[]): Against {
+  if (!a.windows && !b.windows) return against(a, b, people, Math.max(a.from, b.from), Math.min(a.to, b.to))
+  const affected = stillAffected(a, b, people, 0)
+  const times = affected.map((person) => sharedTime(a, b, person))
+  return against(a, b, affected, Math.min(...times.map(({ from }) => from)), Math.max(...times.map(({ to }) => to)))
+}
 
 /** Two slots with less time in between than travelling takes (`needed` minutes). */
 export const hurriedAgainst = (a: Slot, b: Slot, people: number[], needed: number): Against & { way: Way } => ({
@@ -47,7 +67,7 @@ export const hurriedAgainst = (a: Slot, b: Slot, people: number[], needed: numbe
   outsideTitle: a.outsideTitle ?? b.outsideTitle,
   from: a.to,
   to: b.from,
-  people,
+  people: stillAffected(a, b, people, needed),
   mild: isMild(a, b, people),
   way: { gap: b.from - a.to, needed, fromVenueId: a.venueId ?? "", toVenueId: b.venueId ?? "" },
 })
@@ -90,10 +110,10 @@ export function peopleClashes(
     gathered ? groupPairs(pairs, prepared) : pairs.map((pair) => ({ a: pair.a, b: pair.b, pairs: [pair] }))
   const twice = sweep.twice
     .map(({ a, b, people }) => twiceAgainst(slots[a] as Slot, slots[b] as Slot, people))
-    .filter((pair) => !alreadyTogether(pair.a, pair.b))
-  const hurried = sweep.hurried.map(({ a, b, people, needed }) =>
-    hurriedAgainst(slots[a] as Slot, slots[b] as Slot, people, needed),
-  )
+    .filter((pair) => pair.people.length > 0 && !alreadyTogether(pair.a, pair.b))
+  const hurried = sweep.hurried
+    .map(({ a, b, people, needed }) => hurriedAgainst(slots[a] as Slot, slots[b] as Slot, people, needed))
+    .filter((pair) => pair.people.length > 0)
   return [
     ...(crowds?.findings ?? []),
     ...groupsOf(twice).map((group) => twiceFinding(group, prepared)),

@@ -65,7 +65,9 @@ export function peopleCrowds(
     const end = lines.starts[person + 1] ?? 0
     if (!hasLongChain(lines, prepared.from, first, end)) continue
     const own = Array.from(lines.items.subarray(first, end), (index) => slots[index])
-    const needed = own.filter((slot): slot is Slot => !!slot?.meeting && !slot.optional?.has(person))
+    const needed = own.filter(
+      (slot): slot is Slot => !!slot?.meeting && !slot.optional?.has(person) && !slot.windows?.has(person),
+    )
     let at = 0
     for (const run of crowdsIn(needed)) {
       const isSame = run.length === last.run.length && run.every((slot, place) => slot === last.run[place])

@@ -1,4 +1,5 @@
 import { type RoomHold, roomHolds } from "@/lib/core/meetings/rules/holds"
+import { callWindows } from "@/lib/core/meetings/rules/item-calls"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import { type MeetingTree, meetingTree } from "@/lib/core/meetings/rules/tree"
@@ -7,6 +8,7 @@ import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { comingNumbers } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import type { RoomDto } from "@/lib/core/venues/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { ConflictPlan } from "../schema"
 import { type Timelines, timelines } from "./timelines"
 
@@ -23,6 +25,8 @@ export type Slot = {
   people: Int32Array
   /** Those of them who are optional; null = all are required. */
   optional: ReadonlySet<number> | null
+  /** The times of those who come for some agenda items only, by roster number. */
+  windows?: ReadonlyMap<number, Interval>
   /** True for a tentative outside hold. */
   tentative: boolean
   /** See `OutsideHold`. */
@@ -94,12 +98,14 @@ export function peopleAt(
   roster: RosterIndex,
   presence: Presence,
   all: Int32Array = resolveNumbers(meeting.scopes, roster),
-): Pick<Slot, "people" | "optional"> {
+): Pick<Slot, "people" | "optional" | "windows"> {
   const people = comingNumbers(all, meeting, roster, presence)
-  if (!meeting.scopes.some((item) => item.optional)) return { people, optional: null }
+  const calls = Array.from(callWindows(meeting), ([id, span]) => [roster.numberOf.get(id) ?? -1, span] as const)
+  const windows = calls.length > 0 ? new Map(calls) : undefined
+  if (!meeting.scopes.some((item) => item.optional)) return { people, windows, optional: null }
   const needed = meeting.scopes.filter((item) => !item.optional)
   const required = new Set(comingNumbers(resolveNumbers(needed, roster), meeting, roster, presence))
-  return { people, optional: new Set(people.filter((number) => !required.has(number))) }
+  return { people, windows, optional: new Set(people.filter((number) => !required.has(number))) }
 }
 
 /** A scheduled meeting as a slot. `all`: everybody it is for. */

@@ -6,6 +6,7 @@ import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
 import { paperSheet } from "@/lib/kernel/paper-size"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { areMostlyLatin } from "../rules/latin-names"
 import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
 import { columnSize, isSetAsLatin } from "./fit"
@@ -63,6 +64,7 @@ export function signInDocument(
   }
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
+  const calls = publishedCalls(meeting, plan.event.zone, paper.locale)
   const ranksFirst =
     !ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules && !areMostlyLatin(plan.people, paper.assembly)
   const inOrder = (members: readonly Participant[]): Participant[] => {
@@ -79,7 +81,7 @@ export function signInDocument(
         const seat = seats.get(person.id)
         const name = isPlaceholder(person) ? "" : (names.get(person.id) ?? person.name)
         const post = unitAndPost(person)
-        const remark = absences.remarks.get(person.id) ?? ""
+        const remark = absences.remarks.get(person.id) ?? calls.get(person.id)?.text ?? ""
         return {
           number: index + 1,
           name,

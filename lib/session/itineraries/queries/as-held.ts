@@ -20,7 +20,13 @@ const LISTS = [
 
 const scopesOf = (meeting: SnapshotMeeting): MeetingPlan["scopes"] =>
   LISTS.flatMap(([role, list]) =>
-    meeting[list].map((participationId) => ({ role, kind: "PERSON" as const, ref: "", participationId })),
+    meeting[list].map((participationId) => ({
+      role,
+      kind: "PERSON" as const,
+      ref: "",
+      participationId,
+      ...meeting.calls?.find((call) => call.participationId === participationId),
+    })),
   )
 
 /** The event with only its published meetings, each with the time, room and people that `plan` gives it. Callers check permissions. */

@@ -1,6 +1,9 @@
+import { clauses, withRemark } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { ItineraryEntry, PlanSnapshot, SeatLabel, SnapshotMeeting } from "../schema"
+import { publishedCalls } from "./calls"
 
 type Seat = SeatLabel & { hallId: string }
 /** OPEN: the person may choose to come. */
@@ -23,16 +26,19 @@ const ROLES = [
 export function itinerariesOf(plan: PlanSnapshot, only?: ReadonlySet<string>): Map<string, ItineraryEntry[]> {
   const found = new Map<string, ItineraryEntry[]>()
   for (const { id } of plan.people) if (!only || only.has(id)) found.set(id, [])
-  for (const { line, roles, away, hallId, seats } of meetingLines(plan).values())
+  for (const { line: common, roles, away, hallId, seats, calls } of meetingLines(plan).values())
     for (const [personId, role] of roles) {
       const entries = found.get(personId)
       if (!entries) continue
+      const line = calls.get(personId) ?? common
       const standing = away.get(personId)
       const seat = seats.get(personId)
       const part = role === "OPEN" ? { role: "ATTEND" as const, open: true } : { role }
       if (standing) entries.push({ ...line, ...part, seat: null, away: standing })
       else entries.push({ ...line, ...part, seat: seat ? seatIn(hallId, seat) : null })
     }
+  for (const { participationId } of plan.meetings.flatMap(({ calls }) => calls ?? []))
+    found.get(participationId)?.sort((a, b) => a.startsAt.localeCompare(b.startsAt))
   return found
 }
 
@@ -53,7 +59,7 @@ export function touchedPeople(before: PlanSnapshot, after: PlanSnapshot): Set<st
     const was = older.get(meetingId)
     const is = newer.get(meetingId)
     if (was && is && was.hallId === is.hallId && isSame(was.line, is.line))
-      for (const part of ["roles", "away", "seats"] as const) addDiffering(was[part], is[part])
+      for (const part of ["roles", "away", "seats", "calls"] as const) addDiffering(was[part], is[part])
     else for (const id of [...(was?.roles.keys() ?? []), ...(is?.roles.keys() ?? [])]) touched.add(id)
   }
   return touched
@@ -89,8 +95,14 @@ function meetingLines(plan: PlanSnapshot) {
   return new Map(
     scheduled.sort(byTime).map((meeting) => {
       const seating = seatings.get(meeting.id)
+      const line = lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId))
+      const calls = Array.from(publishedCalls(meeting, plan.event.zone), ([id, { text, titles, ...times }]) => {
+        const note = clauses([withRemark(text, titles, officeLocale()), line.note], officeLocale())
+        return [id, { ...line, ...times, note }] as const
+      })
       const lines = {
-        line: lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId)),
+        line,
+        calls: new Map(calls),
         roles: rolesIn(meeting, plan),
         away: new Map(meeting.away?.map((absence) => [absence.participationId, absence.standing])),
         hallId: seating?.hallId ?? "",

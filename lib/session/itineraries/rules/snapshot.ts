@@ -1,6 +1,8 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import { callsIn } from "@/lib/core/meetings/rules/item-calls"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openPart } from "@/lib/core/people/rules/open-part"
@@ -58,6 +60,12 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
 
 function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): SnapshotMeeting {
   const { id, parentId, code, title, kind, roomId, scopeText, chairText, note, dress, cancelled, agenda } = meeting
+  const lists = frozenLists(meeting, roster, presence)
+  const calls = [...callsIn(meeting.scopes)].flatMap(([calledId, call]) => {
+    const substituteId = lists.away?.find(({ participationId }) => participationId === calledId)?.substituteId
+    const isGuest = substituteId && !resolveScope(meeting.scopes, roster).has(substituteId)
+    return (isGuest ? [calledId, substituteId] : [calledId]).map((participationId) => ({ participationId, ...call }))
+  })
   return {
     id,
     parentId,
@@ -74,7 +82,8 @@ function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): 
     cancelled,
     agenda,
     ...(meeting.externalId ? { externalId: meeting.externalId } : {}),
-    ...frozenLists(meeting, roster, presence),
+    ...lists,
+    ...(calls.length > 0 && { calls }),
   }
 }
 

@@ -32,6 +32,13 @@ const meetingV1 = z.object({
   serve: participationIds,
 })
 
+/** Somebody who comes for some agenda items only. */
+const callV2 = z.object({
+  participationId: z.string(),
+  agendaItems: z.array(z.number()),
+  arrivalMinutes: z.number().optional(),
+})
+
 const planV1 = z.object({
   format: z.literal(1),
   event: frozenEventV1,
@@ -59,7 +66,13 @@ const planV1 = z.object({
 const planV2 = planV1.extend({
   format: z.literal(2),
   meetings: z
-    .array(meetingV1.extend({ away: z.array(frozenAwayV1).readonly().optional(), open: z.boolean().optional() }))
+    .array(
+      meetingV1.extend({
+        away: z.array(frozenAwayV1).readonly().optional(),
+        open: z.boolean().optional(),
+        calls: z.array(callV2).readonly().optional(),
+      }),
+    )
     .readonly(),
   seating: z
     .array(planV1.shape.seating.unwrap().element.extend({ companions: z.array(z.string()).readonly().optional() }))

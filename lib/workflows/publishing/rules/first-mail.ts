@@ -2,8 +2,10 @@ import type { Translator } from "next-intl"
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
@@ -133,9 +135,11 @@ export function ownPartLines(
       const { role, away } = own.get(meeting.id) ?? {}
       const items = speeches.get(id) ?? []
       const speaks = role === "SPEAK" || items.length > 0
-      if (away || (!speaks && role !== "CHAIR")) return []
+      const call = meeting.calls && publishedCalls(meeting, plan.event.zone, locale).get(id)
+      if (away || (!speaks && !call && role !== "CHAIR")) return []
       const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
       return [
+        ...(call ? [{ text: withRemark(meeting.title, call.text, locale), about: `note_changed ${meeting.id}` }] : []),
         ...(role === "CHAIR"
           ? [
               {

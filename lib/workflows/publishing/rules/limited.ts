@@ -1,4 +1,5 @@
 import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
@@ -80,13 +81,16 @@ export type Touched = {
  */
 export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
   const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
-  const meetings = published.meetings.flatMap(({ away: _, open: _open, ...old }) => {
+  const meetings = published.meetings.flatMap(({ away: _, open: _open, calls: oldCalls, ...old }) => {
     const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
     if (!fresh) return []
     const isRecast =
       touched.recastIds.has(old.id) || (["chair", "speak"] as const).some((role) => `${old[role]}` !== `${fresh[role]}`)
+    // The numbers of a call belong to the agenda that is published with it.
+    const calls = isRecast || isSame(old.agenda, fresh.agenda) ? fresh.calls : oldCalls
     return {
       ...old,
+      ...(calls && { calls }),
       ...pick(fresh, ["attend", "chair", "speak", "serve"]),
       ...(fresh.open ? { open: true } : {}),
       ...(fresh.away ? { away: fresh.away } : {}),

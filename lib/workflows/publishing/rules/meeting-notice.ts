@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import { listed, numbered } from "@/lib/kernel/listed"
+import { listed, numbered, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
 import {
@@ -12,6 +12,7 @@ import {
   weekdayLabel,
   type Zone,
 } from "@/lib/kernel/zoned"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { namesArrival } from "@/lib/session/letters/rules/small-meeting"
@@ -118,6 +119,11 @@ export function meetingNoticeWords(
   const agenda = numbered(
     meeting.agenda.map(({ title, speaker }) => (speaker ? t("meeting.reported", { title, speaker }) : title)),
   )
+  const calls = publishedCalls(meeting, zone, locale)
+  const called = plan.people.flatMap(({ id, name }) => {
+    const call = calls.get(id)
+    return call ? withRemark(name, call.text, locale) : []
+  })
   const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
   const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const details = [
@@ -128,6 +134,7 @@ export function meetingNoticeWords(
     address && t("meeting.address", { address }),
     chairs.length > 0 ? t("meeting.chair", { names: listed(chairs, locale) }) : "",
     ...(agenda.length > 0 ? [t("meeting.agenda"), ...agenda] : []),
+    ...new Set(called),
     meeting.note,
     sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
       ? t("meeting.early", { minutes: sender.arriveEarlyMinutes })

@@ -1,7 +1,9 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
+import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { changeKey, changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { firstLinesOf, isInFirstLines } from "../queries/first-lines"
 import { noticeSenderOf } from "../queries/notice-sender"
@@ -44,6 +46,7 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
       const own = changes
         .filter((change) => (isChange ? isBeyondOpening(change) : change.code === "late_change"))
         .filter((change) => !(firstLines && isInFirstLines(change)))
+      const call = (locale: Locale) => meeting && publishedCalls(meeting, event.zone, locale).get(participationId)
       return {
         participationId,
         changes: [...changes],
@@ -61,11 +64,16 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
           occasion === "invited" && meeting?.startsAt
             ? {
                 kind: "plan",
-                at: new Date(meeting.startsAt),
+                at: new Date(call(locale)?.startsAt ?? meeting.startsAt),
                 where: placeIn(plan, meeting),
-                gist: wordsFor(locale, "notices")("meeting.onTime"),
+                gist: call(locale)?.text ?? wordsFor(locale, "notices")("meeting.onTime"),
               }
-            : { kind: "change", gist: common(locale).body.split("\n")[0] },
+            : {
+                kind: "change",
+                gist: [common(locale).body.split("\n")[0], occasion === "changed" && call(locale)?.text]
+                  .filter(Boolean)
+                  .join(" "),
+              },
       }
     })
     const wantsAnswer = occasion === "invited" || occasion === "changed"

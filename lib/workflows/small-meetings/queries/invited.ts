@@ -16,9 +16,10 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { settleName } from "../rules/settle-name"
+import { readAgendaNames } from "../rules/pasted-names"
+import { isRemarkUnread, settleName } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
-import type { Invited, Invitee, NameQuestion } from "../schema/people"
+import type { Invited, Invitee, NameQuestion, PastedName } from "../schema/people"
 import { ownerQuestions } from "./owner-questions"
 import { readPastedText } from "./pasted-text"
 
@@ -78,12 +79,19 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
   return new Map(longest.map(({ personId, rank }) => [personId, rank]))
 }
 
-/** `listedIds`: those who come anyway, and are therefore not what a near name means. */
-async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly string[], tx: Tx): Promise<Invited> {
-  const { names, unread } = await readPastedText(
-    who.names,
-    who.names.includes("各") ? await loadUnitNames(tx, actor) : [],
-  )
+/** `listed`: those who come anyway, and are therefore not what a near name means. */
+async function pastedPeople(
+  actor: Actor,
+  who: WhoFields & Pick<MeetingForm, "agenda">,
+  listed: readonly Invitee[],
+  tx: Tx,
+): Promise<Invited> {
+  const unitNames = `${who.names}${who.agenda}`.includes("各") ? await loadUnitNames(tx, actor) : []
+  const typed = await readPastedText(who.names, unitNames)
+  const inAgenda = readAgendaNames(who.agenda, unitNames)
+  const names = [...typed.names, ...inAgenda.names]
+  const unread = [...typed.unread, ...inAgenda.unread]
+  const listedIds = listed.map(({ key }) => key)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
   const ownPhoneOf = await ownPhoneFinder(tx, actor)
@@ -101,7 +109,21 @@ async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly st
   const nearTo = nearNameFinder(near.filter(({ id, name }) => !listedIds.includes(id) && !byName.has(nameKey(name))))
   const people: Invitee[] = []
   const questions: NameQuestion[] = []
+  const callsFor = ({ calls }: PastedName): Pick<Invitee, "calls"> => (calls ? { calls } : {})
   for (const pasted of wanted) {
+    const isInAgenda = inAgenda.names.some(({ key }) => key === pasted.key)
+    const earlier = isInAgenda ? people.filter(({ key }) => !inAgenda.names.some((other) => other.key === key)) : []
+    const present = pasted.calls
+      ? [...listed, ...earlier].filter(({ name, key }) => name === pasted.name && !who.without.includes(key))
+      : []
+    // A call for somebody who is on the list already, or for a unit's places there, adds nobody.
+    if (
+      pasted.placeholder ? present.length > 0 : present.length === 1 && !pasted.unit && !pasted.remark && !pasted.doubt
+    ) {
+      people.push(...present.map((person) => ({ ...person, ...callsFor(pasted) })))
+      continue
+    }
+    if (isRemarkUnread(pasted, byName.get(nameKey(pasted.name)) ?? [])) unread.push(pasted.remark)
     // A unit that reads like a person's name is that person if the directory has them.
     if (pasted.placeholder && !pasted.doubt && !byName.has(nameKey(pasted.name))) {
       const { doubt: _doubt, remark: _remark, ...place } = pasted
@@ -116,8 +138,9 @@ async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly st
     )
     const { key, name, unit, post, phone, email, part } = pasted
     if (question) questions.push(question)
-    if (meant === AS_NEW) people.push({ key, personId: null, name, unit, post, phone, email, part })
-    else if (meant) people.push({ ...known(meant), phone, email, part })
+    if (meant === AS_NEW)
+      people.push({ key, personId: null, name, unit, post, phone, email, part, ...callsFor(pasted) })
+    else if (meant) people.push({ ...known(meant), phone, email, part, ...callsFor(pasted) })
   }
   return { people, questions, unread }
 }
@@ -151,7 +174,7 @@ async function inOrder(
  */
 export async function invitedBy(
   actor: UserActor,
-  who: WhoFields & Pick<MeetingForm, "owners">,
+  who: WhoFields & Pick<MeetingForm, "owners" | "agenda">,
   { day, alsoIds = [] }: { day: string; alsoIds?: readonly string[] },
   tx: Tx,
 ): Promise<Outcome<Invited>> {
@@ -163,17 +186,17 @@ export async function invitedBy(
   }
   const rows = await tx.person.findMany({ where: { id: { in: who.personIds }, AND: allowed } })
   const picked = rows.map(known).sort((a, b) => who.personIds.indexOf(a.key) - who.personIds.indexOf(b.key))
-  const pasted = await pastedPeople(
-    actor,
-    who,
-    [...members, ...picked].map(({ key }) => key),
-    tx,
-  )
+  const pasted = await pastedPeople(actor, who, [...members, ...picked], tx)
   const others = [...picked, ...pasted.people]
   const ranks = await knownRanks(actor, who.asListed ? [] : others.flatMap(({ personId }) => personId ?? []), tx)
   others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))
   const named = [...groupedBy<Member, string>([...members, ...others], ({ key }) => key).values()]
-    .flatMap(([first]) => (first && !who.without.includes(first.key) ? [first] : []))
+    .flatMap((mentions): Member[] => {
+      const [first] = mentions
+      if (!first || who.without.includes(first.key)) return []
+      const calls = mentions.flatMap((mention) => mention.calls ?? [])
+      return [calls.length > 0 ? { ...first, calls, part: "OBSERVER" } : first]
+    })
     .map((person) => ({ ...person, part: who.parts[person.key] ?? person.part }))
   const listed = await inOrder(named, who, body, day, tx)
   if (listed.length + pasted.questions.filter(({ answer }) => answer === "").length > MOST_PEOPLE)

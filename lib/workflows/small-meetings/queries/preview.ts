@@ -1,13 +1,16 @@
 import { calendarDay } from "@/lib/core/events/schema"
 import { WITHHELD } from "@/lib/core/holds/rules/room-taken"
+import { callText } from "@/lib/core/meetings/rules/call-text"
+import { callWindow } from "@/lib/core/meetings/rules/item-calls"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
+import type { CallRefusal } from "@/lib/core/meetings/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { UserActor } from "@/lib/kernel/actor"
-import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -24,6 +27,7 @@ import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
 import { mayHoldMeetings } from "../policy"
 import type { PreviewInput } from "../schema"
 import type { Invited } from "../schema/people"
+import { loadFormCalls } from "./calls"
 import { invitedBy } from "./invited"
 import { smallMeetingFor } from "./meeting"
 
@@ -40,6 +44,9 @@ export type MeetingPreview = Omit<Invited, "people"> & {
   offers: Offer[]
   /** By person: what else they have at that time. */
   busy: Record<string, string[]>
+  /** By person: the agenda items for which they are called, and when. */
+  calls: Record<string, string>
+  callFault: CallRefusal | null
 }
 
 /** Rooms that everybody may book, and those on which the actor decides. */
@@ -83,13 +90,15 @@ async function roomsAt(actor: UserActor, { slot, count, roomId, without, setting
 async function busyAt(
   slot: Interval,
   { people }: Invited,
+  windows: ReadonlyMap<string, Interval>,
   without: readonly string[],
   { zone, locale }: { zone: Zone; locale: Locale },
 ): Promise<Record<string, string[]>> {
   const participants = people.flatMap(({ personId }) => (personId ? [{ personId }] : []))
   const busy: Record<string, string[]> = {}
   const holds = await outsideHolds(db(), { eventId: "", within: slot, rooms: [], participants })
-  for (const { subjectId, title, asOf } of holds.filter(({ causeId }) => !without.includes(causeId))) {
+  for (const { subjectId, title, asOf, from, to } of holds.filter(({ causeId }) => !without.includes(causeId))) {
+    if (!overlaps({ from, to }, windows.get(subjectId) ?? slot)) continue
     const what =
       asOf === undefined
         ? title || WITHHELD
@@ -118,16 +127,28 @@ export async function previewMeeting(
     : []
   const invited = await invitedBy(actor, input, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
   if (!invited.ok) return invited
-  const shown = { ...invited.value, people: withSearchKeys(invited.value.people) }
-  const typed = slotOf(input, settings.zone)
-  if (!typed.ok || typed.value.from === null || typed.value.to === null)
-    return accept({ ...shown, slot: null, dayOff: false, clashes: {}, offers: [], busy: {} })
-  const slot = { from: typed.value.from, to: typed.value.to }
+  const { zone } = settings
+  const { people } = invited.value
+  const typed = slotOf(input, zone)
+  const slot =
+    typed.ok && typed.value.from !== null && typed.value.to !== null
+      ? { from: typed.value.from, to: typed.value.to }
+      : null
+  const meetingId = own?.mayRun ? own.meeting.id : undefined
+  const called = await loadFormCalls(db(), input, people, { meetingId, slot, zone })
+  const windows = new Map<string, Interval>()
+  const calls: Record<string, string> = {}
+  for (const [key, call] of called.calls) {
+    if (slot && !called.fault) windows.set(key, callWindow({ ...slot, agenda: called.agenda }, call))
+    calls[key] = callText(call, windows.get(key)?.from, zone, locale)
+  }
+  const shown = { ...invited.value, people: withSearchKeys(people), calls, callFault: called.fault }
+  if (!slot) return accept({ ...shown, slot, dayOff: false, clashes: {}, offers: [], busy: {} })
   const without = [own?.meeting.id ?? "", input.bookingId].filter((id) => id !== "")
   const count = invited.value.people.length
   const [rooms, busy] = await Promise.all([
     roomsAt(actor, { slot, count, roomId: input.roomId, without, settings, now }),
-    busyAt(slot, invited.value, without, { zone: settings.zone, locale }),
+    busyAt(slot, invited.value, windows, without, { zone: settings.zone, locale }),
   ])
   return accept({ ...shown, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
 }

@@ -123,8 +123,14 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
   const was = await formOfMeeting(actor, last)
   const { bodyId } = was
   const members = bodyId ? await db().bodyMember.findMany({ where: { bodyId }, select: { personId: true } }) : []
+  // Those who came for an item do not come to the next meeting, which has another agenda.
+  const forItems = { agendaItems: { isEmpty: false } }
+  const called = await db().participation.findMany({
+    where: { eventId: last.event.id, scopes: { some: forItems } },
+    select: { personId: true },
+  })
   const places = await db().participation.findMany({
-    where: { eventId: last.event.id, ...AWAITS_NAME },
+    where: { eventId: last.event.id, ...AWAITS_NAME, scopes: { none: forItems } },
     orderBy: [{ category: "asc" }, { rank: "asc" }],
     include: { person: true },
   })
@@ -134,7 +140,9 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
       t("line", { category, place: [unit, post, phone, email].filter(Boolean).join(" ") }),
     )
     .join("\n")
-  const personIds = was.personIds.filter((id) => ![...members, ...places].some(({ personId }) => personId === id))
+  const personIds = was.personIds.filter(
+    (id) => ![...members, ...places, ...called].some(({ personId }) => personId === id),
+  )
   const step = last.meeting.cancelledAt ? 0 : 1
   const number = bodyId ? await nextNumberOf(db(), bodyId) : (ordinalOf(was.title) ?? 0) + step
   const parts = Object.fromEntries(Object.entries(was.parts).filter(([id]) => personIds.includes(id)))

@@ -1,10 +1,13 @@
+import { replaceCalls, type TypedCall, withoutCalls } from "@/lib/core/meetings/rules/call-text"
 import { plainWord, wordMeanings } from "@/lib/core/meetings/rules/scope-words"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { readPasted, readPastedTable, unplacedWords } from "@/lib/core/people/rules/import/pasted"
+import { readPlaceRequest } from "@/lib/core/people/rules/import/placeholder-text"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { PastedName } from "../schema/people"
+import { readAgendaLines } from "./agenda"
 
 const SHOWN = 60
 
@@ -18,13 +21,33 @@ function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doub
   return isAway ? "away" : null
 }
 
+/** Gives each call in brackets to the name before it in its line. */
+function assignCalls(text: string, entries: readonly Entry[]): { calls: Map<Entry, TypedCall[]>; unread: string[] } {
+  const calls = new Map<Entry, TypedCall[]>()
+  const unread: string[] = []
+  for (const [index, line] of text.split(/\r\n?|\n/).entries())
+    replaceCalls(line, (call, written, at) => {
+      const before = nameKey(line.slice(0, at).replace(/[()（）,]/g, " "))
+      const inLine = entries.filter(({ row }) => row.line.place.row === index + 1)
+      const ends = inLine.map(({ values }) => {
+        const name = nameKey(values.name)
+        return before.includes(name) ? before.lastIndexOf(name) + name.length : -1
+      })
+      const owners = inLine.filter((_, place) => ends[place] === Math.max(...ends))
+      for (const entry of owners) calls.set(entry, [...(calls.get(entry) ?? []), call])
+      if (owners.length === 0) unread.push(written.trim())
+      return written
+    })
+  return { calls, unread }
+}
+
 /** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. `table`: the same text in cells. */
 export function readPastedNames(
   text: string,
   table?: Table,
   units: readonly string[] = [],
 ): { names: PastedName[]; unread: string[] } {
-  const lines = text.split(/\r\n?|\n/)
+  const lines = withoutCalls(text).split(/\r\n?|\n/)
   const { entries, unread } =
     (table && readPastedTable(table, "DEPUTY", units)) ??
     readPasted(
@@ -32,6 +55,7 @@ export function readPastedNames(
       "DEPUTY",
       units,
     )
+  const called = assignCalls(text, entries)
   const blank = { unit: "", post: "", phone: "", email: "", remark: "", part: "DEPUTY" } as const
   const groups = lines.filter(namesGroup).map((line) => ({ ...blank, name: line.trim(), doubt: "group" as const }))
   const people = entries.map((entry): Omit<PastedName, "key"> => {
@@ -49,6 +73,7 @@ export function readPastedNames(
       remark,
       part,
       doubt: namesGroup(written) ? "group" : doubtOf(entry),
+      ...(called.calls.has(entry) && { calls: called.calls.get(entry) }),
       ...(entry.placeholder && { placeholder: entry.placeholder }),
     }
   })
@@ -65,5 +90,22 @@ export function readPastedNames(
   })
   // A remark in brackets tells namesakes apart, and whoever is away is asked about.
   const words = entries.flatMap((entry, at) => unplacedWords(entry).filter((word) => word !== people[at]?.remark))
-  return { names, unread: [...unread, ...new Set(words)].map((line) => line.slice(0, SHOWN)) }
+  return { names, unread: [...unread, ...called.unread, ...new Set(words)].map((line) => line.slice(0, SHOWN)) }
+}
+
+/** Those whom the lines of an agenda name as attending. */
+export function readAgendaNames(agenda: string, units: readonly string[]): { names: PastedName[]; unread: string[] } {
+  const names = new Map<string, PastedName>()
+  const unread: string[] = []
+  for (const { name, call } of readAgendaLines(agenda).flatMap(({ called }) => called)) {
+    // On its own, a bare unit would be taken for a heading.
+    const isBareUnit = readPlaceRequest(name)?.isExplicit === false
+    const read = readPastedNames(isBareUnit ? `${name} ×1` : name, undefined, units)
+    unread.push(...read.unread)
+    for (const person of read.names) {
+      const calls = [...(names.get(person.key)?.calls ?? []), { ...call, isAdded: true }]
+      names.set(person.key, { ...person, key: `${person.key} agenda`, calls })
+    }
+  }
+  return { names: [...names.values()], unread }
 }

@@ -39,3 +39,10 @@ export function settleName(
   const answer = meant || given === LEFT_OUT ? given : ""
   return { meant, question: { key: pasted.key, name: pasted.name, reason, candidates, mayBeNew, answer } }
 }
+
+/** True when a remark in brackets gave no field, raised no question and describes no namesake. */
+export const isRemarkUnread = (pasted: PastedName, namesakes: readonly Namesake[]): boolean =>
+  pasted.remark !== "" &&
+  pasted.doubt === null &&
+  !(pasted.remark === "列席" && pasted.part === "OBSERVER") &&
+  ![pasted, ...namesakes].some(({ unit, post, phone }) => (unit + post + phone).includes(pasted.remark))

@@ -1,4 +1,5 @@
 import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
+import type { TypedCall } from "@/lib/core/meetings/rules/call-text"
 import type { UnitContact } from "@/lib/core/people/rules/import/placeholder-text"
 import type { PartTaken } from "../schema"
 
@@ -17,6 +18,8 @@ export type PastedName = {
   doubt: "unreadable" | "away" | "repeated" | "group" | "units" | null
   /** Set for a place that a unit holds without a name. */
   placeholder?: UnitContact
+  /** The agenda items for which they are called. With `isAdded`, stored ones stay. */
+  calls?: (TypedCall & { isAdded?: boolean })[]
 }
 
 /** A pasted name, or the name of an account that owns a key task, that the user has to decide on. `answer` is "" until they have. */
@@ -32,7 +35,7 @@ export type NameQuestion = {
 /** Somebody who comes. `personId` is null until a pasted name has been entered as a new person. */
 export type Invitee = Pick<
   PastedName,
-  "key" | "name" | "unit" | "post" | "phone" | "email" | "part" | "placeholder"
+  "key" | "name" | "unit" | "post" | "phone" | "email" | "part" | "placeholder" | "calls"
 > & {
   personId: string | null
   /** They come as a member of the body. */

@@ -2,6 +2,7 @@ import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import { createMeetingInput } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
+import { callForItems } from "@/lib/core/meetings/store/attendees"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -19,7 +20,8 @@ import { checkBookable } from "@/lib/schedule/bookings/rules/check-slot"
 import { grantRoom, requestRoom } from "@/lib/schedule/bookings/store/confirmations"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { loadSettledPlan } from "@/lib/seating/store/adjust"
-import { agendaItems, agendaLine } from "../rules/agenda"
+import { loadFormCalls } from "../queries/calls"
+import { agendaItems, agendaLine, withKnownMinutes } from "../rules/agenda"
 import { chairAmong } from "../rules/chair"
 import type { MeetingForm } from "../schema"
 import type { Invitee } from "../schema/people"
@@ -106,7 +108,6 @@ async function meetingFields(
   })
 }
 
-/** Items that stay keep their minutes. */
 async function writeAgenda(
   tx: Tx,
   actor: UserActor,
@@ -118,11 +119,7 @@ async function writeAgenda(
   const typed = agendaItems(form.agenda, names, known)
   if (!typed.ok) return typed
   if (known.map(agendaLine).join("\n") === typed.value.map(agendaLine).join("\n")) return accept(null)
-  const items = typed.value.map(({ title, speaker }, index) => {
-    const inPlace = known.length === typed.value.length ? known[index] : undefined
-    const { minutes = null } = known.find((item) => item.title === title) ?? inPlace ?? {}
-    return { title, minutes, speaker }
-  })
+  const items = withKnownMinutes(typed.value, known)
   const { revision } = await tx.meeting.findUniqueOrThrow({ where: { id: meetingId } })
   return setAgenda(actor, { eventId, meetingId, revision, items })
 }
@@ -137,6 +134,12 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   if (!slot.ok) return slot
   const room = (await plainRooms(tx)).find(({ id }) => id === form.roomId)
   if (!room) return refuse({ code: "no_such_room" })
+  const { calls, fault } = await loadFormCalls(tx, form, wanted.people, {
+    meetingId: before?.id,
+    slot: slot.value,
+    zone: wanted.zone,
+  })
+  if (fault) return refuse(fault)
   await drawUsualHall(tx, actor, room)
   const chairOf = async () =>
     (await tx.meetingScope.findFirst({ where: { meeting: { eventId }, role: "CHAIR" } }))?.participationId
@@ -152,6 +155,11 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   const meetingId = before?.id ?? (await tx.meeting.findFirstOrThrow({ where: { eventId } })).id
   const agenda = await writeAgenda(tx, actor, wanted, meetingId)
   if (!agenda.ok) return agenda
+  if (calls.size > 0) {
+    const byId = new Map(Array.from(calls, ([key, call]) => [listed.value.ids.get(key) ?? "", call]))
+    const called = await callForItems(actor, { eventId, meetingId }, byId)
+    if (!called.ok) return called
+  }
   if (room.needsApproval && !hasSlot(before, room.id, slot.value)) {
     const wasGranted = booking?.status === "CONFIRMED" && hasSlot(booking, room.id, slot.value)
     const own = { decidedById: actor.id, decidedByName: actor.name, decidedAt: now }

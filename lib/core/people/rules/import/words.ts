@@ -43,7 +43,7 @@ const NAME_WORD = /^(?:\p{Ll}{1,2}['’-])?\p{Lu}[\p{L}\p{M}.'’-]*$/u
 const LATIN_POST =
   /\b(?:president|chair(?:man|woman|person)?|director|manager|officer|secretary|treasurer|executive|head of|registrar|curator|assistant|coordinator|consultant|engineer|analyst|advis[eo]r|trustee|partner|founder|lecturer|editor|c[eftoi]o|vp)\b/i
 const LATIN_UNIT =
-  /\b(?:council|museums?|galler(?:y|ies)|university|college|school|institute|association|society|foundation|trust|company|corporation|group|department|ministry|agency|authority|office|cent(?:re|er)|hospital|library|union|federation|services|partners|national|international|bank of|ltd|limited|inc|corp|plc|ll[cp]|gmbh)\b/i
+  /\b(?:council|museums?|galler(?:y|ies)|university|college|school|institute|association|society|foundation|trust|company|corporation|group|department|ministry|agency|authority|office|cent(?:re|er)|hospital|library|union|federation|services|partners|(?<=\w )(?:auditors|accountants|solicitors|architects|consultants|associates)|national|international|bank of|ltd|limited|inc|corp|plc|ll[cp]|gmbh)\b/i
 const LATIN_NO_NAME =
   /\b(?:names?|surname|e-?mail|phone|mobile|organi[sz]ation|attendees?|participants?|delegates|guest list|agenda|meeting|conference|total|thanks|regards|tb[acd]|vegan|vegetarian|halal|kosher|allergy|gluten|wheelchair)\b/i
 

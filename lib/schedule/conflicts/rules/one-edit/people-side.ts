@@ -77,12 +77,13 @@ export function peopleSide(
     if (maySharePeople(edited, other, view)) continue
     const [earlier, later] = comesBefore(other, edited, view) ? [other, edited] : [edited, other]
     const pair = twiceAgainst(earlier, later, people)
-    if (!alreadyTogether(pair.a, pair.b)) found.push(twiceFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
+    if (pair.people.length > 0 && !alreadyTogether(pair.a, pair.b))
+      found.push(twiceFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
   }
   const hurry = (earlier: Slot, later: Slot, people: number[]): void => {
     const needed = look.way(look.venueOf(earlier.venueId), look.venueOf(later.venueId))
     const pair = hurriedAgainst(earlier, later, people, needed)
-    found.push(hurriedFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
+    if (pair.people.length > 0) found.push(hurriedFinding({ a: pair.a, b: pair.b, pairs: [pair] }, view))
   }
   for (const [slot, people] of before) hurry(slots[slot] as Slot, edited, people)
   for (const [slot, people] of after) hurry(edited, slots[slot] as Slot, people)
