@@ -44,6 +44,7 @@ export function findAll<Snapshot extends object>(
 ): Finding[] {
   const isWhole = (part: Partial<Snapshot>, needs: readonly (keyof Snapshot)[]): part is Snapshot =>
     needs.every((need) => part[need] !== undefined)
+  const { closedIds } = snapshot
   const endedIds = endedMeetingIds(snapshot)
   const isObsolete = ({ meetingIds, outlastsClose }: Found, overIds: readonly string[] = []): boolean =>
     !outlastsClose && meetingIds.length > 0 && meetingIds.every((id) => overIds.includes(id))
@@ -53,7 +54,7 @@ export function findAll<Snapshot extends object>(
       const check = set.checks[found.code]
       if (!check) throw new Error(`${set.noun} finds “${found.code}” but has no such check`)
       const severity = milder(severityOf(found, check, chosen), gravestOf(set))
-      if (!isShown(severity) || isObsolete(found, set.judgeSaving ? snapshot.closedIds : endedIds)) return []
+      if (!isShown(severity) || isObsolete(found, set.judgeSaving ? closedIds : endedIds)) return []
       const { atMost: _, outlastsClose: __, ...finding } = found
       const source = found.source ?? check.source ?? OFFICE_PRACTICE
       const mendedAt = found.mendedAt ?? check.mendedAt

@@ -32,7 +32,7 @@ export async function registersFor(actor: Actor, eventId: string) {
 
 /** The people of an event to choose from, by list number, namesakes told apart. Callers check permissions. */
 export async function namedPeople(eventId: string, tx: Tx = db()) {
-  const people = await groupedPeople(eventId, tx)
+  const people = (await groupedPeople(eventId, tx)).filter((person) => !isPlaceholder(person))
   const names = displayNames(people)
   return people.map(({ id, personId, name, unit, category, groupName, duty, presidiumDuty }) => {
     return {
@@ -84,7 +84,7 @@ export async function attendanceRulesFor(actor: Actor, eventId: string) {
   const mandates = changes.filter(({ inDirectory, at }) => !inDirectory || dayOf(at, zone) <= endsOn)
   return {
     ...access,
-    deputies: people.filter((person) => person.category === "DEPUTY" && !isPlaceholder(person)),
+    deputies: people.filter((person) => person.category === "DEPUTY"),
     mandates,
     approvers,
   }

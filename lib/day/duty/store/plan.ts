@@ -25,7 +25,7 @@ export const setDutyMembers = (actor: Actor, input: z.output<typeof dutyMembersI
   inRoster("planners", actor, input.eventId, now, async (open) => {
     const { tx } = open
     if (input.leader.some((id) => input.staff.includes(id))) return refuse({ code: "duty_in_both_roles" })
-    const known = await checkTaskPeople(tx, input.eventId, [], [...input.leader, ...input.staff])
+    const known = await checkTaskPeople(tx, input.eventId, [...input.leader, ...input.staff])
     if (!known.ok) return known
     await tx.dutyMember.deleteMany({
       where: {
@@ -90,7 +90,7 @@ export const saveShift = (
         from: stampOf(fromMinutes(other.from), event.zone),
         until: stampOf(fromMinutes(other.to), event.zone),
       })
-    const known = await checkTaskPeople(tx, eventId, [], holderId ? [holderId] : [])
+    const known = await checkTaskPeople(tx, eventId, holderId ? [holderId] : [])
     if (!known.ok) return known
     const swapped = before?.swapped === true && before.holderId === holderId
     const slot = slotOf(span, await dutyCalendar(event, tx))
@@ -110,7 +110,7 @@ export const enterDutyLeave = (
     const startsAt = instantOf(from, "00:00", event.zone)
     const endsAt = instantOf(dayAfter(to, 1), "00:00", event.zone)
     if (!startsAt || !endsAt || endsAt <= startsAt) return refuse({ code: "ends_before_start" })
-    const known = await checkTaskPeople(tx, eventId, [], [participationId])
+    const known = await checkTaskPeople(tx, eventId, [participationId])
     if (!known.ok) return known
     const { id } = await tx.dutyLeave.create({ data: { participationId, startsAt, endsAt } })
     await writeAudit(tx, actor, {
