@@ -11,6 +11,7 @@ import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import { spokenLead } from "@/lib/session/tasks/rules/lead"
 import { type LineChoices, type LinePart, type ReadLine, readTaskLine } from "@/lib/session/tasks/rules/line"
+import { foldNamesakes } from "@/lib/session/tasks/rules/namesakes"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import { parseUnlistedId } from "@/lib/session/tasks/schema/choices"
 import type { TaskScene } from "./types"
@@ -59,7 +60,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   const locale = useLocale()
   const { eventId, assembly, zone, meetings, actions } = scene
   const { owners, isLoading, hasFailed, load } = useOwners(eventId)
-  const staff = owners ?? []
+  const staff = useMemo(() => foldNamesakes(owners ?? []), [owners])
   const [isSent, setSent] = useState(false)
   const [line, setLine] = useState("")
   const [chosen, setChosen] = useState<LineChoices>({})
@@ -68,6 +69,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   const ahead = useMemo(() => scene.now.getTime() - Date.now(), [scene.now])
   const read = readTaskLine(line, { ...scene, staff, now: new Date(Date.now() + ahead) }, chosen)
   const { task, dueWords, questions, unknown, unreadTimes } = read
+  const owner = staff.find(({ id }) => id === task.ownerId)
   const clear = () => {
     setLine("")
     setChosen({})
@@ -126,6 +128,9 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
       </div>
       <output className="flex flex-wrap items-center gap-1.5 text-sm">
         {line !== "" && owners ? <Reading read={read} words={words} /> : null}
+        {owner?.outsideAccount ? (
+          <span className="w-full text-ink-2">{t("line.outsideAccount", { name: owner.name })}</span>
+        ) : null}
         {hasFailed ? <span className="text-seal">● {t("line.peopleFailed")}</span> : null}
       </output>
       <HowCounted steps={read.dueSteps} />

@@ -167,6 +167,10 @@ export const ownerChoice = z.object({
   unit: z.string(),
   post: z.string(),
   searchKey: z.string().optional(),
+  /** Of an account: the only person of its name, whom a typed line means instead. */
+  namesakeId: z.string().optional(),
+  /** An account of this name will not list the task as its own. */
+  outsideAccount: z.boolean().optional(),
   isSelf: z.boolean().optional(),
 })
 export type OwnerChoice = z.output<typeof ownerChoice>

@@ -11,6 +11,7 @@ import { BLANK_PERSON } from "../schema/fields"
 import type { PersonChange } from "../schema/step"
 import type { EditRefusal } from "./edit"
 import { participationData, personData } from "./person-data"
+import { replaceTaskEntry } from "./task-entry"
 
 /**
  * Puts people back on the list with all that was `removed` with them. Whoever is still known to other events keeps the details they
@@ -28,15 +29,18 @@ export async function bringBack(
   const kept = new Set(
     [...deletedFrom(removed, "Person"), ...deletedFrom(removed, "Participation")].map(({ id }) => id),
   )
+  const taskRows: RemovedRows[] = []
   for (const { id, personId, name, after } of people) {
     // A step of an earlier release lacks the fields that were added since.
     const values = participantInput.parse({ ...BLANK_PERSON, ...after })
     if (values.groupId !== "" && !groups.has(values.groupId)) return refuse({ code: "no_such_group" })
     const person = await tx.person.findUnique({
       where: { id: personId },
-      select: { participations: { where: { eventId }, select: { id: true } } },
+      select: { participations: { where: { eventId }, select: { id: true, tasksOnly: true } } },
     })
-    if (person?.participations.length) return refuse({ code: "already_listed", name })
+    const entry = person?.participations[0]
+    if (entry && !entry.tasksOnly) return refuse({ code: "already_listed", name })
+    if (entry) taskRows.push(await replaceTaskEntry(tx, eventId, entry.id, id))
     if (!person && !kept.has(personId)) await tx.person.create({ data: { id: personId, ...personData(values) } })
     if (kept.has(id)) continue
     const groupId = values.groupId || null
@@ -47,6 +51,7 @@ export async function bringBack(
   // A substitute cannot come back without the person they stand for.
   if ((await tx.participation.count({ where: { id: { in: ids } } })) < people.length)
     return refuse({ code: "no_such_person" })
+  for (const rows of taskRows) await restoreRows(tx, rows)
   const records = people.map(({ id, name, after }) => ({
     eventId,
     action,

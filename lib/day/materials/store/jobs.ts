@@ -1,5 +1,6 @@
 import type { Job } from "@/lib/core/contracts/noun"
 import { db } from "@/lib/platform/db"
+import { finishMaterialTasks } from "./key-task"
 import { storedPage } from "./pages"
 import { storedText } from "./text"
 
@@ -34,4 +35,7 @@ async function prepareAhead(now: Date): Promise<void> {
   await drawAhead(now)
 }
 
-export const jobs: readonly Job[] = [{ name: "drawing_pages", everySeconds: 15, run: prepareAhead }]
+export const jobs: readonly Job[] = [
+  { name: "drawing_pages", everySeconds: 15, run: prepareAhead },
+  { name: "material_tasks", everySeconds: 300, run: finishMaterialTasks },
+]

@@ -4,6 +4,7 @@ import type { ConflictPlan, Finding } from "../schema"
 import { findConflicts } from "./conflicts"
 import { isOpenIn } from "./open"
 import { idsOf, prepare } from "./prepare"
+import { foldSlotConflicts, slotConflictKey } from "./slot-conflicts"
 
 export type MoveEffect = {
   /** The meetings after the move. */
@@ -29,14 +30,22 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
   const moved = movedMeetings(plan.meetings, move)
   const before = prepare(plan)
   const now = findConflicts(plan, before)
-  const then = findConflicts(planWith(plan, moved))
+  const next = planWith(plan, moved)
+  const after = prepare(next)
+  const then = findConflicts(next, after)
   const nowIds = new Set(now.map((finding) => finding.id))
   const thenIds = new Set(then.map((finding) => finding.id))
+  // The conflict of a slot is solved when none of its groups has it any more.
+  const unsolved = new Set(now.filter(({ id }) => thenIds.has(id)).map((finding) => slotConflictKey(finding, before)))
+  const solved = now.filter((finding) => !unsolved.has(slotConflictKey(finding, before)))
   const numbers = new Set(moved.flatMap((meeting) => Array.from(before.peopleOf(meeting.id))))
   return {
     moved,
-    arising: then.filter((finding) => !nowIds.has(finding.id)),
-    solved: now.filter((finding) => !thenIds.has(finding.id)),
+    arising: foldSlotConflicts(
+      then.filter((finding) => !nowIds.has(finding.id)),
+      after,
+    ),
+    solved: foldSlotConflicts(solved, before),
     remaining: then.filter((finding) => nowIds.has(finding.id)),
     people: moved.some((meeting) => isOpenIn(plan, meeting))
       ? plan.participants.map(({ id }) => id)

@@ -1,8 +1,10 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { nameKey } from "@/lib/core/names/rules/normalise"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -37,17 +39,39 @@ export async function loadOwnerChoices(actor: UserActor, eventId: string): Promi
   )
   const listed = new Map([...staff, ...leaders].map((choice) => [choice.id, choice]))
   const post = wordsFor(officeLocale(), "tasks")("colleague")
-  const unlisted = [
-    ...users
-      .filter(({ personId }) => !personId)
-      .map(({ id, displayName }) => ({ id: unlistedId("user", id), name: displayName, unit: "", post })),
-    ...persons.map((person) => ({ ...person, id: unlistedId("person", person.id) })),
-  ].map((choice) => ({ ...choice, searchKey: knownSearchKey(choice.name) }))
-  const personId = users.find(({ id }) => id === actor.id)?.personId
-  const selfId = personId
-    ? (places.find((place) => place.personId === personId)?.id ?? unlistedId("person", personId))
-    : unlistedId("user", actor.id)
-  return [...listed.values(), ...unlisted].map((choice) =>
-    choice.id === selfId ? { ...choice, isSelf: true } : choice,
-  )
+  const choiceIds = new Map<string | null, string>([
+    ...places.map(({ personId, id }) => [personId, id] as const),
+    ...persons.map(({ id }) => [id, unlistedId("person", id)] as const),
+  ])
+  const directory = persons.map((person) => ({
+    ...person,
+    id: unlistedId("person", person.id),
+    searchKey: knownSearchKey(person.name),
+  }))
+  const byName = groupedBy([...listed.values(), ...directory], ({ name }) => nameKey(name))
+  const usersByName = groupedBy(users, ({ displayName }) => nameKey(displayName))
+  const linked = new Set(users.map(({ personId }) => choiceIds.get(personId)))
+  const accounts = users
+    .filter(({ personId }) => !choiceIds.has(personId))
+    .map(({ id, displayName: name, personId }): OwnerChoice => {
+      const [namesake, another] = byName.get(nameKey(name)) ?? []
+      const isPair = !another && usersByName.get(nameKey(name))?.length === 1
+      return {
+        id: unlistedId("user", id),
+        name,
+        unit: "",
+        post,
+        searchKey: knownSearchKey(name),
+        namesakeId: namesake && isPair && !linked.has(namesake.id) ? namesake.id : undefined,
+        outsideAccount: personId !== null,
+      }
+    })
+  const namesakeIds = new Set(accounts.map(({ namesakeId }) => namesakeId))
+  const selfId =
+    choiceIds.get(users.find(({ id }) => id === actor.id)?.personId ?? null) ?? unlistedId("user", actor.id)
+  return [...listed.values(), ...accounts, ...directory].map((choice) => ({
+    ...choice,
+    ...(choice.id === selfId && { isSelf: true }),
+    ...(namesakeIds.has(choice.id) && { outsideAccount: true }),
+  }))
 }

@@ -1,4 +1,10 @@
 import type { Job } from "@/lib/core/contracts/noun"
+import { finishNoticeTasks } from "./auto-finish"
 import { remindOfTasks } from "./remind"
 
-export const jobs: readonly Job[] = [{ name: "task_reminders", everySeconds: 300, run: remindOfTasks }]
+async function followTasks(now: Date): Promise<void> {
+  await finishNoticeTasks(now)
+  await remindOfTasks(now)
+}
+
+export const jobs: readonly Job[] = [{ name: "task_reminders", everySeconds: 300, run: followTasks }]

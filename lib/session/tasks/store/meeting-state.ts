@@ -40,9 +40,13 @@ export const onStateChange: MeetingStateAnswers["onStateChange"] = async ({
         event.id,
         open.map(({ id }) => id),
         now,
+        "",
       )
   } else if (before.phase === "closed") {
-    const ended = await tx.task.findMany({ where: { ...automatic, status: "DONE", doneBy: THE_PROGRAM.name } })
+    // A task that ended because its work was done has a result, and stays finished.
+    const ended = await tx.task.findMany({
+      where: { ...automatic, status: "DONE", doneBy: THE_PROGRAM.name, result: "" },
+    })
     for (const { id, title, acceptedAt } of ended) {
       const status = acceptedAt ? "ACCEPTED" : "OPEN"
       await tx.task.update({ where: { id }, data: { status, doneAt: null, doneBy: "", revision: { increment: 1 } } })

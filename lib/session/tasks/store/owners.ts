@@ -35,9 +35,15 @@ async function findOrCreatePerson(
   }
   const user = await tx.user.findFirst({ where: { id: key, ...WORKING_ACCOUNTS } })
   if (!user) return refuse({ code: "no_such_person" })
-  if (user.personId) return findOrCreatePerson(tx, actor, eventId, { kind: "person", key: user.personId })
+  const details = { name: user.displayName, email: user.email ?? "", phone: "", unit: "" }
+  if (user.personId) {
+    const own = await findOrCreatePerson(tx, actor, eventId, { kind: "person", key: user.personId })
+    if (own.ok) return own
+    // An entry for a hidden record would show its details to the organiser, so the task goes to the account's name.
+    return accept((await findTaskOwner(tx, eventId, details)) ?? (await tx.person.create({ data: details })))
+  }
   // The record is shared with the office, so that other organisers can still give this colleague a task.
-  const person = await tx.person.create({ data: { name: user.displayName, email: user.email ?? "", keptFor: "" } })
+  const person = await tx.person.create({ data: { ...details, keptFor: "" } })
   await tieAccount(tx, actor, user.id, person.id)
   return accept(person)
 }

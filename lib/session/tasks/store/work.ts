@@ -150,10 +150,11 @@ export async function finishTasksIn(
   eventId: string,
   ids: readonly string[],
   now: Date,
+  result?: string,
 ): Promise<void> {
   const tasks = await tx.task.updateManyAndReturn({
     where: { eventId, id: { in: [...ids] }, status: { not: "DONE" } },
-    data: { status: "DONE", doneAt: now, doneBy: actor.name, revision: { increment: 1 } },
+    data: { status: "DONE", doneAt: now, doneBy: actor.name, result, revision: { increment: 1 } },
   })
   await endReminders(tx, ids, now)
   await writeAudits(
@@ -163,7 +164,7 @@ export async function finishTasksIn(
       eventId,
       action: "task.finish",
       subject: { kind: "task", id, title },
-      after: { status },
+      after: { status, result },
     })),
   )
 }

@@ -2,6 +2,8 @@ import { authorsOf, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { findGroupSlots, foldSlots } from "@/lib/core/meetings/rules/group-slots"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import type { GroupRow } from "@/lib/core/people/schema"
 import type { Bar } from "@/lib/core/presence/schema"
@@ -34,7 +36,13 @@ export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
 
 /** What there is to choose from when a room, a seat or a time changes. `startsAt`: ISO instant. */
 export type ChangePlaces = {
-  readonly meetings: readonly { readonly id: string; readonly title: string; readonly startsAt: string }[]
+  readonly meetings: readonly {
+    readonly id: string
+    readonly title: string
+    readonly startsAt: string
+    /** The meetings of a slot, which is listed once. Empty for any other meeting. */
+    readonly groups: ChangePlaces["rooms"]
+  }[]
   /** Rooms of the event's meetings. */
   readonly rooms: readonly { readonly id: string; readonly name: string }[]
   /** The rooms to which a meeting may move. The preview says whether one is free. */
@@ -128,10 +136,12 @@ async function changePlaces(eventId: string, now: Date): Promise<ChangePlaces> {
   const nameOf = ({ name, venue }: { name: string; venue: { name: string } }): string =>
     roomTitle({ name, venueName: venue.name })
   const rooms = new Map(rows.flatMap(({ room }) => (room ? [[room.id, { id: room.id, name: nameOf(room) }]] : [])))
+  const slots = findGroupSlots(await meetingPlansOf(eventId, db()))
   return {
-    meetings: rows.flatMap(({ id, title, startsAt }) =>
-      startsAt ? { id, title, startsAt: startsAt.toISOString() } : [],
-    ),
+    meetings: foldSlots(rows, slots).flatMap(({ meeting: { id, title, startsAt }, slot }) => {
+      const groups = slot?.members.map(({ meeting, group }) => ({ id: meeting.id, name: group })) ?? []
+      return startsAt ? { id, title: slot?.title ?? title, startsAt: startsAt.toISOString(), groups } : []
+    }),
     rooms: [...rooms.values()],
     allRooms: (await plainRooms()).map((room) => ({ id: room.id, name: roomTitle(room) })),
     halls: plans.map(({ hall }) => ({ id: hall.id, name: nameOf(hall.room) })),

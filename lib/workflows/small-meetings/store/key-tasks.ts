@@ -16,6 +16,7 @@ import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
 import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { resolveOwner, tieAccount } from "@/lib/session/tasks/store/owners"
+import { finishTasksIn } from "@/lib/session/tasks/store/work"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
 import { accountQuestion } from "../queries/owner-questions"
 import { possibleOwners } from "../queries/start"
@@ -47,7 +48,12 @@ async function placeOfOwner(
   })
   if (listed && !namesake) return accept(listed.id)
   if (!isStaff)
-    return resolveOwner(tx, actor, eventId, personId ? unlistedId("person", personId) : unlistedId("user", userId))
+    return resolveOwner(
+      tx,
+      actor,
+      eventId,
+      personId && !user.personId ? unlistedId("person", personId) : unlistedId("user", userId),
+    )
   if (personId) {
     const enlisted = await enlistPersons(tx, actor, { eventId, people: [{ personId, category: "STAFF" }] })
     if (!enlisted.ok) return enlisted
@@ -109,8 +115,10 @@ export async function writeKeyTasks(
 
 /** The notice has gone out, and with it its task is done. The caller has locked the event and checked the right to send. */
 export async function finishNoticeTask(tx: Tx, actor: UserActor, eventId: string, now: Date): Promise<void> {
-  await tx.task.updateMany({
+  const open = await tx.task.findMany({
     where: { eventId, kind: "NOTICE", status: { not: "DONE" } },
-    data: { status: "DONE", doneAt: now, doneBy: actor.name, revision: { increment: 1 } },
+    select: { id: true },
   })
+  const ids = open.map(({ id }) => id)
+  if (ids.length > 0) await finishTasksIn(tx, actor, eventId, ids, now)
 }

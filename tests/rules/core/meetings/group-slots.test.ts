@@ -4,7 +4,7 @@ import { movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { wordsFor } from "@/lib/platform/messages"
 import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
-import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
+import { moveEffect, planWith } from "@/lib/schedule/conflicts/rules/move-effect"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import { findingSentence } from "@/lib/schedule/conflicts/rules/words"
@@ -58,6 +58,14 @@ test("a meeting over a slot is one conflict, and every proposal clears it for al
   const offers = alternatives(folded[0], prepared)
   expect([offers[0].meetingId, offers.at(-1).slot]).toEqual(["主席团", true])
   for (const offer of offers) expect(findConflicts(planWith(plan, movedMeetings(plan.meetings, offer)))).toEqual([])
+})
+
+test.each([
+  ["主席团", "A", "16:00", 1],
+  ["第1组讨论", "R0", "16:00", 0],
+])("moving only %s to %s at %s solves %i conflicts of a slot", (meetingId, roomId, time, count) => {
+  const { solved } = moveEffect(plan, { meetingId, roomId, from: at(time), to: at(time) + 60, family: false })
+  expect(solved).toHaveLength(count)
 })
 
 test("a new time moves all groups, and a new room only one", () => {

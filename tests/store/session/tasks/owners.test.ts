@@ -9,10 +9,13 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { createParticipant } from "@/lib/core/people/store/edit"
+import { importRosterFile } from "@/lib/core/people/store/import"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db, inTransaction } from "@/lib/platform/db"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
+import { foldNamesakes } from "@/lib/session/tasks/rules/namesakes"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { createTask, handOverTasks } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
@@ -21,6 +24,7 @@ import { finishTask } from "@/lib/session/tasks/store/work"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { holderAt } from "@/lib/workflows/personal-page/store"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -121,4 +125,58 @@ test("a template gives 25 tasks with the three key tasks, and the rest on reques
   const first = await apply(false)
   expect([first.tasks, (await apply(false)).tasks]).toEqual([22, 0])
   expect(first.notes).toContainEqual({ key: "template.further", values: { count: (await apply(true)).tasks } })
+})
+
+test.each([true, false])("a removal is undone after the person got a task (task undone: %s)", async (isUndone) => {
+  const { id: personId } = await db().person.create({ data: { name: isUndone ? "孟秋" : "孟冬", keptFor: "" } })
+  const { id } = await db().participation.create({ data: { eventId, personId, category: "OBSERVER" } })
+  const turn = async (area: string, redo = false) => {
+    const step = await db().step.findFirstOrThrow({ where: { eventId, area }, orderBy: { id: "desc" } })
+    accepted(await undoOrRedo(organiser, { eventId, stepId: String(step.id), redo }))
+  }
+  accepted(await deleteParticipants(organiser, { eventId, ids: [id] }))
+  accepted(await give(`person:${personId}`))
+  if (isUndone) await turn("tasks")
+  await turn("people")
+  if (isUndone) await turn("tasks", true)
+  expect(await db().participation.findMany({ where: { personId }, include: { ownedTasks: true } })).toMatchObject([
+    { id, category: "OBSERVER", tasksOnly: false, ownedTasks: [{ title: "印材料" }] },
+  ])
+})
+
+test("a line takes an account for its only namesake, and does not link them", async () => {
+  const { id, name } = await makeUser("韩雪", "CLERK")
+  const meant = async () =>
+    foldNamesakes(await loadOwnerChoices(organiser, eventId)).filter((owner) => owner.name === name)
+  const person = await db().person.create({ data: { name, keptFor: "" } })
+  expect(await meant()).toMatchObject([{ id: `person:${person.id}`, outsideAccount: true }])
+  accepted(await give(`person:${person.id}`))
+  expect(await meant()).toHaveLength(1)
+  expect(await db().user.findUnique({ where: { id } })).toMatchObject({ personId: null })
+  await db().person.create({ data: { name, keptFor: "" } })
+  expect(await meant()).toHaveLength(3)
+})
+
+test("a colleague with a hidden record gets tasks by account name, and the record stays hidden", async () => {
+  const { id, name } = await makeUser("小秦", "CLERK")
+  await db().person.create({ data: { name: "秦岚", phone: "13800000001", users: { connect: { id } } } })
+  const choice = await offered(name)
+  accepted(await give(choice))
+  accepted(await give(choice))
+  expect(await db().task.count({ where: { ownerId: await offered(name) } })).toBe(2)
+  expect(await offered("秦岚")).toBe("")
+})
+
+test.each([
+  ["白露", ""],
+  ["谷雨", "13800000002"],
+])("an import makes the owner %s an attendee", async (name, phone) => {
+  const person = phone ? await db().person.create({ data: { name, phone, keptFor: "" } }) : null
+  accepted(await give(person ? `person:${person.id}` : `new:${name}`))
+  const id = await offered(name)
+  const file = new TextEncoder().encode(`姓名,手机,类别\n${name},${phone},列席\n`)
+  accepted(await importRosterFile(organiser, eventId, file, "名单.csv"))
+  expect(await db().participation.findMany({ where: { eventId, person: { name } } })).toMatchObject([
+    { id, tasksOnly: false },
+  ])
 })

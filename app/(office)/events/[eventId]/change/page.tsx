@@ -87,8 +87,9 @@ async function placesToChoose(
   const dayWords = (at: Date): string => dayLabel(at, event.zone, locale)
   return {
     zone: event.zone,
-    meetings: meetings.map(({ id, title, startsAt }) => ({
+    meetings: meetings.map(({ id, title, startsAt, groups }) => ({
       value: id,
+      groups: groups.map(named),
       label: `${title} ${dayWords(new Date(startsAt))}`,
       day: dayOf(new Date(startsAt), event.zone),
       from: formTime(new Date(startsAt), event.zone),

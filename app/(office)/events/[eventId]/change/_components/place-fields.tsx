@@ -22,8 +22,10 @@ type Props = {
 export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
   const t = useTranslations("lateChange")
   const [first = { value: "" }] = what === "seat" ? places.halls : what === "time" ? places.meetings : places.rooms
+  const findLine = (meetingId: string | undefined): PlaceChoices["meetings"][number] | undefined =>
+    places.meetings.find((choice) => [choice, ...choice.groups].some(({ value }) => value === meetingId))
   const startOf = (meetingId: string): { day: string; from: string } => {
-    const { day = "", from = "" } = places.meetings.find(({ value }) => value === meetingId) ?? {}
+    const { day = "", from = "" } = findLine(meetingId) ?? {}
     return { day, from }
   }
   const [own, setOwn] = useState<Record<string, string>>({
@@ -32,12 +34,17 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
     ...(what === "hall" ? { roomId: first.value, scope: "event" } : {}),
     ...address,
   })
+  const line = findLine(own.meetingId)
+  // The line of a slot stays selected whichever of its groups is chosen.
+  const meetings = places.meetings.map((choice) =>
+    choice === line ? { ...choice, value: own.meetingId ?? "" } : choice,
+  )
   const pick = (field: string, label: string, choices: readonly Choice[], none?: string) => (
     <SelectField
       label={label}
       value={own[field] ?? ""}
       onChange={({ target: { value } }) =>
-        setOwn({ ...own, [field]: value, ...(field === "meetingId" && startOf(value)) })
+        setOwn({ ...own, [field]: value, ...(field === "meetingId" && findLine(value) !== line && startOf(value)) })
       }
     >
       {none === undefined ? null : <option value="">{none}</option>}
@@ -69,7 +76,8 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
       ) : null}
       {what === "time" ? (
         <>
-          {pick("meetingId", t("place.meeting"), places.meetings)}
+          {pick("meetingId", t("place.meeting"), meetings)}
+          {line?.groups.length ? pick("meetingId", t("place.group"), line.groups) : null}
           {pick("day", t("place.day"), places.days)}
           <ZonedTimeField
             day={own.day ?? ""}

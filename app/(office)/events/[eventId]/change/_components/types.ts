@@ -15,7 +15,11 @@ export type Choice = { readonly value: string; readonly label: string }
 /** What there is to choose from when a seat, a meeting's time or a room changes. */
 export type PlaceChoices = Readonly<Record<"days" | "rooms" | "allRooms" | "halls", readonly Choice[]>> & {
   readonly zone: string
-  readonly meetings: readonly (Choice & { readonly day: string; readonly from: string })[]
+  readonly meetings: readonly (Choice & {
+    readonly day: string
+    readonly from: string
+    readonly groups: readonly Choice[]
+  })[]
 }
 
 /** What the page says of moving meetings, in the user's language. */
