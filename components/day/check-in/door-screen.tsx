@@ -12,6 +12,7 @@ import { ByCode } from "./by-code"
 import { ByList } from "./by-list"
 import { ByName } from "./by-name"
 import { BySeat } from "./by-seat"
+import { NameForm } from "./name-form"
 import type { DoorOutside, DoorSession, DoorState } from "./session"
 import { playAnswer } from "./sound"
 import { ANSWER_TONES, type DoorAnswer, type DoorDesk, isUndoable, useDoor } from "./use-door"
@@ -107,6 +108,7 @@ export function DoorScreen({ session, state, copy }: { session: DoorSession; sta
     session.showsCode = showsCode
   }, [session, showsCode])
   const undoable = desk.answers.find(isUndoable)
+  const person = last?.way === "list" || desk.roll.endedAt !== null ? undefined : last?.line?.person
   const View = WAYS.find(({ way }) => way === open)?.View
   return (
     <div className="flex flex-1 flex-col gap-2 md:grid md:grid-cols-[2fr_3fr] md:content-start md:gap-6">
@@ -128,6 +130,9 @@ export function DoorScreen({ session, state, copy }: { session: DoorSession; sta
             </p>
           )}
         </output>
+        {person?.awaitsName && person.expected ? (
+          <NameForm key={person.id} session={session} participationId={person.id} />
+        ) : null}
         {earlier.length > 0 ? (
           <ul
             className={classNames(

@@ -7,8 +7,8 @@ const PATIENCE = 15_000
 /** The server was reached, and answered with an error. */
 class ServerError extends Error {}
 
-/** Posts to the server. Rejects unless it answers with a value or refuses the device or its code. */
-export async function postFromDoor<T>(what: "sync" | "pair", body: unknown): Promise<Outcome<T>> {
+/** Posts to the server. Rejects unless it answers with a value or refuses the device, its code or a name. */
+export async function postFromDoor<T>(what: "sync" | "pair" | "name", body: unknown): Promise<Outcome<T>> {
   const end = new AbortController()
   const timer = setTimeout(() => end.abort(), PATIENCE)
   try {
@@ -18,7 +18,7 @@ export async function postFromDoor<T>(what: "sync" | "pair", body: unknown): Pro
       signal: end.signal,
     })
     if (response.ok) return accept((await response.json()) as T)
-    if (response.status === 401) return refuse((await response.json()) as Refusal)
+    if (response.status === 401 || response.status === 409) return refuse((await response.json()) as Refusal)
     throw new ServerError(`status ${response.status}`)
   } finally {
     clearTimeout(timer)

@@ -1,3 +1,4 @@
+import { z } from "zod"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
@@ -23,6 +24,14 @@ export type UnitPlaceRow = {
 export async function loadNamedIds(eventId: string, tx: Tx = db()): Promise<string[]> {
   const entries = await tx.auditEntry.groupBy({ by: ["subjectId"], where: { eventId, action: NAME_GIVEN } })
   return entries.map(({ subjectId }) => subjectId)
+}
+
+const askedFor = z.object({ post: z.string() }).catch({ post: "" })
+
+/** Whom the unit was asked for, such as 负责同志, by the id of each place that got a name. Callers check permissions. */
+export async function loadAskedPosts(eventId: string): Promise<Map<string, string>> {
+  const entries = await db().auditEntry.findMany({ where: { eventId, action: NAME_GIVEN }, orderBy: { id: "desc" } })
+  return new Map(entries.map(({ subjectId, before }) => [subjectId, askedFor.parse(before).post]))
 }
 
 /** The units' places, each with its first published seat. Null for somebody who may not enter names. */

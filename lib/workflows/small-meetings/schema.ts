@@ -31,6 +31,8 @@ const whoFields = z.object({
   parts: z.record(personKey, z.enum(PARTS_TAKEN)).default({}),
   /** People who were called for agenda items and now come to the whole meeting. */
   wholeMeeting: z.array(personKey).max(MOST_PEOPLE).optional(),
+  /** The order of the meeting that is repeated, in which picked people and pasted places are mixed. */
+  lastOrder: z.array(personKey).max(MOST_PEOPLE).optional(),
   /** True: people are seated in the order of the list, whatever rank the directory gives them. */
   asListed: z.boolean().default(false),
 })

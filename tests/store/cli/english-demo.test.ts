@@ -35,6 +35,7 @@ test("it has delegations, nested meetings, owned tasks, a late change and one co
   expect(await db().group.count()).toBe(4)
   expect(await db().group.count({ where: { name: "North delegation", shortName: "North" } })).toBe(1)
   expect(await db().meeting.count({ where: { parentId: { not: null } } })).toBe(4)
+  expect(await db().person.count({ where: { isPlaceholder: true } })).toBe(2)
   expect(await db().seatingPlan.count()).toBe(3)
   expect(await db().task.count({ where: { ownerId: { not: null } } })).toBe(4)
   expect(await db().task.count({ where: { ownerId: null } })).toBe(0)

@@ -145,6 +145,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /api/events/[eventId]/documents/absences": { stranger: 401, params: { eventId }, search: "?paper=statistics" },
   "GET /board/[eventId]/[meetingId]/news": { stranger: 401, params: { eventId, meetingId: WORLD.meetingId } },
   "GET /check-in": { stranger: 303 },
+  "POST /api/check-in/name": { stranger: 401 },
   "POST /api/check-in/pair": { stranger: 400 },
   "POST /api/check-in/sync": { stranger: 401 },
   "GET /p/[link]/check-in": { stranger: 404, params: { link } },

@@ -33,7 +33,8 @@ export async function thisWeek(office: DemoOffice): Promise<void> {
   const leaders = await listedIn(eventId, "DEPUTY")
   await enterReceipts(office, eventId, { attend: leaders.slice(0, 3), leave: leaders.slice(4) }, at(day(-1), "15:00"))
   const staff = { title: "机关工作例会", bodyId: await bodyIdOf("staff"), agenda: "通报上周工作\n安排本周工作" }
-  await callMeeting(office, { ...staff, roomId: large, day: day(2), from: "15:00", to: "16:00" }, called)
+  const names = "列席：县财政局负责同志\n列席：县公安局负责同志\n列席：县交通运输局负责同志"
+  await callMeeting(office, { ...staff, names, roomId: large, day: day(2), from: "15:00", to: "16:00" }, called)
 
   const book = async (actor: UserActor, input: Partial<CreateBooking>): Promise<void> => {
     must("booking", await createBooking(actor, createBookingInput.parse(input), called))

@@ -2,8 +2,10 @@ import { maySeePersonalData, maySeeShared } from "@/lib/core/events/policy"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
+import { readPlaceFields } from "../rules/import/placeholder-rows"
 import { joinablePersons } from "./joinable"
 import { TAKEN_OFF } from "./taken-off"
+import { hasOwnUnits } from "./unit-names"
 
 /** A filter for the places that still wait for a name. */
 export const AWAITS_NAME = { person: { isPlaceholder: true }, NOT: TAKEN_OFF } as const
@@ -35,3 +37,10 @@ export async function loadSiblingPlaces(
   })
   return { unit, ids: places.map(({ id }) => id) }
 }
+
+/** The places that the form of one person asks for. Null if it names a person. */
+export const readRequestedPlaces = (
+  event: Parameters<typeof hasOwnUnits>[0],
+  { name, unit, category }: { name: string; unit: string; category: string },
+): ReturnType<typeof readPlaceFields> =>
+  hasOwnUnits(event) && category !== "STAFF" ? readPlaceFields(name, unit) : null

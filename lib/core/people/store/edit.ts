@@ -8,11 +8,11 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
+import { readRequestedPlaces } from "../queries/placeholders"
 import { findTaskOwner } from "../queries/task-owner"
 import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { isPlaceholder } from "../rules/entry-kind"
-import { readPlaceFields } from "../rules/import/placeholder-rows"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
@@ -55,7 +55,7 @@ export async function addParticipant(
   tx: Tx,
   actor: Actor,
   input: ParticipantInput & { eventId: string },
-): Promise<Outcome<{ id: string; kept: boolean }, EditRefusal>> {
+): Promise<Outcome<{ id: string; kept: boolean; furtherIds?: string[] }, EditRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
   const cleaned = cleanValues(hasOwnUnits(opened.value.event) ? await withUnitMeant(tx, input) : input)
@@ -63,13 +63,12 @@ export async function addParticipant(
   const values = cleaned.value
   const { eventId } = input
   if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
-  const holdsPlaces = hasOwnUnits(opened.value.event) && values.category !== "STAFF"
-  const request = holdsPlaces ? readPlaceFields(input.name, values.unit) : null
+  const request = readRequestedPlaces(opened.value.event, { ...values, name: input.name })
   if (request) {
     const ids = await addRequestedPlaces(tx, actor, request, values)
     if (!ids[0]) return refuse({ code: "units_unknown", name: request.unit })
     await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, ids), "people_added")
-    return accept({ id: ids[0], kept: false })
+    return accept({ id: ids[0], kept: false, ...(ids.length > 1 && { furtherIds: ids.slice(1) }) })
   }
   const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values))
   if (

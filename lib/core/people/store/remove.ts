@@ -38,7 +38,7 @@ export async function removeParticipants(
   const personIds = people.map(({ personId }) => personId)
   const unused = (await unusedPersons(tx, personIds)).map(({ id }) => id)
   await removeRows(tx, "Person", unused)
-  const records = people.map((person): AuditRecord => {
+  const records = people.map(({ entryKind: _k, ...person }): AuditRecord => {
     const { id, personId: _, groupId: _g, groupShortName: _s, groupPosition: _p, standsForId: _f, ...before } = person
     const subject = { kind: "participation", id, title: before.name }
     return { eventId: input.eventId, action, subject, before }

@@ -57,6 +57,19 @@ async function deviceByToken(token: string, now: Date): Promise<Outcome<Device>>
 const rollOf = async ({ eventId, meetingIds, state }: Device, meetingId: string, now: Date) =>
   meetingIds.includes(meetingId) ? sharedRoll({ eventId, meetingId }, state, now) : null
 
+/** A device with the roll of one of its meetings. Refusals: device_unpaired, device_ended, not_allowed. */
+export async function loadDeviceRoll(
+  token: string,
+  meetingId: string,
+  now: Date,
+): Promise<Outcome<Pick<Device, "eventId" | "name"> & Pick<SharedRoll, "roll">>> {
+  const found = await deviceByToken(token, now)
+  if (!found.ok) return found
+  const { eventId, name } = found.value
+  const shared = await rollOf(found.value, meetingId, now)
+  return shared ? accept({ eventId, name, roll: shared.roll }) : refuse({ code: "not_allowed" })
+}
+
 /** Nonces of the entries that these want to take back, but that others wrote: that needs a name and a reason. */
 async function writtenByOthers(device: Device, meetingId: string, entries: readonly SentEntry[]): Promise<Set<string>> {
   const wanted = entries.filter(takesBack).map(({ voids }) => voids)

@@ -6,6 +6,7 @@ import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
+import { readRequestedPlaces } from "@/lib/core/people/queries/placeholders"
 import { barsIn } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
@@ -167,7 +168,11 @@ async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): 
   const request = requestId && "reason" in happened ? await waitingRequest(requestId, happened, tx) : null
   const approvedId = request?.substitute?.id ? request.id : null
   if (requestId && !request) return null
-  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now, request)
+  const places =
+    happened.what === "joins"
+      ? readRequestedPlaces(before.event, { ...happened, unit: happened.details?.unit ?? "" })
+      : null
+  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now, request, places)
   if (!supposed) return null
   const { subject, seats, participants, presence } = supposed
   const { id, name } = subject

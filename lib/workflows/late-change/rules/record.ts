@@ -6,11 +6,11 @@ import type { WhatHappened } from "../schema"
 import { isOfPlace } from "../schema"
 import type { ChangeLines } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
-import { NEWCOMER } from "./suppose"
+import { resolveId } from "./suppose"
 
 type Written = Pick<
   ChangeRecord,
-  "presenceId" | "ranks" | "details" | "group" | "hadBlockers" | "planMarks" | "answers" | "told"
+  "presenceId" | "ranks" | "details" | "group" | "hadBlockers" | "planMarks" | "answers" | "told" | "furtherIds"
 > & {
   newcomerId: string | null
 }
@@ -29,7 +29,7 @@ export function recordOf(
   { lines, subject, change, recastIds, standingLeaveId, request, absence }: Worked,
   { newcomerId, ...written }: Written,
 ): ChangeRecord {
-  const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)
+  const own = (id: string): string => resolveId(id, { newcomerId, furtherIds: written.furtherIds })
   const bar = absence?.bar ?? null
   const away = "reason" in happened && !bar && (request || standingLeaveId === null) ? happened : null
   return {
@@ -83,9 +83,9 @@ export function touchedBy(records: readonly ChangeRecord[]): Touched {
   }
 }
 
-const subjectsOf = ({ what, subject, newcomer }: ChangeRecord): string[] => [
+const subjectsOf = ({ what, subject, newcomer, furtherIds = [] }: ChangeRecord): string[] => [
   ...(isOfPlace(what) ? [] : [subject.id]),
-  ...(newcomer ? [newcomer.id] : []),
+  ...(newcomer ? [newcomer.id, ...furtherIds] : []),
 ]
 
 /** Participation ids of those the change is about, and of those whose cards are touched. */

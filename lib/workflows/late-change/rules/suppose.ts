@@ -2,6 +2,7 @@ import type { EventState } from "@/lib/core/contracts/change"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
+import type { PlaceRequest } from "@/lib/core/people/rules/import/placeholder-text"
 import type { GroupRow, Participant } from "@/lib/core/people/schema"
 import { BLANK_PERSON, PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
@@ -13,6 +14,15 @@ import { isOfPlace, type WhatHappened } from "../schema"
 
 /** The id of somebody who is put on the list with the change. */
 export const NEWCOMER = "newcomer"
+
+/** The same for a unit's places after its first. They sort in the order in which they are written. */
+const furtherId = (index: number): string => `${NEWCOMER}-${String(index).padStart(2, "0")}`
+
+type NewIds = { readonly newcomerId: string | null; readonly furtherIds?: readonly string[] }
+
+/** The id that somebody has once the change is written. */
+export const resolveId = (id: string, { newcomerId, furtherIds }: NewIds): string =>
+  (id === NEWCOMER ? newcomerId : furtherIds?.find((_, index) => furtherId(index) === id)) ?? id
 
 /** What happens to a person, and not to a room, a seat or a meeting. */
 export type ToPerson = Exclude<WhatHappened, { what: "seat" | "time" | "hall" }>
@@ -40,7 +50,7 @@ export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ra
 
 /**
  * People and presence as they would be after the change. Null when the person, the group or the day does not exist. `request`:
- * what the change approves.
+ * what the change approves. `places`: what a unit that joins asks for.
  */
 export function suppose(
   happened: ToPerson,
@@ -48,6 +58,7 @@ export function suppose(
   groups: readonly GroupRow[],
   now: Date,
   request: Requested | null,
+  places: PlaceRequest | null,
 ): Supposed | null {
   const { participants, presence } = before
   if (happened.what === "joins") {
@@ -58,15 +69,25 @@ export function suppose(
     const listNumber =
       details?.listNumber || (eventTraits(before.event).followsCongressRules ? 0 : Math.min(last + 1, 99_999))
     const entered = { ...pick({ ...BLANK_PERSON, ...details }, PLANNED_FIELDS), name, post, category, rank: null }
-    const subject = { ...newcomer(NEWCOMER, entered, groupId === "" ? undefined : fellow), listNumber }
-    const people = withPerson(participants, subject)
+    const subject = {
+      ...newcomer(NEWCOMER, entered, groupId === "" ? undefined : fellow),
+      listNumber,
+      ...(places && {
+        name: places.unit,
+        unit: places.unit,
+        post: places.post || post,
+        entryKind: "placeholder" as const,
+      }),
+    }
+    const furtherIds = Array.from({ length: (places?.count ?? 1) - 1 }, (_, index) => furtherId(index))
+    const people = [...withPerson(participants, subject), ...furtherIds.map((id) => ({ ...subject, id, personId: id }))]
     const ranks = rank === null ? [] : [{ participationId: NEWCOMER, rank }]
     // The ranks are stored before the newcomer is seated, so the seats are worked out on them too.
     const ranked = changedRanks(people, ranks)
     return {
       participants: people.map((person) => ({ ...person, rank: ranked.get(person.id) ?? person.rank })),
       presence,
-      seats: { ...NO_SEATS, added: [NEWCOMER] },
+      seats: { ...NO_SEATS, added: [NEWCOMER, ...furtherIds] },
       subject,
     }
   }

@@ -91,6 +91,8 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   what: z.enum([...recordV2.shape.what.options, "delegation"]),
   /** The group ("" = none) and the duty in it before they changed. */
   group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
+  /** The places that a unit got besides `newcomer`. */
+  furtherIds: z.array(z.string()).optional(),
   /** The group to which it has changed. Null also in records that did not keep it. */
   newGroupId: z.string().nullable().default(null),
   /** Leave that was approved before, and for which the change has entered none. An undo leaves it standing. */

@@ -10,7 +10,7 @@ import { publish } from "@/lib/workflows/publishing/store/publish"
 import { writeWaiver } from "@/lib/workflows/readiness/store/waive"
 import { workOut } from "../queries/work-out"
 import { recordOf } from "../rules/record"
-import { isToPerson, NEWCOMER } from "../rules/suppose"
+import { isToPerson, resolveId } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
 import { applyAnswers, storedProblems } from "./answers"
@@ -47,11 +47,11 @@ export async function confirmChange(
     if (!people.ok) return people
     const places = await writePlaces(tx, actor, event, worked)
     if (!places.ok) return places
-    const { newcomerId } = people.value
-    const applying = { tx, actor, event, now, idOf: (id: string) => (id === NEWCOMER && newcomerId) || id }
+    const { newcomerId, furtherIds } = people.value
+    const applying = { tx, actor, event, now, idOf: (id: string) => resolveId(id, people.value) }
     const first = await applyAnswers(applying, worked.beforeSeats)
     if (!first.ok) return first
-    const seats = await writeSeats(tx, actor, event.id, worked, newcomerId)
+    const seats = await writeSeats(tx, actor, event.id, worked, newcomerId, furtherIds)
     if (!seats.ok) return seats
     const reason = wordsFor(officeLocale(), "lateChange")("problems.waiver")
     for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })

@@ -100,12 +100,12 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch })
     if (!patched.ok) return patched
   }
-  const gone = newcomer?.id
+  const gone = newcomer ? [newcomer.id, ...(record.furtherIds ?? [])] : []
   for (const { planId, cards } of seats) {
-    const own = cards.filter(({ participationId }) => participationId === gone)
+    const own = cards.filter(({ participationId }) => gone.includes(participationId))
     const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
     // A substitute whose request waits again has left the list with their seats.
-    if (leaves.length === 0 || (await tx.participation.count({ where: { id: gone } })) === 0) continue
+    if (leaves.length === 0 || (await tx.participation.count({ where: { id: { in: gone } } })) === 0) continue
     const left = await moveSeats(tx, actor, {
       eventId,
       planId,
@@ -118,7 +118,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
   if (person && receipt) await endPresence(tx, actor, person, receipt, now)
   for (const { planId, cards } of seats) {
     const moves = cards
-      .filter(({ participationId, from, to }) => participationId !== gone && from?.seatId !== to?.seatId)
+      .filter(({ participationId, from, to }) => !gone.includes(participationId) && from?.seatId !== to?.seatId)
       .map(({ participationId, from, to }) => ({
         participationId,
         from: to?.seatId ?? null,
@@ -130,6 +130,6 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     if (!moved.ok) return moved
   }
   if (record.what !== "joins" || !newcomer) return accept(null)
-  const removed = await removeParticipants(tx, actor, { eventId, ids: [newcomer.id] })
+  const removed = await removeParticipants(tx, actor, { eventId, ids: gone })
   return removed.ok ? accept(null) : removed
 }

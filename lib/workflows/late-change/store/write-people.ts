@@ -1,6 +1,8 @@
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { type DecideRefusal, decidePresenceIn } from "@/lib/core/leave/store/decide"
 import type { ValueRefusal } from "@/lib/core/people/rules/clean"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { isUnitClass } from "@/lib/core/people/rules/import/placeholder-text"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, type EditRefusal, patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
@@ -18,8 +20,16 @@ import type { WorkedOut } from "../queries/work-out"
 import { NEWCOMER, type ToPerson } from "../rules/suppose"
 import type { ChangeRecord } from "../schema/record"
 
-type PeopleRefusal = RecordRefusal | DecideRefusal | EditRefusal | ValueRefusal | { readonly code: "nothing_known" }
-type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group"> & { newcomerId: string | null }
+type PeopleRefusal =
+  | RecordRefusal
+  | DecideRefusal
+  | EditRefusal
+  | ValueRefusal
+  | { readonly code: "nothing_known" }
+  | { readonly code: "one_unit_at_a_time" }
+type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group" | "furtherIds"> & {
+  newcomerId: string | null
+}
 export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null, group: null }
 
 /** Writes who does not come, who comes instead, who joins, the new ranks, or another delegation, name or post. */
@@ -43,7 +53,9 @@ export async function writePeople(
   if (happened.what === "rank") return rank(changedRanks(participants, change.ranks), null)
   if (happened.what === "joins") {
     const { what: _, rank: __, details, ...own } = happened
-    const listNumber = after.participants.find(({ id }) => id === NEWCOMER)?.listNumber ?? 0
+    const supposed = after.participants.find(({ id }) => id === NEWCOMER)
+    if (supposed && isPlaceholder(supposed) && isUnitClass(supposed.unit)) return refuse({ code: "one_unit_at_a_time" })
+    const listNumber = supposed?.listNumber ?? 0
     const added = await addParticipant(tx, actor, {
       ...BLANK_PERSON,
       ...details,
@@ -57,7 +69,9 @@ export async function writePeople(
     const ranks = after.participants.flatMap(({ id, rank }): [string, number][] =>
       rank === null || rank === was.get(id) ? [] : [[id === NEWCOMER ? added.value.id : id, rank]],
     )
-    return rank(new Map(ranks), added.value.id)
+    const { furtherIds } = added.value
+    const ranked = await rank(new Map(ranks), added.value.id)
+    return ranked.ok && furtherIds ? accept({ ...ranked.value, furtherIds }) : ranked
   }
   if (happened.what === "delegation") {
     const { who: id, groupId } = happened

@@ -5,7 +5,7 @@ import type { SeatChange } from "@/lib/seating/schema/change"
 import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
 import { changeSeats, changeSeatsAsSolved } from "@/lib/seating/store/change"
 import type { WorkedOut } from "../queries/work-out"
-import { NEWCOMER } from "../rules/suppose"
+import { resolveId } from "../rules/suppose"
 
 /** Moves the cards of all meetings as they were shown. */
 export async function writeSeats(
@@ -18,8 +18,9 @@ export async function writeSeats(
     solved,
   }: Pick<WorkedOut, "change" | "solved"> & { readonly lines: Pick<WorkedOut["lines"], "seats"> },
   newcomerId: string | null,
+  furtherIds?: readonly string[],
 ): Promise<Outcome<null, SeatingRefusal>> {
-  const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)
+  const own = (id: string): string => resolveId(id, { newcomerId, furtherIds })
   const known: SeatChange = {
     ...change,
     added: change.added.map(own),

@@ -11,6 +11,7 @@ import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { type GivenName, readGivenName } from "@/lib/core/people/rules/import/given-name"
 import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
 import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
+import { loadDeviceRoll } from "@/lib/day/attendance/store/sync"
 import { type Actor, isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -19,11 +20,11 @@ import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
 import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { mayGiveNames } from "../policy"
 import { loadNamedIds } from "../queries"
-import { type GiveNameInput, NAME_GIVEN } from "../schema"
+import { type DoorNameInput, type GiveNameInput, NAME_GIVEN } from "../schema"
 import { finishHandOver, vacate } from "./hand-over"
 import { NAME_STEPS } from "./steps"
 
-/** The directory's person of this name and unit, or else a new one. A unit's link never changes a known person's details. */
+/** The directory's person of this name and unit, or else a new one. Only a user adds to a known person's details. */
 async function findOrCreatePerson(
   { tx, actor, event }: Writing,
   given: GivenName,
@@ -36,15 +37,20 @@ async function findOrCreatePerson(
     where: { name: given.name, participations: { some: { eventId: event.id } } },
   })
   if (listed.some(fits)) return refuse({ code: "already_listed", name: given.name })
-  const candidates = isLinkHolder(actor)
-    ? await tx.person.findMany({ where: { name: given.name, AND: [NO_GUEST, SHARED_PERSONS] } })
-    : await personsNamed(tx, actor, [given.name])
+  const candidates =
+    actor.kind !== "user"
+      ? await tx.person.findMany({ where: { name: given.name, AND: [NO_GUEST, SHARED_PERSONS] } })
+      : await personsNamed(tx, actor, [given.name])
   const [known, namesake] = candidates.filter(fits)
   if (known && !namesake) {
     if ((await tx.participation.count({ where: { eventId: event.id, personId: known.id } })) > 0)
       return refuse({ code: "already_listed", name: known.name })
     const missing = (["post", "phone", "email"] as const).filter((field) => given[field] && !known[field])
-    if (missing.length > 0 && !isLinkHolder(actor) && (await keptElsewhere(tx, actor, event.id, [known.id])).size === 0)
+    if (
+      missing.length > 0 &&
+      actor.kind === "user" &&
+      (await keptElsewhere(tx, actor, event.id, [known.id])).size === 0
+    )
       await tx.person.update({ where: { id: known.id }, data: pick(given, missing) })
     return accept(known.id)
   }
@@ -67,7 +73,7 @@ async function writeNames(
   for (const { participationId: id, text, replaces = "" } of names) {
     const place = await tx.participation.findFirst({ where: { id, eventId, NOT: TAKEN_OFF }, select: { person: true } })
     if (!place) return refuse({ code: "no_such_person" })
-    const { name, unit, isPlaceholder } = place.person
+    const { name, unit, post, isPlaceholder } = place.person
     if (!isPlaceholder && !(await loadNamedIds(eventId, tx)).includes(id))
       return refuse({ code: "place_has_name", name })
     if (!isPlaceholder && replaces !== name) return refuse({ code: "place_has_name", name })
@@ -81,9 +87,9 @@ async function writeNames(
     if (!vacated.ok) return vacated
     formerIds.push(vacated.value)
     await tx.participation.update({ where: { id }, data: { personId: person.value } })
-    const after = { name: given?.name ?? unit }
+    const after = { name: given?.name ?? unit, post: given?.post ?? "" }
     const subject = { kind: "participation", id, title: after.name }
-    await writeAudit(tx, actor, { eventId, action: NAME_GIVEN, subject, before: { name }, after })
+    await writeAudit(tx, actor, { eventId, action: NAME_GIVEN, subject, before: { name, post }, after })
   }
   await finishHandOver(
     writing,
@@ -113,6 +119,23 @@ export const giveName = (actor: Actor, { eventId, ...name }: GiveNameInput, now:
     await keepStep(tx, actor, NAME_STEPS, eventId)
     return writeNames(tx, actor, { eventId, names: [name] }, now)
   })
+
+/** A paired device names a waiting place of one of its open meetings. It replaces nobody. */
+export async function giveNameAtDoor(
+  token: string,
+  { meetingId, ...name }: DoorNameInput,
+  now: Date,
+): Promise<Outcome<null>> {
+  const device = await loadDeviceRoll(token, meetingId, now)
+  if (!device.ok) return device
+  const { eventId, roll } = device.value
+  if (roll.endedAt !== null) return refuse({ code: "meeting_closed", title: roll.title })
+  if (!roll.people.some(({ id, expected }) => expected && id === name.participationId))
+    return refuse({ code: "not_allowed" })
+  return ledgerTransaction((tx) =>
+    writeNames(tx, { kind: "system", name: device.value.name }, { eventId, names: [name] }, now),
+  )
+}
 
 /** `importChain`, which also enters the names that units give in it. */
 export const importChainWithNames = (

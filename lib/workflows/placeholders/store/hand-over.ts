@@ -100,6 +100,10 @@ export async function vacate(writing: Writing, id: string): Promise<Outcome<stri
   return accept(person.id)
 }
 
+/** These stay as they were frozen, whatever the draft says by now. */
+const PLACE_FIELDS = ["category", "rank", "listNumber", "duty", "presidiumDuty", "executiveGroup"] as const
+const GROUP_FIELDS = ["groupId", "groupName", "groupShortName", "groupPosition"] as const
+
 /** Deletes the former holders whom nothing needs, and publishes the new ones without anything else of the draft. */
 export async function finishHandOver(
   { tx, actor, event, now }: Writing,
@@ -115,23 +119,23 @@ export async function finishHandOver(
     ...plan,
     people: plan.people.map((old) => {
       const holder = holders.get(old.id)
-      return holder
-        ? { ...holder, ...pick(old, ["category", "rank", "groupId", "groupName", "groupShortName", "groupPosition"]) }
-        : old
+      return holder ? { ...holder, ...pick(old, [...PLACE_FIELDS, ...GROUP_FIELDS]) } : old
     }),
   })
+  // `event` was read before this change raised the revision. A version that matched the draft still does.
+  const revisionAfter = (revision: number): number => revision + Number(revision === event.draftRevision)
   // A proposal that waits for its check would bring the former holders back.
   const waiting = await tx.planVersion.findMany({
     where: { eventId: event.id, status: { in: ["PROPOSED", "CHECKED"] } },
   })
-  for (const { id, snapshot } of waiting) {
+  for (const { id, snapshot, draftRevision } of waiting) {
     const frozen = JSON.stringify(planFormat.freeze(withHolders(planFormat.open(snapshot))))
-    await tx.$executeRaw`UPDATE "PlanVersion" SET snapshot = ${frozen}::jsonb WHERE id = ${id}`
+    await tx.$executeRaw`
+      UPDATE "PlanVersion" SET snapshot = ${frozen}::jsonb, "draftRevision" = ${revisionAfter(draftRevision)} WHERE id = ${id}`
   }
   const last = await latestPublished(tx, event.id)
   if (!last?.snapshot.people.some(({ id }) => holders.has(id))) return
-  // `event` was read before this change raised the revision.
-  const draftRevision = last.draftRevision + (last.draftRevision === event.draftRevision ? 1 : 0)
+  const draftRevision = revisionAfter(last.draftRevision)
   const head = { eventId: event.id, draftRevision, authorId: actorId(actor), authorName: actor.name, proposedAt: now }
   await publish(tx, actor, event, await writeVersion(tx, head, withHolders(last.snapshot)), now, null, ids)
 }

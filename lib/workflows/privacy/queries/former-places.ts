@@ -1,4 +1,5 @@
 import { db, type Tx } from "@/lib/platform/db"
+import { NAME_GIVEN } from "@/lib/workflows/placeholders/schema"
 
 /** Places that these persons no longer have on a list, but in a version of its plan. It reads every version, so it is slow. */
 export const formerPlaces = async (personIds: readonly string[], tx: Tx = db()) =>
@@ -9,3 +10,10 @@ export const formerPlaces = async (personIds: readonly string[], tx: Tx = db()) 
         FROM "PlanVersion", jsonb_array_elements(snapshot->'people') entry
         WHERE entry->>'personId' = ANY(${[...personIds]})
           AND NOT EXISTS (SELECT 1 FROM "Participation" place WHERE place.id = entry->>'id')`
+
+/** The events in which these persons may have had a unit's place. The place itself may be somebody else's by now. */
+export const loadHandOverEvents = (personIds: readonly string[], tx: Tx): Promise<{ eventId: string }[]> =>
+  tx.$queryRaw`
+    SELECT DISTINCT "eventId" FROM "PlanVersion", jsonb_array_elements(snapshot->'people') entry
+    WHERE "eventId" = ANY(ARRAY(SELECT DISTINCT "eventId" FROM "AuditEntry" WHERE action = ${NAME_GIVEN}))
+      AND entry->>'personId' = ANY(${[...personIds]})`

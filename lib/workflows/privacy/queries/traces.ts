@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import type { Tx } from "@/lib/platform/db"
 import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
-import { formerPlaces } from "./former-places"
+import { formerPlaces, loadHandOverEvents } from "./former-places"
 import type { WholePerson } from "./person"
 
 /** A shorter phone number or address says nothing in a text. */
@@ -73,6 +73,7 @@ export async function tracesOf(
 
   const recordIds = [personId, ...merges.map(({ goneId }) => goneId)]
   const places = [...participations, ...(await formerPlaces(knowsFormer ? recordIds.slice(1) : recordIds, tx))]
+  const handedOver = await loadHandOverEvents(recordIds, tx)
   const links = await tx.standingLink.findMany({ where: { personId }, select: { id: true } })
   const known = [...recordIds, ...[...places, ...links].map(({ id }) => id)]
   const marks = await ownOnly(records.flatMap(({ phone, email }) => [phone, email]))
@@ -103,7 +104,9 @@ export async function tracesOf(
   return {
     aliases: [aliasOf(person.name), ...names.slice(1).map(aliasOf)],
     personIds: [...new Set([...recordIds, ...logged.filter(({ kind }) => kind === "person").map(({ id }) => id)])],
-    eventIds: [...new Set([...places, ...logged].map(({ eventId }) => eventId))].filter((id) => id !== null),
+    eventIds: [...new Set([...places, ...handedOver, ...logged].map(({ eventId }) => eventId))].filter(
+      (id) => id !== null,
+    ),
     details: telling([person.phone, person.email]),
     otherHomes,
   }

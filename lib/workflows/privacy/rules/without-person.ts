@@ -6,7 +6,7 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 /** What a stored plan keeps of a person for its own working: ids, seats, groups. Everything else of them is emptied. */
 const KEPT = new Set(
-  ["id", "participationId", "personId", "category", "seatId", "seat", "listNumber"].concat([
+  ["id", "participationId", "personId", "category", "seatId", "seat", "listNumber", "entryKind"].concat([
     "groupId",
     "groupName",
     "groupShortName",

@@ -158,7 +158,7 @@ async function inOrder(
   const { leaders } = await leaderOrderOn(day, tx)
   const leaderIds = leaders.map(({ personId }) => personId)
   const hasOwnOrder = who.asListed && people.every(({ key, isMember }) => !isMember || who.personIds.includes(key))
-  const ownOrder = [...who.personIds, ...people.map(({ key }) => key)]
+  const ownOrder = [...(who.lastOrder ?? []), ...who.personIds, ...people.map(({ key }) => key)]
   const isOwn = body !== null && isLedByOffice(body.kind)
   return inOrderOfRank(people, leaderIds, ({ key, personId, inBody }) => {
     return { personId, inBody, own: hasOwnOrder ? ownOrder.indexOf(key) : null }
@@ -188,7 +188,13 @@ export async function invitedBy(
   const picked = rows.map(known).sort((a, b) => who.personIds.indexOf(a.key) - who.personIds.indexOf(b.key))
   const pasted = await pastedPeople(actor, who, [...members, ...picked], tx)
   const others = [...picked, ...pasted.people]
-  const ranks = await knownRanks(actor, who.asListed ? [] : others.flatMap(({ personId }) => personId ?? []), tx)
+  const ranks = who.asListed
+    ? new Map<string, number>(who.lastOrder?.map((key, index) => [key, index]))
+    : await knownRanks(
+        actor,
+        others.flatMap(({ personId }) => personId ?? []),
+        tx,
+      )
   others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))
   const named = [...groupedBy<Member, string>([...members, ...others], ({ key }) => key).values()]
     .flatMap((mentions): Member[] => {

@@ -16,11 +16,13 @@ import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
 import { HOLDING } from "@/lib/schedule/bookings/schema"
+import { loadAskedPosts } from "@/lib/workflows/placeholders/queries"
 import { OWNER_ROLES } from "../policy"
 import { agendaLine } from "../rules/agenda"
 import { ordinalOf, withOrdinal, withTerm } from "../rules/series"
 import { type MeetingForm, NO_CHAIR, typedForm } from "../schema"
 import { type SmallMeeting, smallMeetingFor } from "./meeting"
+import { readPastedText } from "./pasted-text"
 
 /** What the form begins with. `after`: the meeting whose customs it keeps. */
 export type FormStart = { form: MeetingForm; after: string; bookingId: string }
@@ -129,26 +131,37 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
     where: { eventId: last.event.id, scopes: { some: forItems } },
     select: { personId: true },
   })
+  // A unit is asked again, unless the person it named chairs or belongs to the body.
+  const posts = await loadAskedPosts(last.event.id)
+  const named = {
+    id: { in: [...posts.keys()] },
+    personId: { in: was.personIds, notIn: [was.chair, ...members.map(({ personId }) => personId)] },
+  }
   const places = await db().participation.findMany({
-    where: { eventId: last.event.id, ...AWAITS_NAME, scopes: { none: forItems } },
+    where: { eventId: last.event.id, OR: [AWAITS_NAME, named], scopes: { none: forItems } },
     orderBy: [{ category: "asc" }, { rank: "asc" }],
     include: { person: true },
   })
   const t = wordsFor(officeLocale(), "placeholders")
   const names = places
-    .map(({ category, person: { unit, post, phone, email } }) =>
-      t("line", { category, place: [unit, post, phone, email].filter(Boolean).join(" ") }),
+    .map(({ id, category, person: { unit, post, phone, email, isPlaceholder } }) =>
+      t("line", {
+        category,
+        place: [unit, posts.get(id) ?? post, ...(isPlaceholder ? [phone, email] : [])].filter(Boolean).join(" "),
+      }),
     )
     .join("\n")
   const personIds = was.personIds.filter(
     (id) => ![...members, ...places, ...called].some(({ personId }) => personId === id),
   )
+  const pasted = (await readPastedText(names)).names
+  const lastOrder = was.personIds.map((id) => pasted[places.findIndex(({ personId }) => personId === id)]?.key ?? id)
   const step = last.meeting.cancelledAt ? 0 : 1
   const number = bodyId ? await nextNumberOf(db(), bodyId) : (ordinalOf(was.title) ?? 0) + step
   const parts = Object.fromEntries(Object.entries(was.parts).filter(([id]) => personIds.includes(id)))
   const title = withOrdinal(was.title, number)
   const form = { ...was, title, day: "", endDay: "", agenda: "", note: "", names, personIds, parts, without: [] }
-  return { form, after: last.meeting.id, bookingId: "" }
+  return { form: places.length > 0 ? { ...form, lastOrder } : form, after: last.meeting.id, bookingId: "" }
 }
 
 async function startOfBody(actor: UserActor, body: BodyHead): Promise<FormStart> {

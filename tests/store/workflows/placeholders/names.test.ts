@@ -102,7 +102,30 @@ it("takes names from a chain, and keeps waiting places through a correction and 
   await office.correct(meetingId, { note: "请带材料" })
   expect(await published()).toEqual(["孙涛", "郑洁", "冯军", "县统计局"])
   const again = await office.hold({ ...(await formStart(office.admin, { after: meetingId })).form, day: "2027-03-30" })
-  expect(await loadUnitPlaces(office.admin, again.eventId)).toMatchObject([{ unit: "县统计局", post: "负责同志" }])
+  expect(await loadUnitPlaces(office.admin, again.eventId)).toMatchObject(
+    ["县水利局", "县林业局", "县林业局", "县统计局"].map((unit) => ({ unit, name: "" })),
+  )
+})
+
+it("repeats a meeting with the units' places between the people, as they were asked for", async () => {
+  await db().person.create({ data: { name: "何静" } })
+  const { meetingId, give } = await announced("县农业局负责同志\n县文旅局 待定\n何静")
+  accepted(await give(0, "高远 副局长 13800000009"))
+  const { eventId } = await office.hold({
+    ...(await formStart(office.admin, { after: meetingId })).form,
+    day: "2027-03-31",
+  })
+  const listed = await db().participation.findMany({
+    where: { eventId, category: "DEPUTY" },
+    orderBy: { rank: "asc" },
+    select: { person: true },
+  })
+  expect(listed.map(({ person }) => person.name + person.post + person.phone)).toEqual([
+    "赵明副主任",
+    "县农业局负责同志",
+    "县文旅局",
+    "何静",
+  ])
 })
 
 it.each([
