@@ -1,5 +1,6 @@
 import { afterEach, expect, vi } from "vitest"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import type { Finding } from "@/lib/core/findings/schema"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
@@ -27,9 +28,14 @@ export async function expectFileAgrees(eventId: string): Promise<void> {
     if (!read.ok) throw new Error(JSON.stringify(read.refusal))
     const documentWords = wordsFor("zh-CN", "documents")
     const file = findingsOfFile(read.value, { now, documentWords, coverage: () => printFontCoverage("serif") })
+    // Only the server drops the findings of meetings that are past but not closed.
+    const past = endedMeetingIds({ ...server.snapshot, closedIds: [] }).filter(
+      (id) => !server.snapshot.closedIds.includes(id),
+    )
+    const isCompared = ({ meetingIds }: Finding) => !meetingIds.some((id) => past.includes(id))
     const { plan, duty } = server.snapshot
     if (plan.outside.length + duty.elsewhere.length === 0)
-      expect(lines(file.findings)).toEqual(lines(unfoldFindings(server.findings)))
+      expect(lines(file.findings.filter(isCompared))).toEqual(lines(unfoldFindings(server.findings).filter(isCompared)))
   } finally {
     stopped?.mockRestore()
   }

@@ -1,5 +1,4 @@
 import {
-  type ClosedPart,
   type DetailChecks,
   type DetailHit,
   detailChecks,
@@ -7,7 +6,7 @@ import {
   hitForAll,
   type NowPart,
 } from "@/lib/core/findings/rules/details"
-import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
+import type { EndedPart } from "@/lib/core/findings/rules/ended"
 import { defineChecks } from "@/lib/core/findings/rules/find"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
 import type { PlanPart } from "@/lib/core/meetings/checks"
@@ -60,13 +59,12 @@ type Part = PlanPart &
   SaidPart &
   EventPart &
   NowPart &
-  ClosedPart &
+  EndedPart &
   OwnersPart & { readonly work: readonly TaskRecord[] }
 /** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
 type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
 
-const openIn = oncePer(({ plan, work, closedIds, now }: Part): Open[] => {
-  const endedIds = endedMeetingIds({ plan, closedIds, now })
+const openIn = oncePer(({ plan, work, closedIds = [], endedIds = closedIds }: Part): Open[] => {
   const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
   const all = work.map((task) => ({
     task,

@@ -4,12 +4,12 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
 import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
+import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { mayGiveNames } from "./policy"
-import { NAME_GIVEN } from "./schema"
 
 /** A place that is or was held for a unit. `name` is "" while it waits. */
 export type UnitPlaceRow = {

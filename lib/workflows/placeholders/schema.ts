@@ -12,6 +12,3 @@ export type GiveNameInput = z.output<typeof giveNameInput>
 
 export const doorNameInput = giveNameInput.pick({ participationId: true, text: true }).extend({ meetingId: idInput })
 export type DoorNameInput = z.output<typeof doorNameInput>
-
-/** The action of the audit log. */
-export const NAME_GIVEN = "people.give_name"

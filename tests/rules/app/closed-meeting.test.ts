@@ -50,7 +50,13 @@ it("a meeting that is not closed can be edited", () => {
 })
 
 it("the desk begins with a meeting's present start, so that its room alone can be changed", () => {
-  const meetings = ["09:00", "14:30"].map((from) => ({ value: `at ${from}`, label: from, day: "2027-01-13", from }))
+  const meetings = ["09:00", "14:30"].map((from) => ({
+    value: `at ${from}`,
+    label: from,
+    day: "2027-01-13",
+    from,
+    groups: [],
+  }))
   const places = { meetings, days: [], rooms: [], allRooms: [], halls: [] }
   const address = { meetingId: "at 14:30" }
   const html = htmlIn(createElement(PlaceFields, { what: "time", address, places, scopes: [], onShow: () => {} }))

@@ -1,6 +1,6 @@
 import { byGravity, isShown, milder, SEVERITY_CHOICES, type Severity, type SeverityChoice } from "@/lib/kernel/severity"
 import { type Check, type CheckSet, type Finding, type Found, OFFICE_PRACTICE } from "../schema"
-import { type EndedPart, endedMeetingIds } from "./ended"
+import type { EndedPart } from "./ended"
 
 /** Code of a check → the severity chosen by the office or an event. */
 export type ChosenSeverities = Readonly<Partial<Record<string, SeverityChoice>>>
@@ -44,8 +44,7 @@ export function findAll<Snapshot extends object>(
 ): Finding[] {
   const isWhole = (part: Partial<Snapshot>, needs: readonly (keyof Snapshot)[]): part is Snapshot =>
     needs.every((need) => part[need] !== undefined)
-  const { closedIds } = snapshot
-  const endedIds = endedMeetingIds(snapshot)
+  const { closedIds, endedIds = closedIds }: EndedPart = snapshot
   const isObsolete = ({ meetingIds, outlastsClose }: Found, overIds: readonly string[] = []): boolean =>
     !outlastsClose && meetingIds.length > 0 && meetingIds.every((id) => overIds.includes(id))
   const findings = sets.flatMap((set) => {

@@ -7,3 +7,6 @@ export const isPlaceholder = (entry: Entry): boolean => entry.entryKind === "pla
 
 /** Somebody who is on the event's list only to own tasks. */
 export const isTasksOnly = (entry: Entry): boolean => entry.entryKind === "tasksOnly"
+
+/** The audit action that records who took a placeholder's place. */
+export const NAME_GIVEN = "people.give_name"

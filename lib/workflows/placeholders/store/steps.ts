@@ -1,9 +1,9 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { openDraft } from "@/lib/core/events/store/draft"
+import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { accept } from "@/lib/kernel/outcome"
-import { NAME_GIVEN } from "../schema"
 import { finishHandOver, NO_NEEDS, vacate } from "./hand-over"
 
 export const NAME_STEPS: StepRules = {

@@ -1,5 +1,5 @@
+import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { db, type Tx } from "@/lib/platform/db"
-import { NAME_GIVEN } from "@/lib/workflows/placeholders/schema"
 
 /** Places that these persons no longer have on a list, but in a version of its plan. It reads every version, so it is slow. */
 export const formerPlaces = async (personIds: readonly string[], tx: Tx = db()) =>

@@ -1,6 +1,7 @@
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
+import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import { findAll } from "@/lib/core/findings/rules/find"
 import type { Finding } from "@/lib/core/findings/schema"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
@@ -27,7 +28,7 @@ export type FindingStream = { readonly snapshot: EventSnapshot; readonly finding
 const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
   findAll(
     checksInUse(snapshot.office.areasOff, assemblyOf(snapshot.event)),
-    snapshot,
+    { ...snapshot, endedIds: endedMeetingIds(snapshot) },
     chosenFor(snapshot.office, snapshot.event.settings),
   ),
 )

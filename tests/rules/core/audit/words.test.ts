@@ -8,7 +8,7 @@ import { messagesOf } from "@/lib/platform/messages"
 const root = join(import.meta.dirname, "../../../..")
 
 /** The first argument of a translator: keys of messages stand in the same files. */
-const MESSAGE_KEYS = /(?:\bt|"\))\([^,()]*/g
+const MESSAGE_KEYS = /(?:\bt|"\))\([^,()]*|sentence: \{ key: "[^"]*"/g
 const MAILS = /^(decision|published|reminder)\./
 
 /** Every action the stores write: the literals "noun.verb" in files that leave audit rows. */

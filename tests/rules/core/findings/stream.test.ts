@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs"
 import { createTranslator } from "next-intl"
 import { describe, expect, it, test } from "vitest"
+import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import { checkLines, defineChecks, findAll } from "@/lib/core/findings/rules/find"
 import type { CheckSet } from "@/lib/core/findings/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -42,7 +43,13 @@ test.each([
   { now: 659, judgeSaving: true, closedIds: ["a"], found: 0 },
 ])("preparations end with the meeting, conflicts when it is closed: %o", ({ now, judgeSaving, closedIds, found }) => {
   const plan = { meetings: [{ id: "a", title: "a", note: "同传", roomId: null, from: 540, to: 660 }] }
-  expect(findAll([{ ...boothChecks, judgeSaving }], { plan, now, closedIds }, {})).toHaveLength(found)
+  expect(
+    findAll(
+      [{ ...boothChecks, judgeSaving }],
+      { plan, closedIds, endedIds: endedMeetingIds({ plan, now, closedIds }) },
+      {},
+    ),
+  ).toHaveLength(found)
 })
 
 test("the gravest comes first, at every level, then by time", () => {

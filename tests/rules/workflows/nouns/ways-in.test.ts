@@ -85,6 +85,8 @@ test("answers about coming are written, and people taken off a list, only by the
     "lib/core/people/store/remove.ts",
     // A substitute goes with the end of the leave, which is reported.
     "lib/core/people/store/substitute.ts",
+    // The entry of somebody who only owned tasks, and attended nothing.
+    "lib/core/people/store/task-entry.ts",
     // The desk's.
     // It only dates back the end of leave that has ended.
     "lib/core/presence/store/meeting-state.ts",
@@ -93,6 +95,8 @@ test("answers about coming are written, and people taken off a list, only by the
     // A delegation's word, which approves nothing.
     "lib/session/unit-receipts/store/agents.ts",
     "lib/workflows/late-change/store/write-people.ts",
+    // It refuses a holder with approved leave, so no absence ends.
+    "lib/workflows/placeholders/store/hand-over.ts",
     // Erasure keeps nothing to give back.
     "lib/workflows/privacy/store/erase.ts",
   ])

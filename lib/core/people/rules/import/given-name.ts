@@ -6,7 +6,7 @@ export type GivenName = Pick<PersonValues, "name" | "post" | "phone" | "email" |
 
 /** Reads the one person whom a unit names: 张三 副局长 13800000001. Null unless all of the text is read. */
 export function readGivenName(text: string, unit: string): GivenName | null {
-  const line = text.replace(unit, " ").replace(/^[\s,，:：\-–—]+|[\s,，。]+$/gu, "")
+  const line = text.replace(unit, " ").replace(/^[\s,，:：\-–—]+|[\s,，。]{1,40}$/gu, "")
   const {
     entries: [entry, second],
     unread,

@@ -23,14 +23,14 @@ export type PlaceRequest = {
 const PENDING =
   /(?:参会)?(?:人员|人选|姓名|名单)?(?:待确定|待确认|待定|待报|未定|另报)|\b(?:names? )?(?:tb[acd]\b|t\.b\.[acd]|to (?:be (?:confirmed|announced|advised|decided|determined|named)|follow))\.?/giu
 const COUNT =
-  /各?派?\s*(?<!\d)([1-9]\d?|[一二两三四五六七八九十]{1,3})\s*(?:个?人(?![民大力事])|[名位])|(?:(?<![a-z])x|[×*])\s*([1-9]\d?)\b|^([1-9]\d?) ?[x×] |\b([1-9]\d?) (?:places?|seats?|people|persons?|delegates?|representatives?|guests?)\b/iu
+  /各?派?\s{0,3}(?<!\d)([1-9]\d?|[一二两三四五六七八九十]{1,3})\s*(?:个?人(?![民大力事])|[名位])|(?:(?<![a-z])x|[×*])\s*([1-9]\d?)\b|^([1-9]\d?) ?[x×] |\b([1-9]\d?) (?:places?|seats?|people|persons?|delegates?|representatives?|guests?)\b/iu
 const WISH =
   /(?:主要|分管|有关|相关|业务)?(?:负责同志|负责人|领导同志|领导)$|(?:有关|相关)(?:同志|人员)$|一把手$|经办人员?$|(?<=局)\s*副?局长$|(?<=[委办室心])\s*副?主任$|\b(?:representative|rep)$|^(?:a )?(?:representative|someone|somebody) (?:of|from)\b/iu
 const CONTACT = /(?:联系人|联络员|联络人|\bcontact\b(?! cent)|\bc\/o\b)[:：\s]*([^()（）]*)/iu
-const EMAIL = /<?([\w.+'-]+@[\w-]+(?:\.[\w-]+)+)>?/u
-const PHONE = /(?:(?:联系)?电话|手机|\btel\b)?[:：\s]*(\+?\d[\d -]{5,18}\d)/iu
+const EMAIL = /<?([\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+)>?/u
+const PHONE = /(?:(?:联系)?电话|手机|\btel\b)?[:：\s]{0,5}(\+?\d[\d -]{5,18}\d)/iu
 const BRACKETS = /[(（]([^()（）]*)[)）]/gu
-const EDGES = /^[\s,，:：;；。\-–—]+|[\s,，:：;；。\-–—]+$/gu
+const EDGES = /^[\s,，:：;；。\-–—]+|[\s,，:：;；。\-–—]{1,40}$/gu
 /** Titles and rooms end as units do. */
 const NO_UNIT = /(?<!工|协|商|学|委员|常委|管委|居委|村委|十字|联合|基金)会$|(?:会议|值班|传达)室$|[届请]|我们/u
 const LONGEST_TEXT = 200

@@ -98,7 +98,7 @@ function cutLine(line: string, width: number): string {
   if (ems(line) <= width) return line
   const letters = [...line]
   while (letters.length > 0 && ems(`${letters.join("")}.`) > width) letters.pop()
-  return letters.length === 0 ? "" : `${letters.join("").replace(/[ .-]+$/, "")}.`
+  return letters.length === 0 ? "" : `${letters.join("").replace(/[ .-]{1,5}$/, "")}.`
 }
 
 /** A Latin name at the smallest size: condensed or with an initial if that is enough, and otherwise cut off. */
