@@ -69,7 +69,7 @@ export const resolveCall = ({ agendaItems, clock }: TypedCall, start: number | n
   ...(clock !== null && start !== null && { arrivalMinutes: minutesAfterStart(clock, start) }),
 })
 
-export const itemsText = ({ agendaItems }: ItemCall, locale: Locale): string =>
+const itemsText = ({ agendaItems }: ItemCall, locale: Locale): string =>
   WORDS[locale][agendaItems.length > 1 ? "items" : "item"].replace("#", listed(agendaItems, locale))
 
 /** 列席第3项，约10:20到. `arrival`: minutes since the epoch, if the meeting has a time. */
