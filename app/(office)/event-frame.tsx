@@ -26,7 +26,10 @@ export async function EventFrame({
     const noon = instantOf(iso, "12:00", event.zone)
     return noon ? shortDay(noon, event.zone, locale as Locale) : iso
   }
-  const days = t("list.span", { from: day(event.startsOn), to: day(event.endsOn) })
+  const days =
+    event.startsOn === event.endsOn
+      ? day(event.startsOn)
+      : t("list.span", { from: day(event.startsOn), to: day(event.endsOn) })
   return (
     <OfficeShell
       actor={actor}

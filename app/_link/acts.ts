@@ -42,6 +42,16 @@ const FORMS: Readonly<Record<FormName, Decision>> = {
   "own-data": "asks",
 }
 
+/** The forms and routes whose result the office sees and can take back. See `isLinkEnough`. */
+export const REVERSIBLE_ACTS: readonly string[] = [
+  "answer",
+  "leave",
+  "withdraw-leave",
+  "give-name",
+  "finish-task",
+  "/tasks",
+] satisfies (FormName | keyof typeof ACTS)[]
+
 /** Every route below /p/… and /s/… that takes a post. One that is not "open" is made with `checkedRoute`. */
 export const ACTS = {
   "/forms/[form]": FORMS,

@@ -9,11 +9,11 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { route } from "@/lib/platform/route"
-import { asksDigits, checkedHolder, checkKey, isKnownPhone } from "@/lib/workflows/links/queries/check"
+import { asksDigits, checkedHolder, checkKey, isKnownPhone, isLinkEnough } from "@/lib/workflows/links/queries/check"
 import { phoneCookie } from "@/lib/workflows/links/rules"
 import type { CheckedHolder } from "@/lib/workflows/links/schema"
 import { tryDigits } from "@/lib/workflows/links/store/check"
-import { ACTS, type Decision } from "./acts"
+import { ACTS, type Decision, REVERSIBLE_ACTS } from "./acts"
 import { isByScript } from "./answer-form"
 import { DIGITS_FIELD, DigitsBox, digitsQuestion } from "./digits-box"
 import { linkPage } from "./frame"
@@ -100,6 +100,13 @@ export const checkedRoute = <C extends { params: Promise<Params> }>(
     const decision = decisionOf(path, params)
     const visitor = decision !== "open" && (await asksDigits()) ? await visitorOf(params) : null
     if (!visitor) return handler(request, context, arrived)
+    const { actor } = visitor
+    if (
+      actor.kind === "delegate" &&
+      REVERSIBLE_ACTS.includes(params.form ?? path) &&
+      (await isLinkEnough(actor.participationId))
+    )
+      return handler(request, context, arrived)
     const fields = await fieldsOf(request)
     const digits = fields.get(DIGITS_FIELD)
     fields.delete(DIGITS_FIELD)

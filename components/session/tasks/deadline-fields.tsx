@@ -9,7 +9,7 @@ import { Provisional } from "@/components/ui/provisional"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import { leadDeadline, leadYears } from "@/lib/core/events/rules/lead-time"
-import { formTime } from "@/lib/kernel/clock-change"
+import { bareTime, formTime } from "@/lib/kernel/clock-change"
 import { dayOf } from "@/lib/kernel/zoned"
 import { leadTimeOf, MOST_LEAD, type SpokenLead, spokenLead } from "@/lib/session/tasks/rules/lead"
 import { dueText } from "@/lib/session/tasks/rules/task"
@@ -71,8 +71,15 @@ export function DeadlineFields({
         {unit === "date" ? (
           <>
             <DayField name="day" label={t("fields.dueDay")} value={day} onChange={setDay} />
-            <ZonedTimeField day={day} zone={zone} label={t("fields.dueTime")} value={time} onChange={setTime} />
-            <input type="hidden" name="time" value={time} />
+            <ZonedTimeField
+              name="time"
+              day={day}
+              zone={zone}
+              label={t("fields.dueTime")}
+              value={time}
+              onChange={setTime}
+            />
+            <input type="hidden" name="repetition" value={time.slice(bareTime(time).length)} />
           </>
         ) : (
           <TextField

@@ -67,8 +67,11 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
-  const save = async ({ counting, day = "", time, amount = 0, ...typed }: Typed, editing?: Editing) => {
-    const due = day ? resolveLocalTime(day, time || USUAL_DUE_TIME, zone) : null
+  const save = async (
+    { counting, day = "", time, repetition = "", amount = 0, ...typed }: Typed,
+    editing?: Editing,
+  ) => {
+    const due = day ? resolveLocalTime(day, (time || USUAL_DUE_TIME) + repetition, zone) : null
     if (due && !due.ok) return due
     const lead =
       counting === "date"

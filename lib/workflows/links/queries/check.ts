@@ -1,3 +1,5 @@
+import { traitsOf } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
@@ -30,6 +32,20 @@ export async function checkedHolder(whose: Whose): Promise<CheckedHolder | null>
   const holder = await personOrUnit(whose)
   const check = holder && (await db().linkCheck.findUnique({ where: { holderId: holder.id } }))
   return holder && { ...holder, generation: check?.generation ?? 0 }
+}
+
+/**
+ * Whether a personal link alone is enough for replies, names and tasks when its holder has no number: the office would otherwise
+ * have to tell each of them a code by telephone.
+ */
+export async function isLinkEnough(participationId: string): Promise<boolean> {
+  const place = await db().participation.findFirst({
+    where: { id: participationId, person: { phone: "" } },
+    select: { tasksOnly: true, person: { select: { isPlaceholder: true } }, event: { select: { settings: true } } },
+  })
+  if (!place) return false
+  const { eventType } = eventSettings.parse(place.event.settings)
+  return place.tasksOnly || place.person.isPlaceholder || !traitsOf(eventType).hasSecretariat
 }
 
 /** `cookies`: the header of the request. */

@@ -92,6 +92,21 @@ test("every form and every route that takes a post is decided, and an unknown ph
     expect.soft(await isAsked(own + path, fields), fields).toBe(asked)
 })
 
+test.each([
+  { phone: "", tasksOnly: true, isPlaceholder: false, path: "/tasks", asked: false },
+  { phone: "13900001111", tasksOnly: true, isPlaceholder: false, path: "/tasks", asked: true },
+  { phone: "", tasksOnly: false, isPlaceholder: true, path: "/forms/give-name", asked: false },
+  { phone: "", tasksOnly: false, isPlaceholder: true, path: "/forms/own-data", asked: true },
+  { phone: "", tasksOnly: false, isPlaceholder: false, path: "/forms/leave", asked: true },
+])("a narrow link without a number needs no code: %o", async ({ phone, tasksOnly, isPlaceholder, path, asked }) => {
+  const { own, participationId: id } = await holder("张三", phone)
+  const mark = (tasksOnly, isPlaceholder) =>
+    db().participation.update({ where: { id }, data: { tasksOnly, person: { update: { isPlaceholder } } } })
+  await mark(tasksOnly, isPlaceholder)
+  expect.soft(await isAsked(own + path, "")).toBe(asked)
+  await mark(false, false)
+})
+
 test("the right digits take the form and make the phone known for all links of that person, until these are replaced", async () => {
   const { own, standing, personId, participationId, addresses } = await holder("李龚", "13900002468")
   const leave = { scope: "event", reason: "住院", version: "1" }
