@@ -24,6 +24,8 @@ type Counting = (typeof COUNTINGS)[number]
 export type TypedDeadline = {
   stage: SpokenLead["stage"]
   counting?: Counting
+  /** "A" or "B" for a time that the clocks repeat. */
+  repetition?: string
   day?: string
   time?: string
   amount?: number
