@@ -68,7 +68,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   // The page may have been open since yesterday.
   const ahead = useMemo(() => scene.now.getTime() - Date.now(), [scene.now])
   const read = readTaskLine(line, { ...scene, staff, now: new Date(Date.now() + ahead) }, chosen)
-  const { task, dueWords, questions, unknown, unreadTimes } = read
+  const { task, ownerContact, dueWords, questions, unknown, unreadTimes } = read
   const owner = staff.find(({ id }) => id === task.ownerId)
   const clear = () => {
     setLine("")
@@ -79,7 +79,10 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
   const words: PartWords = {
     owner: (id) => {
       const unlisted = parseUnlistedId(id ?? "")
-      if (unlisted?.kind === "new") return t("line.newPerson", { name: unlisted.key })
+      if (unlisted?.kind === "new")
+        return [t("line.newPerson", { name: unlisted.key }), ownerContact?.email, ownerContact?.phone]
+          .filter(Boolean)
+          .join(" · ")
       const person = staff.find((choice) => choice.id === id)
       if (!person) return t("noOwner")
       return id === task.ownerId ? person.name : [person.name, person.unit, person.post].filter(Boolean).join(" · ")
@@ -99,7 +102,8 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
     if (!owners) return
     if (questions.length > 0 || unreadTimes.length > 0)
       form.current?.querySelector<HTMLElement>("fieldset button")?.focus()
-    else if (task.title !== "" && unknown.length === 0) void run({ ...task, eventId, dueWords, standard: "" })
+    else if (task.title !== "" && unknown.length === 0)
+      void run({ ...task, eventId, ownerContact, dueWords, standard: "" })
   })
   const answer = (choice: LineChoices) => {
     setChosen({ ...chosen, ...choice })
@@ -118,7 +122,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
           onChange={({ target }) => {
             setLine(target.value)
             // Another time that is not understood may have been typed.
-            setChosen({ ...chosen, keepUnread: false })
+            setChosen(target.value === "" ? {} : { ...chosen, keepUnread: false })
           }}
           className="flex-1"
         />
@@ -128,6 +132,11 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
       </div>
       <output className="flex flex-wrap items-center gap-1.5 text-sm">
         {line !== "" && owners ? <Reading read={read} words={words} /> : null}
+        {owners && parseUnlistedId(task.ownerId ?? "")?.kind === "new" ? (
+          <Button size="sm" tone="quiet" onClick={() => answer({ declineNew: true })}>
+            {t("line.declineNew")}
+          </Button>
+        ) : null}
         {owner?.outsideAccount ? (
           <span className="w-full text-ink-2">{t("line.outsideAccount", { name: owner.name })}</span>
         ) : null}

@@ -12,6 +12,7 @@ import { dueText, isUnaccepted, statusKey, tasksNeedAccepting } from "@/lib/sess
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES } from "@/lib/session/tasks/schema/choices"
 import type { WorkActions } from "./types"
+import { UntoldNote } from "./untold-note"
 
 /** The state of a task in one word; what has lapsed goes first. */
 export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now: Date }) {
@@ -47,7 +48,7 @@ export function TaskWords({ task }: { task: TaskDto }) {
     helpers.length > 0 && t("helpersAre", { names: list(helpers.map(({ name }) => name)) }),
   ]
   return (
-    <div className="min-w-0 flex-1 basis-56">
+    <div className="min-w-0 flex-1 basis-40">
       <div className={classNames("font-medium", status === "DONE" && "text-ink-2")}>
         {task.title}{" "}
         {task.priority === 1 ? <span className="font-normal text-[13px] text-seal">{t("priorities.1")}</span> : null}
@@ -147,13 +148,17 @@ export function WorkList({
           className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-b px-4 py-2 last:border-b-0"
         >
           <TaskWords task={task} />
-          <span className="text-[14px] text-ink-2">
-            {task.ownerName || t("noOwner")} · {dueText(task, zone, locale) || t("noDue")}
-          </span>
-          <TaskBadge task={task} zone={zone} now={now} />
-          <span className="no-print flex gap-1.5">
-            <TaskSteps task={task} actions={actions} />
-          </span>
+          <div className="flex max-w-full items-center gap-x-3">
+            <span className="w-24 break-words text-sm">{task.ownerName || t("noOwner")}</span>
+            <span className="flex w-32 flex-col items-start text-ink-2 text-sm">
+              {dueText(task, zone, locale) || t("noDue")}
+              <TaskBadge task={task} zone={zone} now={now} />
+            </span>
+            <span className="no-print flex min-w-16 flex-wrap justify-end gap-1.5">
+              <TaskSteps task={task} actions={actions} />
+            </span>
+          </div>
+          <UntoldNote task={task} />
         </li>
       ))}
     </ul>

@@ -9,6 +9,7 @@ import type { TaskDto } from "@/lib/session/tasks/schema"
 import { OwnerPicker } from "./owner-picker"
 import { TaskBadge, TaskSteps, TaskWords } from "./task-parts"
 import type { TaskScene } from "./types"
+import { UntoldNote } from "./untold-note"
 
 type Props = { task: TaskDto; scene: TaskScene; chosen: boolean; onToggle: () => void; onEdit: () => void }
 
@@ -58,6 +59,7 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
           </Button>
         ) : null}
       </div>
+      <UntoldNote task={task} />
     </li>
   )
 }

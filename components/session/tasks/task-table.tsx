@@ -129,7 +129,8 @@ export function TaskTable({ scene, shown, onEdit, showsTools }: TaskViewProps) {
       {[...groupedBy([...all.values()].flat().slice(0, most), heading)].map(([name, tasks]) => (
         <div key={name}>
           <h3 className="m-0 bg-paper-2 px-4 py-1 font-semibold text-[14px]">
-            {name} <span className="font-normal text-ink-2">{all.get(name)?.length}</span>
+            {name}{" "}
+            <span className="font-normal text-ink-2">· {t("groupCount", { count: all.get(name)?.length ?? 0 })}</span>
           </h3>
           <ul className="m-0 list-none p-0">
             {tasks.map((task) => (

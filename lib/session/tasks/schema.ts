@@ -3,6 +3,7 @@ import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { idInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { MOST_LEAD_MINUTES, TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
 
@@ -74,6 +75,8 @@ export const createTaskInput = z.object({
   ...taskFields,
   /** The words of the task line from which `dueAt` was read. */
   dueWords: z.string().max(400).optional(),
+  /** Used only if the owner is a new person. */
+  ownerContact: z.object({ email: FIELDS.email.input, phone: FIELDS.phone.input }).optional(),
 })
 export type CreateTaskInput = z.output<typeof createTaskInput>
 

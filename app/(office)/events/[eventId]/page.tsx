@@ -33,6 +33,7 @@ import { OutdatedPrints } from "./_overview/outdated-prints"
 import { ReceiptsPanel } from "./_overview/receipts-panel"
 import { ShortOverview } from "./_overview/short-overview"
 import { TaskLine } from "./tasks/task-line"
+import { UntoldOwners } from "./tasks/untold-owners"
 
 async function describeEvent(found: Overview, daysLeft: number): Promise<string> {
   const t = await getTranslations("overview")
@@ -153,9 +154,11 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
               <ReceiptsPanel base={base} receipts={found.receipts} slowest={found.slowest} />
             ) : null}
             {found.due.length > 0 || found.mayPlanTasks ? (
-              <DuePanel base={base} zone={event.zone} tasks={found.due} now={now}>
-                {found.mayPlanTasks && found.stage !== "archived" ? <TaskLine event={event} /> : null}
-              </DuePanel>
+              <UntoldOwners eventId={event.id}>
+                <DuePanel base={base} zone={event.zone} tasks={found.due} now={now}>
+                  {found.mayPlanTasks && found.stage !== "archived" ? <TaskLine event={event} /> : null}
+                </DuePanel>
+              </UntoldOwners>
             ) : null}
             {version?.since && version.since.changes > 0 ? (
               <p className="m-0 text-[14px] text-ink-2">

@@ -9,10 +9,10 @@ import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { noteLineCallAction, ownTextAction, tickLinesAction } from "./actions"
 
-type Props = { round: string; participationId: string; who: string; phone: string }
+type Props = { round: string; participationId: string; who: string; phone: string; compact?: boolean }
 
 /** The presses of one line. A tick after copying is recorded as a message, and any other as told in person or by telephone. */
-export function LineButtons({ who, phone, ...line }: Props): ReactNode {
+export function LineButtons({ who, phone, compact, ...line }: Props): ReactNode {
   const t = useTranslations("byHand")
   const [how, setHow] = useState<"direct" | "message">("direct")
   const call = useAction(noteLineCallAction, { quiet: true })
@@ -25,6 +25,14 @@ export function LineButtons({ who, phone, ...line }: Props): ReactNode {
     const outcome = await ownText.run(line)
     return outcome?.ok ? outcome.value : null
   }
+  const button = { about: who, size: compact ? "sm" : undefined } as const
+  const copyAndTick = (
+    <>
+      <CopyButton label={t("copyOwn")} {...button} text={text} done={t("copied")} onCopied={() => setHow("message")} />
+      <ActionButton label={t("tick")} {...button} action={tickLinesAction} input={{ ...line, how }} />
+    </>
+  )
+  if (compact) return copyAndTick
   return (
     <div className="grid shrink-0 grid-cols-3 gap-2 lg:flex">
       {phone ? (
@@ -32,8 +40,7 @@ export function LineButtons({ who, phone, ...line }: Props): ReactNode {
           {t("dial")}
         </a>
       ) : null}
-      <CopyButton label={t("copyOwn")} about={who} text={text} done={t("copied")} onCopied={() => setHow("message")} />
-      <ActionButton label={t("tick")} about={who} action={tickLinesAction} input={{ ...line, how }} />
+      {copyAndTick}
       {phone ? (
         <ActionButton
           label={t("noAnswer")}

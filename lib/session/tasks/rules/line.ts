@@ -4,9 +4,11 @@ import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CountStep } from "@/lib/core/office/schema/period"
 import { pick } from "@/lib/kernel/pick"
 import type { TaskRecord } from "../schema"
+import { parseUnlistedId } from "../schema/choices"
 import { areaOfTitle, areasCalled } from "./area-words"
 import { deadlinesOfTime, timesOfLine } from "./line-deadline"
 import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
+import { type OwnerContact, splitAtContact } from "./line-new-name"
 import { type PeopleReader, readOwner, takeOwnerTag } from "./line-owner"
 
 type Ground = {
@@ -21,12 +23,17 @@ type Ground = {
 }
 /** The parts of a line that can have several readings. Values are ids, an ISO instant, or "" for none. */
 export type LinePart = "meeting" | "due" | "owner"
-/** The answers to the questions about a line. `keepUnread`: what only looks like a time belongs to the title. */
-export type LineChoices = Partial<Record<LinePart, string>> & { readonly keepUnread?: boolean }
+/** The answers to the questions about a line. `keepUnread`: what only looks like a time belongs to the title. `declineNew`: add no person. */
+export type LineChoices = Partial<Record<LinePart, string>> & {
+  readonly keepUnread?: boolean
+  readonly declineNew?: boolean
+}
 
 export type ReadLine = {
   readonly task: Pick<TaskRecord, "title" | "meetingId" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area"> &
     LeadTime
+  /** What is written behind the name of a new owner. */
+  readonly ownerContact?: OwnerContact
   /** The words from which the deadline was read; "" without one. */
   readonly dueWords: string
   /** What has to be chosen before the task is saved. */
@@ -129,13 +136,9 @@ function readChinesePeople(text: string, context: Ground, choose: ChooseOwner): 
   return { title, ownerId, helperIds }
 }
 
-/**
- * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
- * takes the answers in `chosen`.
- */
-export function readTaskLine(typed: string, context: Ground, chosen: LineChoices = {}): ReadLine {
-  const tag = takeOwnerTag(plainSigns(typed), context.staff, (word) => meetingsCalled(word, context).length > 0)
-  let line = tag?.line ?? plainSigns(typed)
+function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLine {
+  const tag = takeOwnerTag(typed, context.staff, (word) => meetingsCalled(word, context).length > 0)
+  let line = tag?.line ?? typed
   const questions: ReadLine["questions"][number][] = []
   const unknown: string[] = []
   const take = (pattern: RegExp): string[] => {
@@ -184,7 +187,12 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
   const read: PeopleReader = isChinese
     ? (text, among, decide) => readChinesePeople(text, { ...context, staff: among }, decide)
     : readEnglishPeople
-  const { title, ownerId, helperIds, unknown: unusedTag } = readOwner(line, tag, staff, read, choose)
+  const {
+    title,
+    ownerId,
+    helperIds,
+    unknown: unusedTag,
+  } = readOwner(line, tag, staff, read, choose, chosen.declineNew === true)
   if (unusedTag) unknown.push(unusedTag)
   return {
     questions,
@@ -204,4 +212,20 @@ export function readTaskLine(typed: string, context: Ground, chosen: LineChoices
       area: area ?? areaOfTitle(title),
     },
   }
+}
+
+/**
+ * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
+ * takes the answers in `chosen`.
+ */
+export function readTaskLine(typed: string, context: Ground, chosen: LineChoices = {}): ReadLine {
+  const line = plainSigns(typed)
+  const split = splitAtContact(line)
+  if (split) {
+    const read = readParts(`${split.before} ${split.after.replace(/^[ ,]+/, "")}`, context, chosen)
+    const offered = read.questions.find(({ part }) => part === "owner")?.options[0]
+    const owner = parseUnlistedId(read.task.ownerId ?? offered ?? "")
+    if (owner?.kind === "new" && split.before.endsWith(owner.key)) return { ...read, ownerContact: split.contact }
+  }
+  return readParts(line, context, chosen)
 }

@@ -24,6 +24,8 @@ const READY_BEFORE = 60 * 60_000
 
 type CardTask = {
   readonly meetingId: string
+  /** It covers further meetings, so it belongs to the event and outlasts the first. */
+  readonly spansMeetings: boolean
   readonly title: Worded
   readonly owner: Named | null
   readonly dueAt: Date | null
@@ -66,7 +68,13 @@ async function cardTasksFor(
     const values = { name: subject.name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.cards, 0) }
     const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
     const dueAt = first === Infinity ? null : new Date(due)
-    return { meetingId, title: say((t) => t(`onChange.cards.${way}`, values)), owner: ownerAt(meetingId), dueAt }
+    return {
+      meetingId,
+      spansMeetings: own.length > 1,
+      title: say((t) => t(`onChange.cards.${way}`, values)),
+      owner: ownerAt(meetingId),
+      dueAt,
+    }
   })
 }
 
@@ -111,9 +119,9 @@ async function raise(
   tasks: readonly CardTask[],
   idOf = (id: string): string => id,
 ): Promise<Outcome<string[]>> {
-  const put = tasks.map(({ meetingId, title, owner, dueAt }) => ({
+  const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt }) => ({
     ...blankTask(newId(), "OTHER", assemblyOf(event)),
-    meetingId,
+    meetingId: spansMeetings ? null : meetingId,
     area: "cards" as const,
     title: textIn(title, officeLocale()),
     ownerId: owner && idOf(owner.id),

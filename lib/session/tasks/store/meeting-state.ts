@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { MeetingStateAnswers } from "@/lib/core/contracts/meeting-state"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
@@ -30,7 +31,14 @@ export const onStateChange: MeetingStateAnswers["onStateChange"] = async ({
   after,
   now,
 }) => {
-  const automatic = { meetingId: meeting.id, stage: "before", OR: [{ kind: { not: "OTHER" } }, { oneOff: true }] }
+  const { closedIds } = await closedOf(event.id, tx)
+  const remaining = await tx.meeting.count({
+    where: { eventId: event.id, id: { notIn: [meeting.id, ...closedIds] }, cancelledAt: null, endsAt: { gt: now } },
+  })
+  // A card task for several meetings belongs to the event, and ends with its last meeting.
+  const spanning = remaining === 0 ? [{ meetingId: null, oneOff: true, area: "cards" }] : []
+  const own = { meetingId: meeting.id, OR: [{ kind: { not: "OTHER" } }, { oneOff: true }] }
+  const automatic = { eventId: event.id, stage: "before", OR: [own, ...spanning] }
   if (after.phase === "closed") {
     const open = await tx.task.findMany({ where: { ...automatic, status: { not: "DONE" } }, select: { id: true } })
     if (open.length > 0)

@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { WORKING_ACCOUNTS } from "../queries/owners"
+import type { OwnerContact } from "../rules/line-new-name"
 import { parseUnlistedId, type UnlistedOwner } from "../schema/choices"
 
 /** Ties an account that has no record to one. */
@@ -20,6 +21,7 @@ async function findOrCreatePerson(
   actor: Actor,
   eventId: string,
   { kind, key }: UnlistedOwner,
+  contact?: OwnerContact,
 ): Promise<Outcome<{ id: string; name: string }>> {
   if (kind === "person") {
     const visible = [{ AND: await joinablePersons(tx, actor) }, { participations: { some: { eventId } } }]
@@ -27,7 +29,7 @@ async function findOrCreatePerson(
     return person ? accept(person) : refuse({ code: "no_such_person" })
   }
   if (kind === "new") {
-    const cleaned = cleanValues({ name: key, phone: "", email: "", unit: "" })
+    const cleaned = cleanValues({ name: key, phone: "", email: "", unit: "", ...contact })
     if (!cleaned.ok) return cleaned
     return accept(
       (await findTaskOwner(tx, eventId, cleaned.value)) ?? (await tx.person.create({ data: cleaned.value })),
@@ -49,10 +51,16 @@ async function findOrCreatePerson(
 }
 
 /** The participation id for an owner from a form. Somebody who is not on the list gets an entry for tasks only. Callers check permissions. */
-export async function resolveOwner(tx: Tx, actor: Actor, eventId: string, ownerId: string): Promise<Outcome<string>> {
+export async function resolveOwner(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  ownerId: string,
+  contact?: OwnerContact,
+): Promise<Outcome<string>> {
   const unlisted = parseUnlistedId(ownerId)
   if (!unlisted) return accept(ownerId)
-  const person = await findOrCreatePerson(tx, actor, eventId, unlisted)
+  const person = await findOrCreatePerson(tx, actor, eventId, unlisted, contact)
   if (!person.ok) return person
   const { id: personId, name } = person.value
   const listed = await tx.participation.findFirst({ where: { eventId, personId }, select: { id: true } })

@@ -43,11 +43,17 @@ async function counted({ tx, event }: OpenTasks, task: TaskRecord): Promise<Task
 }
 
 /** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */
-export const createTask = (actor: Actor, { eventId, dueWords = "", ...fields }: CreateTaskInput) =>
+export const createTask = (actor: Actor, { eventId, dueWords = "", ownerContact, ...fields }: CreateTaskInput) =>
   planTasks(actor, eventId, "task.create", async (open) => {
+    const owner = await resolveOwner(open.tx, actor, eventId, fields.ownerId ?? "", ownerContact)
+    if (!owner.ok) return owner
     const task = await counted(
       open,
-      changedTask(blankTask(newId(), fields.kind, taskAssembly(open.event)), fields, open.now),
+      changedTask(
+        blankTask(newId(), fields.kind, taskAssembly(open.event)),
+        { ...fields, ownerId: owner.value || null },
+        open.now,
+      ),
     )
     const typed = { words: dueWords, at: open.now.toISOString() }
     return tasksAmong(open, task.afterIds) ? accept({ put: [task], typed, told: { id: task.id } }) : NO_SUCH_TASK

@@ -3,8 +3,8 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { isWaiting, linesOf, mattersOf, peopleIn } from "../rules/lines"
-import type { Matter } from "../schema"
-import { scopeOf } from "./scope"
+import type { HandLine, Matter } from "../schema"
+import { isOfEvents, scopeOf } from "./scope"
 
 /** So many rounds are shown in the record. */
 const RECORDED_ROUNDS = 30
@@ -33,10 +33,16 @@ export async function untoldFor(
   eventId?: string,
 ): Promise<{ matters: Matter[]; people: number }> {
   const own = await scopeOf(db(), actor)
-  const scope = eventId ? Prisma.sql`${own} AND e.id = ${eventId}` : own
+  const scope = eventId ? Prisma.sql`${own} AND ${isOfEvents([eventId])}` : own
   const all = await mattersIn(db(), scope, await waitingRounds(db(), scope, now), now)
   const matters = all.filter(({ open }) => open.length > 0)
   return { matters, people: peopleIn(matters.flatMap(({ open }) => open)) }
+}
+
+/** The people of an event whom the actor has yet to tell about their tasks. */
+export async function loadUntoldOwners(actor: Actor, now: Date, eventId: string): Promise<HandLine[]> {
+  const scope = Prisma.sql`${await scopeOf(db(), actor)} AND e.id = ${eventId} AND m.kind = 'task'`
+  return (await mattersIn(db(), scope, await waitingRounds(db(), scope, now), now)).flatMap(({ open }) => open)
 }
 
 /** One round, also when all of it is known. Null when it has nothing for this actor. */

@@ -51,3 +51,23 @@ test("the papers task ends when everybody has them, and not again once it is reo
   accepted(await reopenTask(organiser, await taskIn(eventId, "MATERIALS")))
   expect(await statuses(eventId)).toBe("OPEN OPEN OPEN")
 })
+
+test("a card task of the whole event ends only when no meeting remains", async () => {
+  const session = await smallSession("cards")
+  const { eventId, organiser, opening: meetingId } = session
+  await published(session)
+  const { id } = await db().task.create({
+    data: { eventId, kind: "OTHER", title: "调整桌牌", area: "cards", oneOff: true },
+  })
+  const statusAfter = async (to: "closed" | "reopened"): Promise<string> => {
+    accepted(
+      await changeMeetingState(organiser, { eventId, meetingId, to, reason: "误操作" }, at("2027-01-13", "10:40")),
+    )
+    return (await db().task.findUniqueOrThrow({ where: { id } })).status
+  }
+  expect(await statusAfter("closed")).toBe("OPEN")
+  await statusAfter("reopened")
+  await db().meeting.updateMany({ where: { eventId, id: { not: meetingId } }, data: { cancelledAt: NOW } })
+  expect(await statusAfter("closed")).toBe("DONE")
+  expect(await statusAfter("reopened")).toBe("OPEN")
+})

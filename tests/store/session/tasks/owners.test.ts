@@ -15,12 +15,14 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db, inTransaction } from "@/lib/platform/db"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
+import { loadUnaddressedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { foldNamesakes } from "@/lib/session/tasks/rules/namesakes"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { createTask, handOverTasks } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask } from "@/lib/session/tasks/store/work"
+import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { holderAt } from "@/lib/workflows/personal-page/store"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
@@ -41,10 +43,11 @@ beforeAll(async () => {
   organiser = session.organiser
 })
 
-const give = (ownerId: string) =>
+const give = (ownerId: string, email = "") =>
   createTask(organiser, {
     eventId,
     ownerId,
+    ownerContact: { email, phone: "" },
     kind: "OTHER",
     title: "印材料",
     standard: "",
@@ -179,4 +182,17 @@ test.each([
   expect(await db().participation.findMany({ where: { eventId, person: { name } } })).toMatchObject([
     { id, tasksOnly: false },
   ])
+})
+
+test("a new owner keeps their address, and one without any is shown as not told", async () => {
+  const addressed = accepted(await give("new:Tom Reid", "tom@example.org"))
+  const { id } = accepted(await give("new:Mary Dunne"))
+  expect(await db().person.findFirst({ where: { name: "Tom Reid" } })).toMatchObject({ email: "tom@example.org" })
+  const pending = await loadUnaddressedTaskIds(eventId)
+  expect(pending).toContain(id)
+  expect(pending).not.toContain(addressed.id)
+  const later = at("2027-01-11", "15:00")
+  await remindOfTasks(later)
+  expect(await loadUnaddressedTaskIds(eventId)).toEqual([])
+  expect((await loadUntoldOwners(organiser, later, eventId)).map(({ name }) => name)).toContain("Mary Dunne")
 })

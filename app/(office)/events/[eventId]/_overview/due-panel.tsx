@@ -1,5 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { UntoldNote } from "@/components/session/tasks/untold-note"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { TitleText } from "@/components/ui/title-text"
@@ -57,6 +58,7 @@ export function DuePanel({
               {task.ownerName || `● ${words("noOwner")}`}
             </span>
             <span className={isOverdue(task, now) ? "text-seal" : "text-ink-2"}>{dueOf(task)}</span>
+            <UntoldNote task={task} />
           </li>
         ))}
       </ul>

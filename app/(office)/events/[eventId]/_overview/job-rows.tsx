@@ -1,4 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
+import { getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
@@ -6,6 +7,8 @@ import { type AttendeeGaps, signUpChangesFor } from "@/lib/core/meetings/queries
 import { RANKS_PATH } from "@/lib/core/people/rules/ranks-path"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
@@ -64,7 +67,7 @@ async function ScheduleRow(props: RowProps): Promise<ReactElement> {
   const { event, blockers } = props.guide
   const hasConflict = blockers.some(({ mendedAt }) => mendedAt !== "seating")
   const gaps = hasConflict ? null : await signUpChangesFor(await requireActor(), event.id)
-  return gaps && Object.values(gaps).some(({ length }) => length > 0) ? (
+  return gaps && [gaps.updated, gaps.unmatched, gaps.unclear].some(({ length }) => length > 0) ? (
     <AttendeesRow {...props} gaps={gaps} />
   ) : (
     <SessionsRow {...props} />
@@ -162,21 +165,36 @@ function TasksRow({ overview: { preparation, taskCounts }, base }: RowProps): Re
   )
 }
 
-function NoticesRow({ guide, overview: { version, receipts, hasMeetings }, base }: RowProps): ReactElement {
-  const t = useTranslations("overview.jobs.notices")
+async function NoticesRow({
+  guide,
+  overview: { version, receipts, hasMeetings },
+  base,
+}: RowProps): Promise<ReactElement> {
+  const [t, byHand] = await Promise.all([getTranslations("overview.jobs.notices"), getTranslations("byHand")])
+  const { people } = await untoldFor(await requireActor(), clock.now(), guide.event.id)
+  const untold = people > 0 ? byHand("left", { count: people, lapsed: 0 }) : undefined
+  const untoldLink = untold ? <JobLink href="/today/untold">{byHand("title")}</JobLink> : null
   if (version && !version.since?.changes)
     return (
       <JobRow
         job="notices"
-        state="done"
+        state={untold ? "attention" : "done"}
+        detail={untold}
         summary={t("published", { answered: receipts.total - receipts.open, count: receipts.total })}
       >
+        {untoldLink}
         <JobLink href={`${base}/change`}>{t("change")}</JobLink>
         <JobLink href={`${base}/notices`}>{t("replies")}</JobLink>
       </JobRow>
     )
   return (
-    <JobRow job="notices" state={version ? "attention" : "notStarted"} summary={t(version ? "changed" : "unpublished")}>
+    <JobRow
+      job="notices"
+      detail={untold}
+      state={version || untold ? "attention" : "notStarted"}
+      summary={t(version ? "changed" : "unpublished")}
+    >
+      {untoldLink}
       {hasMeetings && guide.blockers.length === 0 ? (
         <LinkButton tone="primary" href={`${base}/publish`}>
           {t("preview")}

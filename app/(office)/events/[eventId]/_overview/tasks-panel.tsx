@@ -6,6 +6,7 @@ import { clock } from "@/lib/platform/clock"
 import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 import { acceptTaskAction, finishTaskAction, reopenTaskAction } from "../tasks/actions"
 import { TaskLine } from "../tasks/task-line"
+import { UntoldOwners } from "../tasks/untold-owners"
 
 const ACTIONS = {
   accept: acceptTaskAction,
@@ -23,7 +24,9 @@ export async function TasksPanel({
   return (
     <Panel title={t("next")}>
       {mayPlanTasks ? <TaskLine event={event} /> : null}
-      <WorkList zone={event.zone} now={clock.now()} actions={ACTIONS} tasks={due} />
+      <UntoldOwners eventId={event.id}>
+        <WorkList zone={event.zone} now={clock.now()} actions={ACTIONS} tasks={due} />
+      </UntoldOwners>
     </Panel>
   )
 }

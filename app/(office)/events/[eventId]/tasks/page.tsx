@@ -30,6 +30,7 @@ import {
   reopenTaskAction,
   updateTaskAction,
 } from "./actions"
+import { UntoldOwners } from "./untold-owners"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("tasks"))("title") }
@@ -84,20 +85,22 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
         })}
       />
       <Provisional years={provisionalYearsOf(open, leadGround)} className="mb-2 text-sm" />
-      <TaskDesk
-        links={links}
-        scene={{
-          ...pageData,
-          assembly: assemblyOf(event),
-          eventId,
-          zone: event.zone,
-          leadGround,
-          now,
-          editable,
-          actions: ACTIONS,
-        }}
-        undoable={editable ? await undoableFor(actor, { eventId, area: "tasks" }) : null}
-      />
+      <UntoldOwners eventId={eventId}>
+        <TaskDesk
+          links={links}
+          scene={{
+            ...pageData,
+            assembly: assemblyOf(event),
+            eventId,
+            zone: event.zone,
+            leadGround,
+            now,
+            editable,
+            actions: ACTIONS,
+          }}
+          undoable={editable ? await undoableFor(actor, { eventId, area: "tasks" }) : null}
+        />
+      </UntoldOwners>
       <Suspense>
         <PageFindings actor={actor} eventId={eventId} page="tasks" mendedAt={["tasks"]} />
       </Suspense>

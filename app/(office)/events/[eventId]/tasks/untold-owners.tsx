@@ -1,0 +1,33 @@
+import type { ReactElement, ReactNode } from "react"
+import { UntoldProvider } from "@/components/session/tasks/untold-note"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { loadUnaddressedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
+import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
+import { LineButtons } from "../../../today/untold/line-buttons"
+
+/** Makes the task lists inside it mark owners who have not been told. Callers check access to the event. */
+export async function UntoldOwners({
+  eventId,
+  children,
+}: {
+  eventId: string
+  children: ReactNode
+}): Promise<ReactElement> {
+  const actor = await requireActor()
+  const [lines, pendingIds] = await Promise.all([
+    loadUntoldOwners(actor, clock.now(), eventId),
+    loadUnaddressedTaskIds(eventId),
+  ])
+  const buttons = Object.fromEntries(
+    lines.map(({ key, round, participationId, name }) => [
+      participationId,
+      <LineButtons key={key} compact round={round} participationId={participationId} who={name} phone="" />,
+    ]),
+  )
+  return (
+    <UntoldProvider buttons={buttons} pendingIds={pendingIds}>
+      {children}
+    </UntoldProvider>
+  )
+}

@@ -1,0 +1,29 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { createContext, type ReactNode, useContext } from "react"
+import type { TaskRecord } from "@/lib/session/tasks/schema"
+
+/** `buttons`: for passing a waiting message on, by owner. `pendingIds`: tasks whose message is not written yet. */
+type Untold = { buttons: Readonly<Record<string, ReactNode>>; pendingIds: readonly string[] }
+
+const UntoldContext = createContext<Untold>({ buttons: {}, pendingIds: [] })
+
+export function UntoldProvider({ children, ...untold }: Untold & { children: ReactNode }): ReactNode {
+  return <UntoldContext value={untold}>{children}</UntoldContext>
+}
+
+/** Warns that the owner of an unfinished task has not been told. */
+export function UntoldNote({ task }: { task: Pick<TaskRecord, "id" | "ownerId" | "status"> }): ReactNode {
+  const t = useTranslations("tasks")
+  const { buttons, pendingIds } = useContext(UntoldContext)
+  const ownButtons = task.ownerId && buttons[task.ownerId]
+  const isPending = pendingIds.includes(task.id)
+  if (task.status === "DONE" || !(ownButtons || isPending)) return null
+  return (
+    <div className="no-print flex w-full flex-wrap items-center gap-2 text-sm">
+      <span className="text-amber">▲ {t(isPending ? "untold.pending" : "untold.waiting")}</span>
+      {isPending ? null : ownButtons}
+    </div>
+  )
+}
