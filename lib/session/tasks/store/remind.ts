@@ -15,6 +15,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "../policy"
 import { taskRecords } from "../queries/tasks"
+import { loadUnaddressedTaskIds } from "../queries/unaddressed"
 import { remindersFor } from "../rules/reminders"
 import { dueText, hasLapsed, isCalledOff, peopleOfTask } from "../rules/task"
 
@@ -22,10 +23,10 @@ import { dueText, hasLapsed, isCalledOff, peopleOfTask } from "../rules/task"
 const FOLLOWED = 180
 type Told = Record<string, number>
 
-async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
+async function remindIn(tx: Tx, event: EventHead, now: Date, taskIds?: string[]): Promise<number> {
   const eventId = event.id
   const rows = await tx.task.findMany({
-    where: { eventId, status: { not: "DONE" } },
+    where: { eventId, status: { not: "DONE" }, ...(taskIds && { id: { in: taskIds } }) },
     select: { id: true, told: true, meeting: { select: { title: true, cancelledAt: true } } },
   })
   const state = new Map(
@@ -68,6 +69,15 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   return (
     await tellPeople(tx, head, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
   ).mails
+}
+
+/** Lists new owners without an address under 待通知 at once, so that the organiser can copy their message. Mails wait for the job. */
+export async function listUnaddressedOwners(eventId: string, now: Date): Promise<void> {
+  const taskIds = await loadUnaddressedTaskIds(eventId)
+  if (taskIds.length > 0)
+    await inEventAs(THE_PROGRAM, eventId, mayPlanTasks, async (tx, event) =>
+      accept(await remindIn(tx, event, now, taskIds)),
+    )
 }
 
 /** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */

@@ -19,7 +19,7 @@ import { loadUnaddressedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { foldNamesakes } from "@/lib/session/tasks/rules/namesakes"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { createTask, handOverTasks } from "@/lib/session/tasks/store/plan"
-import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { listUnaddressedOwners, remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask } from "@/lib/session/tasks/store/work"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
@@ -192,7 +192,7 @@ test("a new owner keeps their address, and one without any is shown as not told"
   expect(pending).toContain(id)
   expect(pending).not.toContain(addressed.id)
   const later = at("2027-01-11", "15:00")
-  await remindOfTasks(later)
+  await listUnaddressedOwners(eventId, later)
   expect(await loadUnaddressedTaskIds(eventId)).toEqual([])
   expect((await loadUntoldOwners(organiser, later, eventId)).map(({ name }) => name)).toContain("Mary Dunne")
 })

@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
+import type { UserActor } from "@/lib/kernel/actor"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
@@ -32,12 +33,25 @@ import {
   saveAreaLeads,
   updateTask,
 } from "@/lib/session/tasks/store/plan"
+import { listUnaddressedOwners } from "@/lib/session/tasks/store/remind"
 import { applyTemplate, importTemplate, removeTemplate } from "@/lib/session/tasks/store/templates"
 import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
 
-export const createTaskAction = formAction("task.create", createTaskInput, createTask, () => refresh())
+const listingOwners =
+  <Input extends { eventId: string }, Result extends { ok: boolean }>(
+    save: (actor: UserActor, input: Input) => Promise<Result>,
+  ) =>
+  async (actor: UserActor, input: Input): Promise<Result> => {
+    const saved = await save(actor, input)
+    if (saved.ok) await listUnaddressedOwners(input.eventId, clock.now())
+    return saved
+  }
+
+export const createTaskAction = formAction("task.create", createTaskInput, listingOwners(createTask), () => refresh())
 export const updateTaskAction = formAction("task.update", updateTaskInput, updateTask, () => refresh())
-export const assignOwnerAction = formAction("task.assign", assignOwnerInput, assignOwner, () => refresh())
+export const assignOwnerAction = formAction("task.assign", assignOwnerInput, listingOwners(assignOwner), () =>
+  refresh(),
+)
 export const deleteTaskAction = formAction("task.delete", taskInput, deleteTask, () => refresh())
 export const reopenTaskAction = formAction("task.reopen", taskInput, reopenTask, () => refresh())
 export const acceptTaskAction = formAction(
