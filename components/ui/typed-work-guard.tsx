@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useEffect } from "react"
-import { hasTypedWork, mayDiscard, noteTyping, noteUse } from "./typed-work"
+import { forgetTypedWork, hasTypedWork, mayDiscard, noteTyping, noteUse } from "./typed-work"
 
 const withoutAnchor = (address: string): string => address.split("#")[0] ?? ""
 
@@ -23,7 +23,11 @@ export function TypedWorkGuard() {
       typedAt = { state: history.state, address: location.href }
     }
     const onClick = (event: MouseEvent) => {
-      if (!leavesPage(event) || mayDiscard(document.body, question)) return
+      if (!leavesPage(event)) return
+      // Such a link takes the fields of its form along to the next page.
+      if (event.target instanceof Element)
+        forgetTypedWork(event.target.closest("a[data-submits]")?.closest("form, [role=dialog]"))
+      if (mayDiscard(document.body, question)) return
       event.preventDefault()
       event.stopPropagation()
     }

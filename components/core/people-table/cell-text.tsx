@@ -21,6 +21,11 @@ export function NeedsText({ row, t }: { row: RosterRow; t: Words }): ReactNode {
   )
 }
 
+export function ReplacedMark({ row, t }: { row: RosterRow; t: Words }): ReactNode {
+  if (!row.replacedBy) return null
+  return <span className="ml-2 text-amber text-sm">{t("table.replacedBy", { name: row.replacedBy })}</span>
+}
+
 function CategoryText({ row, t }: { row: RosterRow; t: Words }): ReactNode {
   return categoryLabel(row.category, useAssembly(), t)
 }
@@ -34,6 +39,7 @@ export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactN
       return (
         <>
           <span className="font-medium">{row.displayName}</span>
+          <ReplacedMark row={row} t={t} />
           {row.missingGlyphs.length > 0 ? (
             <span
               className="ml-1 text-[13px] text-amber"

@@ -7,7 +7,7 @@ import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { RosterRow } from "@/lib/core/people/schema"
-import { NeedsText } from "./cell-text"
+import { NeedsText, ReplacedMark } from "./cell-text"
 import type { PeopleModel } from "./features"
 import { MaskedPhone } from "./masked-phone"
 import { headBefore } from "./people-grid"
@@ -49,6 +49,7 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
                   <Link href={hrefOf(row)} className="font-medium text-ink">
                     {row.displayName}
                   </Link>
+                  <ReplacedMark row={row} t={t} />
                   <span className="text-[14px] text-ink-2">
                     {[categoryLabel(row.category, assembly, t), row.groupShortName, row.duty, row.presidiumDuty]
                       .filter(Boolean)

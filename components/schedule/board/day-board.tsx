@@ -1,7 +1,9 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { Fragment, useMemo } from "react"
+import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import { dayWindow, lanesOf, ofDay } from "./board-geometry"
@@ -14,7 +16,28 @@ import type { Scene } from "./scene"
 const SCALE = 1.4
 const LANE = 54
 const NAMES = 176
+/** Room for the label of the hour before the first meeting, in pixels. */
+const MARGIN = 28
 const NONE: readonly Finding[] = []
+
+/** An event without office hours opens each day at its first meeting if the last does not fit. Later edits do not scroll. */
+function useInitialScroll(
+  meetings: readonly { from: number; to: number }[],
+  sheet: Sheet,
+): RefObject<HTMLElement | null> {
+  const board = useRef<HTMLElement>(null)
+  const openedDay = useRef<number | null>(null)
+  const { keepsOfficeHours } = traitsOf(useAssembly())
+  useLayoutEffect(() => {
+    if (keepsOfficeHours || !board.current || openedDay.current === sheet.dayFrom) return
+    openedDay.current = sheet.dayFrom
+    if (meetings.length === 0) return
+    const left = (Math.min(...meetings.map(({ from }) => from)) - sheet.from) * SCALE
+    const right = (Math.max(...meetings.map(({ to }) => to)) - sheet.from) * SCALE
+    board.current.scrollLeft = NAMES + right > board.current.clientWidth ? left - MARGIN : 0
+  }, [keepsOfficeHours, meetings, sheet])
+  return board
+}
 
 /**
  * One day: rooms as rows, time from left to right, conflicts hatched. Only renders: dragging is handled by hand/, which
@@ -60,11 +83,13 @@ export function DayBoard({ scene }: { scene: Scene }) {
     })
   }, [findings, words, fresh])
 
+  const board = useInitialScroll(meetings, sheet)
   const hours: number[] = []
   for (let minute = sheet.from; minute <= sheet.to; minute += 60) hours.push(minute)
   const first = venues[0]?.id ?? ""
   return (
     <section
+      ref={board}
       aria-label={t("label", { day: today.label })}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
       tabIndex={0}

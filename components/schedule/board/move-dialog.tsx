@@ -114,7 +114,7 @@ export function MoveDialog({
             {t("move.confirm")}
           </Button>
           {address ? (
-            <LinkButton tone="primary" href={address}>
+            <LinkButton tone="primary" href={address} data-submits>
               {t("move.preview")}
             </LinkButton>
           ) : null}

@@ -137,7 +137,7 @@ type Undoing = Writing & {
 export type Said = { readonly lines: readonly AnswerLine[]; readonly told?: readonly Told[] }
 
 export type Answer = Said & {
-  /** Meetings that get another chair or speaker, as they will be. Only from an answer that comes before the seats. */
+  /** Meetings that get another chair, speaker or attendee, as they will be. Only from an answer that comes before the seats. */
   readonly recast?: readonly MeetingPlan[]
   /**
    * Does what the lines say, and tells nobody. The value is kept as JSON for `undo` and `progress`, which have to read it in

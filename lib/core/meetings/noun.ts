@@ -17,7 +17,8 @@ export const meetings = {
   },
   changes: [
     { kinds: [...AWAY, "renamed"], tables: "MeetingScope", answeredBy: ["roles"] },
-    { kinds: ["added", "regrouped"], followedBy: "lib/core/meetings/rules/resolve.ts" },
+    { kinds: ["added"], tables: "MeetingScope", answeredBy: ["groups"] },
+    { kinds: ["regrouped"], followedBy: "lib/core/meetings/rules/resolve.ts" },
     { kinds: ["removed"], namedBy: ["without_chair", "scope_without_people"] },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
     { kinds: [...PLACED, "roomLost"], tables: "Meeting", followedBy: "lib/core/meetings/store/holds.ts" },

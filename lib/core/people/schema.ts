@@ -88,6 +88,9 @@ export type RosterPerson = ListedPerson & {
   strokePlace: number
   /** Characters of the name that the print fonts lack. */
   missingGlyphs: string[]
+  standsForId?: string | null
+  /** The name of the substitute who replaces them for a whole ordinary event. */
+  replacedBy?: string
   /** Only for readers who may see personal data. */
   keptColumns?: KeptColumns
 }

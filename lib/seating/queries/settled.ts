@@ -39,3 +39,9 @@ export async function loadSettledMeetings(eventId: string, tx: Tx = db()): Promi
     WHERE plan."eventId" = ${eventId} AND plan."meetingId" <> ALL(${published}::text[])`
   return new Set([...published, ...rows.map(({ id }) => id)])
 }
+
+/** How many people have a settled seat at a meeting. Callers check permissions. */
+export async function countSettledSeats(eventId: string, meetingId: string): Promise<number> {
+  const settled = await loadSettledMeetings(eventId)
+  return settled.has(meetingId) ? db().seatAssignment.count({ where: { plan: { meetingId } } }) : 0
+}

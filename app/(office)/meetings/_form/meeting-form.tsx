@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { type FormEvent, useEffect, useState } from "react"
+import { type FormEvent, type ReactElement, useEffect, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { MoreFields } from "@/components/ui/more-fields"
@@ -88,7 +88,21 @@ type Props = {
   start: FormStart
   choices: FormChoices
   /** The meeting that is corrected. `isOut`: people have had its notice. */
-  corrects?: { meetingId: string; revision: number; isOut: boolean }
+  corrects?: { meetingId: string; revision: number; isOut: boolean; settledSeats: number }
+}
+
+/** What saving does to the seats. */
+function SaveHint({ corrects, changesRoom }: Pick<Props, "corrects"> & { changesRoom: boolean }): ReactElement {
+  const t = useTranslations("smallMeetings.form")
+  const count = corrects?.settledSeats ?? 0
+  const reseats = changesRoom && count > 0
+  return (
+    <span aria-live="polite" className={`text-[14px] ${reseats ? "text-amber" : "text-ink-2"}`}>
+      {reseats
+        ? `▲ ${t("reseatHint", { count })}`
+        : t(!corrects ? "makeHint" : count > 0 ? "settledHint" : "correctHint")}
+    </span>
+  )
 }
 
 /** 开一个会: what, when, where and who, with conflicts and free rooms while typing. */
@@ -187,7 +201,7 @@ export function MeetingForm({ start, choices, corrects }: Props) {
           {t(!corrects ? "make" : corrects.isOut ? "saveAndTell" : "save")}
         </Button>
         <LinkButton href={`/meetings${corrects ? `/${meetingId}` : ""}`}>{t("back")}</LinkButton>
-        <span className="text-[14px] text-ink-2">{t(corrects ? "correctHint" : "makeHint")}</span>
+        <SaveHint corrects={corrects} changesRoom={form.roomId !== start.form.roomId} />
       </div>
     </form>
   )

@@ -32,6 +32,10 @@ type AssemblyTraits = {
   readonly asksSubstituteDetails: boolean
   /** The first mail lists the person's sessions. */
   readonly mailsSchedule: boolean
+  /** Notices give the number of the published version. */
+  readonly mailsVersionNumber: boolean
+  /** A substitute who is new to the directory gets the unit of the person they stand for. */
+  readonly substituteInheritsUnit: boolean
 }
 
 const OF_CONGRESS_OFFICE: AssemblyTraits = {
@@ -46,6 +50,8 @@ const OF_CONGRESS_OFFICE: AssemblyTraits = {
   needsSubstitutePost: true,
   asksSubstituteDetails: false,
   mailsSchedule: false,
+  mailsVersionNumber: true,
+  substituteInheritsUnit: false,
 }
 
 export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
@@ -64,6 +70,8 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
     needsSubstitutePost: false,
     asksSubstituteDetails: true,
     mailsSchedule: true,
+    mailsVersionNumber: false,
+    substituteInheritsUnit: true,
   },
 }
 

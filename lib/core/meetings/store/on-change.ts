@@ -8,6 +8,7 @@ import { holdsRole, mentions, NAMED_ROLES, type NamedRole, namedFor, textsOfRole
 import { resolveScope } from "../rules/resolve"
 import { placeOfRole } from "../rules/stand-ins"
 import type { MeetingPlan } from "../schema"
+import { joinGroups } from "./join-groups"
 import { standInAt } from "./stand-in"
 
 const say = wordsOf("meetings")
@@ -77,4 +78,4 @@ const roles = passingRoles({
     standInAt(writing, placeOfRole(passing.key).meetingId, placeOfRole(passing.key).role, passing),
 })
 
-export const onChange = { roles } satisfies OnChange
+export const onChange = { roles, groups: joinGroups } satisfies OnChange

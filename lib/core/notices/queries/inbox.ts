@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
@@ -34,14 +35,19 @@ export type InboxItem = {
 }
 
 /** `ofSmallMeeting`: its stored words speak of the meeting, and stay. */
-type Raw = Omit<InboxItem, "standing"> & { ofSmallMeeting: boolean; presenceId: string | null }
+type Raw = Omit<InboxItem, "standing"> & {
+  ofSmallMeeting: boolean
+  eventType: Assembly | null
+  presenceId: string | null
+}
 
 /** A delegate's own notices, newest first (at most 50). What the program wrote itself is in the reader's language. */
 export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<InboxItem[]> {
   const rows = await db().$queryRaw<Raw[]>`
     ${PREPARED} SELECT r.id AS "recipientId", n.kind::text, n.title, n.body, n."createdAt", v.number AS "versionNumber",
       n."wantsAnswer", n."asksAbout"::text, n."meetingId", ${ANSWER_BY} AS "answerBy", r."readAt", ${ANSWER_COLUMNS},
-      (SELECT kind = 'meeting' FROM "Event" WHERE id = n."eventId") AS "ofSmallMeeting"
+      (SELECT kind = 'meeting' FROM "Event" WHERE id = n."eventId") AS "ofSmallMeeting",
+      (SELECT settings->>'eventType' FROM "Event" WHERE id = n."eventId") AS "eventType"
     FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}
     WHERE r."participationId" = ${delegate.participationId} AND n."eventId" = ${delegate.eventId}
@@ -49,11 +55,11 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
   const t = wordsFor(locale, "notices")
   const isAway = rows.some(({ decision }) => decision === "APPROVED")
   const barred = isAway ? await barredAbsences({ participationIds: [delegate.participationId] }) : null
-  return rows.map(({ ofSmallMeeting, ...row }) => {
+  return rows.map(({ ofSmallMeeting, eventType, ...row }) => {
     const words =
       row.versionNumber === null || ofSmallMeeting || locale === officeLocale()
         ? {}
-        : publishedWords(row.versionNumber, t)
+        : publishedWords(row.versionNumber, eventType ?? "congress", t)
     // Somebody who may not attend is asked nothing.
     const wantsAnswer = row.wantsAnswer && !barred?.has(row.presenceId ?? "")
     return { ...row, ...words, wantsAnswer, standing: receiptStateOf(row) }

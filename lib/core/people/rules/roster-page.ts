@@ -1,3 +1,4 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { RosterPerson } from "../schema"
 import type { RosterView } from "../schema/roster-view"
 import { columnsInUse, filterRoster, type RosterColumn, sortRoster } from "./roster-view"
@@ -20,9 +21,21 @@ export type RosterPage<Row> = {
   groupSizes: Readonly<Record<string, number>>
 }
 
+/** A substitute has no number, and follows the person they stand for. */
+function placeSubstitutes<P extends RosterPerson>(people: readonly P[]): P[] {
+  const ids = new Set(people.map(({ id }) => id))
+  const followers = groupedBy(people, ({ standsForId, listNumber }) =>
+    standsForId && listNumber === 0 && ids.has(standsForId) ? standsForId : "",
+  )
+  const listAfter = (id: string): P[] =>
+    (followers.get(id) ?? []).flatMap((person) => [person, ...listAfter(person.id)])
+  return listAfter("")
+}
+
 /** The people of a view, sorted. */
 export function inView<P extends RosterPerson>(people: readonly P[], view: RosterView): P[] {
-  const sorted = sortRoster(filterRoster(people, view), view.sort, view.desc)
+  const found = sortRoster(filterRoster(people, view), view.sort, view.desc)
+  const sorted = ["", "listNumber", "category", "groupName"].includes(view.sort) ? placeSubstitutes(found) : found
   return view.grouped ? sorted.sort((a, b) => a.groupPosition - b.groupPosition) : sorted
 }
 

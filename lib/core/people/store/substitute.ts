@@ -23,13 +23,13 @@ const NOT_IN_DIRECTORY: Prisma.PersonWhereInput = {
 /** The record that an undone approval left behind. It is used again, because erasure would miss a duplicate. */
 const findFormerSubstitute = (
   tx: Tx,
-  values: Pick<Person, "name" | "post" | "phone" | "email">,
+  values: Pick<Person, "name" | "post" | "phone" | "email" | "unit">,
 ): Promise<Person | null> =>
   tx.person.findFirst({
     where: {
       ...values,
       ...NOT_IN_DIRECTORY,
-      unit: "",
+      unit: { in: ["", values.unit] },
       sex: null,
       ethnicity: "",
       keptColumns: { equals: [] },
@@ -57,12 +57,12 @@ export async function putSubstitute(
       eventId: true,
       groupId: true,
       category: true,
-      person: { select: { name: true } },
+      person: { select: { name: true, unit: true } },
       event: { select: { settings: true } },
     },
   })
   const { eventId, groupId, category, person, event } = represented
-  const { asksSubstituteDetails } = ASSEMBLIES[eventSettings.parse(event.settings).eventType]
+  const { asksSubstituteDetails, substituteInheritsUnit } = ASSEMBLIES[eventSettings.parse(event.settings).eventType]
   const known = await knownPerson(tx, actor, eventId, { name, phone })
   const same = known ? { personId: known.id } : { standsForId: participationId, person: { name } }
   const listed = await tx.participation.findFirst({
@@ -85,7 +85,7 @@ export async function putSubstitute(
   if (listed) return accept(listed)
   // An attendee must not be able to redirect the mail of somebody in the directory, so another address makes another person.
   const hasOtherEmail = asksSubstituteDetails && email !== "" && email.toLowerCase() !== known?.email.toLowerCase()
-  const data = { name, post, phone, email }
+  const data = { name, post, phone, email, unit: substituteInheritsUnit ? person.unit : "" }
   const former = asksSubstituteDetails ? await findFormerSubstitute(tx, data) : null
   const { id: personId } = (hasOtherEmail ? null : known) ?? former ?? (await tx.person.create({ data }))
   const { id } = await insertParticipation(tx, {

@@ -33,3 +33,9 @@ export async function replacedCategories(eventId: string): Promise<string[]> {
   const people = await db().participation.findMany({ where: { id: { in: ids } }, select: { category: true } })
   return people.map(({ category }) => category)
 }
+
+/** How many people an event has. A substitute and the person they replace count once. Callers check permissions. */
+export async function countPeople(eventId: string): Promise<number> {
+  const replacedIds = [...(await replacementsIn(eventId)).keys()]
+  return db().participation.count({ where: { eventId, tasksOnly: false, id: { notIn: replacedIds } } })
+}

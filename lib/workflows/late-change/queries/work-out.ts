@@ -134,7 +134,8 @@ export async function workOut(
       lines,
     })),
   }
-  const recastIds = recast.map(({ id }) => id)
+  // A newcomer only attends, so the draft's chair and agenda are not published with them.
+  const recastIds = what === "joins" ? [] : recast.map(({ id }) => id)
   const standingLeaveId = approvedId ?? (await standingLeave(asked, tx))
   return {
     lines,

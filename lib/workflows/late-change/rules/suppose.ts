@@ -129,6 +129,7 @@ export function suppose(
   const { name, post } = request?.substitute ?? happened
   const standIn = {
     ...newcomer(NEWCOMER, { name, post, category: subject.category }, subject),
+    unit: eventTraits(before.event).substituteInheritsUnit ? subject.unit : "",
     standsForId: subject.id,
   }
   return {

@@ -1,5 +1,5 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
 import type { Locale } from "@/lib/kernel/locale"
@@ -116,7 +116,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
     }
   })
   const words = (locale: Locale) => ({
-    ...publishedWords(number, notices(locale)),
+    ...publishedWords(number, assemblyOf(event), notices(locale)),
     ...(number === 1 && { body: firstBody(plan, opening, locale, notices(locale)) }),
   })
   const about = { kind: "PUBLISHED", meetingId: null, asksAbout: "EVENT", wantsAnswer: true } as const

@@ -1,6 +1,7 @@
 import { mayReadFindings } from "@/lib/core/events/policy"
 import type { EventHead } from "@/lib/core/events/schema"
 import { unansweredCount } from "@/lib/core/notices/queries/requests"
+import { countPeople } from "@/lib/core/presence/queries/replaced"
 import type { Actor } from "@/lib/kernel/actor"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { db } from "@/lib/platform/db"
@@ -24,7 +25,7 @@ export async function eventCounts(
   if (!mayReadFindings(actor)) return {}
   const eventId = event.id
   const [people, late, unanswered, { findings }] = await Promise.all([
-    db().participation.count({ where: { eventId, tasksOnly: false } }),
+    countPeople(eventId),
     db().task.count({ where: { eventId, ...STILL_TO_DO, OR: [{ dueAt: { lt: now } }, { ownerId: null }] } }),
     unansweredCount(eventId),
     findingStream(event),

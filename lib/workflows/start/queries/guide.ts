@@ -14,6 +14,7 @@ import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
+import { replacementsIn } from "@/lib/core/presence/queries/replaced"
 import type { UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -79,7 +80,9 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   const findings = all.filter(({ waived }) => waived === null)
   const blockers = findings.filter((finding) => blocksPublishing(finding) && !isUnowned(finding))
   const unseated = seatsByGivenRank(event.settings) ? await unseatedMeetings(eventId) : []
-  const byCategory = groupedBy(participants, ({ category }) => category)
+  const replacements = await replacementsIn(eventId)
+  const coming = participants.filter(({ id }) => !replacements.has(id))
+  const byCategory = groupedBy(coming, ({ category }) => category)
   const unranked = findings.filter(({ code }) => code === "rostrum_unranked")
   return {
     event,

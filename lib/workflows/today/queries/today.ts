@@ -5,6 +5,7 @@ import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { countPeople } from "@/lib/core/presence/queries/replaced"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -30,7 +31,7 @@ async function eventsAhead(actor: UserActor, today: string, parts: readonly Toda
   return Promise.all(
     events.map(async (event) => {
       const [people, progress] = await Promise.all([
-        db().participation.count({ where: { eventId: event.id, tasksOnly: false } }),
+        countPeople(event.id),
         Promise.all(parts.flatMap((part) => part.progress?.(actor, event.id) ?? [])),
       ])
       const done = progress.reduce((sum, part) => sum + part.done, 0)

@@ -6,7 +6,9 @@ import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave } from "@/lib/core/leave/store/request"
 import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { sumOf } from "@/lib/core/notices/rules/tally"
-import { replacedCategories } from "@/lib/core/presence/queries/replaced"
+import { rosterPageFor } from "@/lib/core/people/queries/roster"
+import { rosterView } from "@/lib/core/people/schema/roster-view"
+import { countPeople, replacedCategories } from "@/lib/core/presence/queries/replaced"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { clock } from "@/lib/platform/clock"
@@ -40,6 +42,8 @@ test.each(["office", "phone"])(
     await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
     const before = sumOf(await receiptTallies(eventId))
     const who = idOf("李龚")
+    const headCount = await countPeople(eventId)
+    await db().participation.update({ where: { id: who }, data: { person: { update: { unit: "Acme" } } } })
     if (way === "phone") {
       const fields = {
         ...leaveInput.parse({
@@ -67,6 +71,13 @@ test.each(["office", "phone"])(
     const { changeId } = accepted(await confirm(asked(happened, { answers: chairedBy("") })))
     expect(sumOf(await receiptTallies(eventId))).toMatchObject({ total: before.total, attends: 0 })
     expect(await replacedCategories(eventId)).toHaveLength(1)
+    expect(await countPeople(eventId)).toBe(headCount)
+    const { rows } = await rosterPageFor(organiser, eventId, rosterView.parse({}))
+    const position = rows.findIndex(({ id }) => id === who)
+    expect(rows.slice(position, position + 2)).toMatchObject([
+      { replacedBy: "Ann Lee" },
+      { name: "Ann Lee", unit: "Acme" },
+    ])
     await db().noticeRecipient.updateMany({ data: { readAt: later(6) } })
     const { findings } = await findingStream((await eventFor(organiser, eventId)).event, db())
     expect(findings.map(({ code }) => code)).not.toContain("receipt_outdated")

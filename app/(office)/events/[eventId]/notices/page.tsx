@@ -152,7 +152,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
             <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
           ) : (
             <>
-              <ReachLine reached={tallyReach(receipts)} links={links} />
+              <ReachLine reached={tallyReach(answering)} links={links} />
               <ReceiptBars
                 tallies={tallies}
                 names={groupNames}

@@ -47,7 +47,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
     <>
       <PageHead
         title={t("title")}
-        lead={list.total > 0 ? t("lead", { total: list.total, counts }) : undefined}
+        lead={list.total > 0 ? t("lead", { total: list.total - replaced.length, counts }) : undefined}
         actions={
           <>
             <More>

@@ -5,6 +5,7 @@ import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { PageHead } from "@/components/ui/page-head"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { requireActor } from "@/lib/platform/auth"
+import { countSettledSeats } from "@/lib/seating/queries/settled"
 import { formChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import { hasGoneOut, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
@@ -21,11 +22,12 @@ export default async function CorrectMeetingPage({ params }: { params: Promise<{
   if (!small?.mayRun) notFound()
   const { title, revision, cancelledAt, eventId } = small.meeting
   if (cancelledAt) redirect(`/meetings/${meetingId}`)
-  const [form, choices, isOut, { phase }, t] = await Promise.all([
+  const [form, choices, isOut, { phase }, settledSeats, t] = await Promise.all([
     formOfMeeting(actor, small),
     formChoices(actor),
     hasGoneOut(eventId),
     stateOfMeeting(meetingId),
+    countSettledSeats(eventId, meetingId),
     getTranslations("smallMeetings"),
   ])
   return (
@@ -37,7 +39,7 @@ export default async function CorrectMeetingPage({ params }: { params: Promise<{
         <MeetingForm
           start={{ form, after: "", bookingId: "" }}
           choices={choices}
-          corrects={{ meetingId, revision, isOut }}
+          corrects={{ meetingId, revision, isOut, settledSeats }}
         />
       )}
     </>
