@@ -91,10 +91,11 @@ const ofAgenda: DetailChecks<PlanPart & EventPart> = {
     severity: "warning",
     area: "script",
     mendedAt: "meetings",
-    find: eachMeeting(({ agenda }) =>
+    find: eachMeeting(({ agenda }, { plan }) =>
       hitForAll(
         agenda
           .filter(({ title, speaker }) => /^(听取|宣读)|讲话|致辞/.test(title) && speaker === "")
+          .filter(({ title }) => !plan.participants.some(({ name }) => title.includes(name)))
           .map(({ title }) => title),
       ),
     ),

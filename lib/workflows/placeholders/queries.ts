@@ -2,6 +2,8 @@ import { z } from "zod"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { noticeRound } from "@/lib/core/notices/rules/mail-key"
 import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
@@ -50,4 +52,26 @@ export async function loadUnitPlaces(actor: Actor, eventId: string): Promise<Uni
     const seat = seats.find(({ participationId }) => participationId === id)
     return { id, unit, post, name: isPlaceholder ? "" : name, seat: seat ? seatValues(seat) : null }
   })
+}
+
+/** By place, the round of its latest notice by hand. Null before the first notice, and for somebody who sends none. */
+export async function loadNoticeRounds(
+  actor: Actor,
+  eventId: string,
+  ids: string[],
+): Promise<Map<string, string> | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !maySendNotices(actor, access.membership)) return null
+  const participationId = { in: ids }
+  const notices = await db().notice.findMany({
+    where: { eventId, kind: "PUBLISHED", wantsAnswer: true, recipients: { some: { participationId } } },
+    select: { id: true },
+  })
+  if (notices.length === 0) return null
+  const messages = await db().handMessage.findMany({
+    where: { participationId, round: { in: notices.map(({ id }) => noticeRound(id)) } },
+    orderBy: { round: "asc" },
+    select: { participationId: true, round: true },
+  })
+  return new Map(messages.map((message) => [message.participationId, message.round]))
 }

@@ -19,6 +19,7 @@ type Listed = { form: MeetingForm; preview: MeetingPreview; change: ChangeForm }
 
 /** Who comes, in the order in which they are seated, with what else they have at that time. */
 function Invitees({ form, preview: { people: all, busy, calls }, change }: Listed) {
+  const places = useTranslations("placeholders")
   const t = useTranslations("smallMeetings.people")
   const list = useList()
   const people = all.filter(({ key }) => !form.without.includes(key))
@@ -44,7 +45,9 @@ function Invitees({ form, preview: { people: all, busy, calls }, change }: Liste
                 <span className="min-w-0 flex-1 break-words">
                   <span className="font-medium">{name}</span>{" "}
                   <span className="text-ink-2">
-                    {[unit, post, personId ? "" : t("isNew")].filter(Boolean).join(" ")}
+                    {(name === unit ? [post, places("awaitsName")] : [unit, post, personId ? "" : t("isNew")])
+                      .filter(Boolean)
+                      .join(" ")}
                   </span>
                   {calls[key] ? <b className="font-medium"> {calls[key]}</b> : null}
                   {calls[key] && !typedCalls ? (

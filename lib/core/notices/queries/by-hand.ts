@@ -97,7 +97,7 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
       CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan' ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
       coalesce(n.kind = 'PUBLISHED' AND e.kind = 'meeting' OR paper.kind IS NOT NULL, false) AS "isWhole",
       coalesce(m.due, (SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = e.id AND "endsAt" > ${now})) AS due,
-      e.id AS "eventId", e.zone, place."personId", person.name, person.unit,
+      e.id AS "eventId", e.zone, place."personId", person.name, person.unit, person."isPlaceholder" AS "awaitsName",
       CASE WHEN person."isPlaceholder" AND person.phone = '' THEN coalesce((SELECT liaison.phone FROM "Unit" own
         JOIN "Person" liaison ON liaison.id = own."liaisonId" WHERE own.name = person.unit), '') ELSE person.phone END AS phone,
       coalesce(g.name, '') AS "groupName",

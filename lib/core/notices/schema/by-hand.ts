@@ -35,6 +35,10 @@ export const handWords = z.object({
     .optional(),
   /** How a session's first notice begins, or would begin now: its body, its first lines, and a deadline for answers that is still to come. */
   outset: z.object({ body: z.string(), lines: z.array(z.string()), answerBy: z.string().default("") }).optional(),
+  /** Title and text for the reader alone, where they differ from what a group is told. */
+  personal: z.object({ title: z.string(), body: z.string() }).optional(),
+  /** Whom a unit is asked to name, for the list in a group: 县教育局负责同志2人. */
+  wanted: z.string().optional(),
   /** Whom to ask, and the office's name. */
   signature: z.array(z.string()).default([]),
   /** Null: no answer is wanted. "": it has no deadline. */
@@ -70,6 +74,8 @@ export type HandMessage = {
   readonly name: string
   /** Somebody else on the event's list has this name. */
   readonly hasNamesake: boolean
+  /** The reader is a unit that owes a name. */
+  readonly awaitsName?: boolean
   readonly unit: string
   readonly groupName: string
   readonly phone: string

@@ -37,6 +37,7 @@ export type NoticeCopy = {
   lines: (locale: Locale) => readonly string[]
   /** Title and text for this person, where those of the notice do not fit. */
   words?: NoticeDraft["words"]
+  personal?: (locale: Locale) => ToldWords["personal"]
   about?: ToldWords["about"]
   audience?: ToldWords["audience"]
   afresh?: ToldWords["afresh"]
@@ -82,19 +83,21 @@ export async function createNotice(
         select: { id: true, person: true },
       })
     : []
-  const askForNames = (locale: Locale, id: string): string[] => {
+  const askForNames = (locale: Locale, id: string, key: "askForNames" | "namesWanted"): string[] => {
     const { unit, post = "" } = waiting.find((place) => place.id === id)?.person ?? {}
     const count = waiting.filter(({ person }) => person.unit === unit).length
-    return unit ? [wordsFor(locale, "notices")("askForNames", { unit, count, post: post || "none" })] : []
+    return unit ? [wordsFor(locale, "notices")(key, { unit, count, post: post || "none" })] : []
   }
   const words = (locale: Locale, id: string): ToldWords => {
     const copy = byPerson.get(id)
-    const request = askForNames(locale, id)
+    const request = askForNames(locale, id, "askForNames")
     return {
       ...shared(locale),
       ...copy?.words?.(locale),
       wantsAnswer: !answered(id),
       lines: [...(copy?.lines(locale) ?? []), ...request],
+      personal: copy?.personal?.(locale),
+      wanted: askForNames(locale, id, "namesWanted")[0],
       about: copy?.about,
       audience: copy?.audience,
       afresh: copy?.afresh && { ...copy.afresh, lines: [...copy.afresh.lines, ...request] },

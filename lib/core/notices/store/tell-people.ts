@@ -42,6 +42,8 @@ export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
     /** When it begins, which orders that list. Otherwise the event's next meeting does. */
     due?: Date
     afresh?: HandWords["afresh"]
+    personal?: HandWords["personal"]
+    wanted?: HandWords["wanted"]
     outset?: HandWords["outset"]
     short?: { kind: ShortKind; gist?: string; at?: Date; where?: string }
   }
@@ -103,6 +105,8 @@ function handWordsOf(topic: string, signature: string[], content: ToldWords): Pi
       isFirst,
       afresh,
       outset: content.outset,
+      personal: content.personal,
+      wanted: content.wanted,
       signature,
       answerBy: wantsAnswer ? (answerBy ?? "") : null,
     },
@@ -157,7 +161,8 @@ export async function tellPeople(
   const messageTo = ({ id, name, email, phone, route }: (typeof people)[number]): OutgoingMail => {
     const locale = languageOfPerson(id)
     const t = wording(locale)
-    const { short: { kind = "other", gist, at, where } = {}, essentials = [], ...content } = words(locale, id)
+    const { short: { kind = "other", gist, at, where } = {}, essentials = [], personal, ...common } = words(locale, id)
+    const content = { ...common, ...personal }
     const lines = [...essentials, ...content.lines]
     const mail = composeMail(
       {

@@ -19,6 +19,8 @@ type Message = {
   readonly urgentBy?: string
   /** Whoever is on this event's list, while it is kept, gets the address of their page there. */
   readonly eventId?: string | null
+  /** The event whose clerks pass it on, although its readers have left that list. It is the second part of the key. */
+  readonly causeEventId?: string
 }
 
 /**
@@ -35,7 +37,7 @@ export async function tellPersons(tx: Tx, message: Message, now: Date): Promise<
       participations: { where: { eventId: eventId ?? "", event: { archivedAt: null } }, select: { id: true } },
     },
   })
-  const key = `${noun}:${newId()}`
+  const key = [noun, message.causeEventId, newId()].filter(Boolean).join(":")
   const tellAt = async (listId: string, places: ReadonlyMap<string, string>): Promise<string[]> => {
     const list = await eventFor(THE_PROGRAM, listId, tx)
     if (!list) throw new Error("The event of a place is missing.")

@@ -4,6 +4,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { wordsFor } from "@/lib/platform/messages"
@@ -31,6 +32,8 @@ export function meetingLines(
   )
   if (barred > 0) counts.push(t("barred", { count: barred }))
   if (away > 0) counts.push(t("away", { count: away }))
+  const unnamed = participants.filter((person) => isPlaceholder(person) && coming.has(person.id)).length
+  if (unnamed > 0) counts.push(t("unnamed", { count: unnamed }))
   const listed = counts.join(" · ")
   const href = isSmallMeeting(event) ? `/meetings/${meeting.id}/edit` : `/events/${event.id}/people`
   return [
@@ -40,7 +43,7 @@ export function meetingLines(
       area: "people",
       label: t("people"),
       text: listed === "" ? t("nobody") : phase === "closed" ? t("asListed", { listed }) : listed,
-      state: barred > 0 ? "attention" : coming.size > 0 ? "done" : "open",
+      state: barred > 0 ? "attention" : coming.size > 0 && unnamed === 0 ? "done" : "open",
       action: mayEditArea(actor, membership, "people") ? { label: t("list"), href } : null,
     },
   ]

@@ -3,6 +3,7 @@ import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { beforeMove } from "@/lib/core/notices/queries/said-about"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import type { UnitMember } from "../schema"
 
@@ -50,7 +51,12 @@ export async function occasionFor(event: EventHead, members: readonly UnitMember
     ({ cancelled, attend, chair, speak }) =>
       isSmall || (!cancelled && [...attend, ...chair, ...speak].some((id) => own.has(id))),
   )
-  const times = theirs.flatMap(({ startsAt, endsAt }) => (startsAt && endsAt ? [startsAt, endsAt].map(Date.parse) : []))
+  const spans = theirs.flatMap((meeting): { startsAt: string | null; endsAt: string | null }[] => {
+    const calls = publishedCalls(meeting, event.zone)
+    const coming = [...meeting.attend, ...meeting.chair, ...meeting.speak].filter((id) => own.has(id))
+    return calls.size > 0 && coming.length > 0 ? coming.map((id) => calls.get(id) ?? meeting) : [meeting]
+  })
+  const times = spans.flatMap(({ startsAt, endsAt }) => (startsAt && endsAt ? [startsAt, endsAt].map(Date.parse) : []))
   const places = rooms
     .filter(({ id }) => theirs.some(({ roomId }) => roomId === id))
     .map(({ venueName, name }) => (isSmall ? placeOf({ venue: venueName, room: name }) : venueName))

@@ -19,6 +19,10 @@ const DESKS: Readonly<Record<string, (actor: Actor, tx: Tx) => Promise<boolean>>
   suggestions: atDesk,
 }
 
+/** SQL condition: message `m` goes to somebody on the list of one of these events, or to a unit's person who has left it. */
+export const isOfEvents = (ids: readonly string[]): Prisma.Sql =>
+  Prisma.sql`(e.id = ANY(${ids}) OR m.kind = 'unit' AND split_part(m.round, ':', 2) = ANY(${ids}))`
+
 /**
  * SQL condition: the actor passes message `m` on. That is whoever sends the notices of its event `e`, or works at its desk. The
  * office's other messages are for those who run its directory or keep its follow-up, about the persons whose numbers they may see.
@@ -34,6 +38,6 @@ export async function scopeOf(tx: Tx, actor: Actor): Promise<Prisma.Sql> {
         select: { id: true },
       })
     : []
-  return Prisma.sql`(m.kind = ANY(${desks}) OR m.kind <> ALL(${Object.keys(DESKS)}) AND (e.id = ANY(${eventIds})
+  return Prisma.sql`(m.kind = ANY(${desks}) OR m.kind <> ALL(${Object.keys(DESKS)}) AND (${isOfEvents(eventIds)}
     OR e.id = ${OFFICE_ID} AND person.id = ANY(${persons.map(({ id }) => id)}) AND (m.kind = 'follow-up' OR ${mayRunDirectory(actor)})))`
 }

@@ -39,7 +39,7 @@ function restated(words: HandWords, isChange: boolean, t: Say): HandWords {
 }
 
 const ownWords = ({ words, missed }: HandLine, t: Say): HandWords =>
-  missed === "nothing" ? words : restated(words, missed === "change", t)
+  missed === "nothing" || !words.afresh ? { ...words, ...words.personal } : restated(words, missed === "change", t)
 
 /** What is said to one person, on the telephone or in writing. With `common`, only what a group's text with these lines leaves out. */
 export function sayTo(line: HandLine, t: Say, common?: readonly string[]): string {
@@ -120,6 +120,13 @@ function forAll(lines: HandWords["lines"]): string[] {
   return [...alike].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text)
 }
 
+/** Lists the units of a round that owe a name, and says how to give it. */
+function askForNames({ open, rest }: Matter, t: Say): string {
+  const owing = [...open, ...rest].filter(({ awaitsName, words }) => awaitsName && words.answerBy !== null)
+  const units = [...new Set(owing.map(({ unit, words }) => words.wanted ?? unit))]
+  return units.length > 0 ? t("text.names", { units: listed(units, officeLocale()) }) : ""
+}
+
 /** The text for a group. It has no link, and names people only for a change of their own schedule or a missing answer. */
 export function groupText(matter: Matter, t: Say): SharedText | null {
   const shared = sharedPart(matter, t)
@@ -148,6 +155,7 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
     ...news,
     covers.length < readers.length ? t("text.oneByOne") : "",
     askFor(words, "group", t),
+    askForNames(matter, t),
     ...words.signature,
   ])
   return { text, covers, common }

@@ -12,6 +12,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { matterFor } from "../queries/list"
+import { linesOf } from "../rules/lines"
 import { personText } from "../rules/texts"
 import type { HandLine, lineInput, Matter } from "../schema"
 
@@ -44,7 +45,9 @@ export async function ownTextOf(
 ): Promise<Outcome<string>> {
   const matter = await matterFor(actor, round, now)
   if (!matter) return refuse({ code: "no_such_notice" })
-  const line = matter.open.find((open) => open.participationId === participationId)
+  // A unit that was told in a group still needs its link to give a name.
+  const lines = [...matter.open, ...linesOf(matter.rest.filter(({ awaitsName }) => awaitsName))]
+  const line = lines.find((open) => open.participationId === participationId)
   if (!line) return refuse({ code: "line_gone" })
   const path = await pathFor(actor, line, now)
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }

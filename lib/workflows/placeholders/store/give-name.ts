@@ -5,11 +5,13 @@ import { closedOf, isCalledOff, isPastReplies } from "@/lib/core/events/queries/
 import { openDraft } from "@/lib/core/events/store/draft"
 import { lockEvent } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { saysAway } from "@/lib/core/names/rules/behind"
 import { NO_GUEST, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { type GivenName, readGivenName } from "@/lib/core/people/rules/import/given-name"
+import { readPasted } from "@/lib/core/people/rules/import/pasted"
 import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
 import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import { loadDeviceRoll } from "@/lib/day/attendance/store/sync"
@@ -18,12 +20,14 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
+import { readChainAnswer } from "@/lib/session/unit-receipts/rules/chain/answer"
 import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { mayGiveNames } from "../policy"
 import { loadNamedIds } from "../queries"
 import type { DoorNameInput, GiveNameInput } from "../schema"
 import { finishHandOver, vacate } from "./hand-over"
 import { NAME_STEPS } from "./steps"
+import { loadNameReply, type NameReply, recordNameReply } from "./unit-reply"
 
 /** The directory's person of this name and unit, or else a new one. Only a user adds to a known person's details. */
 async function findOrCreatePerson(
@@ -58,11 +62,26 @@ async function findOrCreatePerson(
   return accept((await tx.person.create({ data: { ...given, unit } })).id)
 }
 
+/** Refuses a text that is not one name. The office is told where to enter leave, or a further person. */
+function refuseName(actor: Actor, text: string, unit: string): Outcome<null> {
+  if (actor.kind === "user") {
+    const words = text.replace(unit, "").trim()
+    if (saysAway(words) || readChainAnswer(words, new Map()).is === "LEAVE")
+      return refuse({ code: "given_name_is_leave", input: "text" })
+    if (readPasted([words], "DEPUTY").entries.length > 1) return refuse({ code: "given_name_several", input: "text" })
+  }
+  return refuse({ code: "given_name_unread", input: "text" })
+}
+
 /** Points each place at the person who is named, and publishes that. Callers check permissions. */
 async function writeNames(
   tx: Tx,
   actor: Actor,
-  { eventId, names }: { eventId: string; names: readonly Omit<GiveNameInput, "eventId">[] },
+  {
+    eventId,
+    names,
+    isFromChain = false,
+  }: { eventId: string; isFromChain?: boolean; names: readonly Omit<GiveNameInput, "eventId">[] },
   now: Date,
 ): Promise<Outcome<null>> {
   const opened = await openDraft(tx, THE_PROGRAM, eventId, "people")
@@ -71,6 +90,7 @@ async function writeNames(
   if ((await closedOf(eventId, tx)).isAdjourned) return refuse({ code: "meeting_closed", title: writing.event.title })
   if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
   const formerIds: string[] = []
+  const replies: NameReply[] = []
   for (const { participationId: id, text, replaces = "" } of names) {
     const place = await tx.participation.findFirst({ where: { id, eventId, NOT: TAKEN_OFF }, select: { person: true } })
     if (!place) return refuse({ code: "no_such_person" })
@@ -79,11 +99,13 @@ async function writeNames(
       return refuse({ code: "place_has_name", name })
     if (!isPlaceholder && replaces !== name) return refuse({ code: "place_has_name", name })
     const given = isPendingName(text) ? null : readGivenName(text, unit)
-    if (!given && (isPlaceholder || !isPendingName(text))) return refuse({ code: "given_name_unread", input: "text" })
+    if (!given && (isPlaceholder || !isPendingName(text))) return refuseName(actor, text, unit)
     const person = given
       ? await findOrCreatePerson(writing, given, unit)
       : accept((await tx.person.create({ data: { name: unit, unit, isPlaceholder: true } })).id)
     if (!person.ok) return person
+    const reply = given && (await loadNameReply(writing, { id, unit }, isFromChain))
+    if (reply) replies.push(reply)
     const vacated = await vacate(writing, id)
     if (!vacated.ok) return vacated
     formerIds.push(vacated.value)
@@ -97,6 +119,7 @@ async function writeNames(
     names.map(({ participationId }) => participationId),
     formerIds,
   )
+  for (const reply of replies) await recordNameReply(writing, reply)
   return accept(null)
 }
 
@@ -144,4 +167,6 @@ export const importChainWithNames = (
   input: Parameters<typeof importChain>[1],
   now: Date,
 ): ReturnType<typeof importChain> =>
-  importChain(actor, input, now, (tx, names) => writeNames(tx, actor, { eventId: input.eventId, names }, now))
+  importChain(actor, input, now, (tx, names) =>
+    writeNames(tx, actor, { eventId: input.eventId, names, isFromChain: true }, now),
+  )

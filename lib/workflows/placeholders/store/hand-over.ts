@@ -2,6 +2,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { unusedPersons } from "@/lib/core/events/store/unused-persons"
 import type { ToldWords } from "@/lib/core/notices/store/tell-people"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
 import { actorId } from "@/lib/kernel/actor"
@@ -39,13 +40,21 @@ async function hasOwnRecords(tx: Tx, id: string): Promise<boolean> {
   )
 }
 
-/** Tells somebody who has had the notice that they are no longer expected, and clears their calendar. */
+const releasedFrom = (eventId: string): string => `released ${eventId}`
+
+/** Whether a message is known to have reached one of these places. */
+export async function hasHeard(tx: Tx, ids: string[]): Promise<boolean> {
+  const participationId = { in: ids }
+  const pages = ids.map((id) => ({ payload: { path: ["pageOf"], equals: id } }))
+  return (
+    (await tx.noticeRecipient.count({ where: { participationId, readAt: { not: null } } })) > 0 ||
+    (await tx.handMessage.count({ where: { participationId, toldAt: { not: null } } })) > 0 ||
+    (await tx.outboxMessage.count({ where: { OR: pages, sentAt: { not: null } } })) > 0
+  )
+}
+
+/** Tells somebody that they are no longer expected, and clears their calendar. */
 async function tellFormerHolder({ tx, event, now }: Writing, id: string, personId: string): Promise<void> {
-  const heard =
-    (await tx.outboxMessage.count({ where: { payload: { path: ["pageOf"], equals: id }, sentAt: { not: null } } })) +
-    (await tx.handMessage.count({ where: { participationId: id, toldAt: { not: null } } })) +
-    (await tx.noticeRecipient.count({ where: { participationId: id, readAt: { not: null } } }))
-  if (heard === 0) return
   const plan = (await latestPublished(tx, event.id))?.snapshot
   const entries = (plan && itinerariesOf(plan, new Set([id])).get(id)) ?? []
   await inviteByMail(tx, event, [[id, entries.map((entry) => ({ ...entry, cancelled: true, removed: true }))]], now)
@@ -55,16 +64,25 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
     WHERE payload->>'pageOf' = ${id} AND payload->'calendar'->>'cancelled' = 'true'`
   const words = (locale: Locale): ToldWords => {
     const t = wordsFor(locale, "placeholders")
-    return { title: t("released.title"), body: t("released.body", { event: event.title }), lines: [] }
+    return {
+      title: t("released.title"),
+      body: t("released.body", { event: event.title }),
+      lines: [],
+      whole: { about: releasedFrom(event.id) },
+    }
   }
-  await tellPersons(tx, { noun: "unit", topic: event.shortTitle, personIds: [personId], words }, now)
+  await tellPersons(
+    tx,
+    { noun: "unit", causeEventId: event.id, topic: event.shortTitle, personIds: [personId], words },
+    now,
+  )
 }
 
 /**
  * Takes from a place all that is its holder's own: links, messages, answers and needs. A placeholder's link and waiting messages pass
  * to the unit's next placeholder. Returns the holder's person id. Refuses holder_has_records.
  */
-export async function vacate(writing: Writing, id: string): Promise<Outcome<string>> {
+export async function vacate(writing: Writing, id: string, { isUndo = false } = {}): Promise<Outcome<string>> {
   const { tx } = writing
   const place = await tx.participation.findUnique({ where: { id }, select: { person: true } })
   if (!place) return refuse({ code: "no_such_person" })
@@ -79,7 +97,9 @@ export async function vacate(writing: Writing, id: string): Promise<Outcome<stri
       UPDATE "OutboxMessage" SET payload = replace(payload::text, ${id}, ${nextId})::jsonb WHERE payload->>'pageOf' = ${id}`
   }
   if (!person.isPlaceholder) {
-    await tellFormerHolder(writing, id, person.id)
+    // Once the notice is out, the unit may have told them without the office knowing.
+    const isAnnounced = !isUndo && (await tx.noticeRecipient.count({ where })) > 0
+    if (isAnnounced || (await hasHeard(tx, [id]))) await tellFormerHolder(writing, id, person.id)
     await tx.participation.update({ where: { id }, data: NO_NEEDS })
     await tx.checkInCard.deleteMany({ where })
     await tx.mealChoice.deleteMany({ where })
@@ -115,6 +135,10 @@ export async function finishHandOver(
     where: { id: { in: unused }, liaisonOf: { none: {} }, leaderRanks: { none: {} }, veteran: null },
   })
   const holders = new Map((await participantsOf(event.id, tx, ids)).map((person) => [person.id, person]))
+  await withdrawAbout(
+    tx,
+    [...holders.values()].map(({ personId }) => ({ personId, about: releasedFrom(event.id) })),
+  )
   const withHolders = (plan: PlanSnapshot): PlanSnapshot => ({
     ...plan,
     people: plan.people.map((old) => {

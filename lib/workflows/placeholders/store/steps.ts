@@ -29,7 +29,7 @@ export const rowSteps: RowSteps = {
     const ids = changes.filter(({ table }) => table === "Participation").map(({ was }) => String(was?.id))
     const formerIds: string[] = []
     for (const id of ids) {
-      const vacated = await vacate(writing, id)
+      const vacated = await vacate(writing, id, { isUndo: true })
       if (!vacated.ok) return vacated
       formerIds.push(vacated.value)
       await writing.tx.participation.update({ where: { id }, data: NO_NEEDS })

@@ -98,9 +98,10 @@ function scheduleLines(
     }),
   )
   const addresses = new Set(
-    shown.flatMap(({ venue, address }) => {
+    shown.flatMap(({ venue, room, address }) => {
       if (address) return t("published.venueAddress", { venue, address })
-      return venue ? t("published.place", { place: venue }) : []
+      const isOnlyRoom = shown.every((other) => other.room === room)
+      return venue ? t("published.place", { place: isOnlyRoom ? placeOf({ venue, room }) : venue }) : []
     }),
   )
   const count = coming.length - shown.length

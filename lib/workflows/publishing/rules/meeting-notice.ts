@@ -105,6 +105,8 @@ export function meetingNoticeWords(
   { before, after }: { readonly before: PlanSnapshot | null; readonly after: PlanSnapshot },
   sender: NoticeSender,
   wording: Wording,
+  /** An invited reader who is called for some items only, and reads their own times. */
+  calledId = "",
 ): { title: string; body: string } {
   const { locale, t } = wording
   const isCalledOff = occasion === "excused" || occasion === "cancelled"
@@ -112,23 +114,24 @@ export function meetingNoticeWords(
   const [meeting] = plan.meetings
   if (!meeting?.startsAt || !meeting.endsAt) return { title: plan.event.title, body: t("meeting.timeOpen") }
   const { zone } = plan.event
-  const from = new Date(meeting.startsAt)
+  const calls = publishedCalls(meeting, zone, locale)
+  const ownCall = calls.get(calledId)
+  const from = new Date(ownCall?.startsAt ?? meeting.startsAt)
   const { address = "" } = plan.rooms.find(({ id }) => id === meeting.roomId) ?? {}
   const place = placeIn(plan, meeting) || t("meeting.placeOpen")
   const chairs = plan.people.filter(({ id }) => meeting.chair.includes(id)).map(({ name }) => name)
   const agenda = numbered(
     meeting.agenda.map(({ title, speaker }) => (speaker ? t("meeting.reported", { title, speaker }) : title)),
   )
-  const calls = publishedCalls(meeting, zone, locale)
   const called = plan.people.flatMap(({ id, name }) => {
     const call = calls.get(id)
-    return call ? withRemark(name, call.text, locale) : []
+    return call && !ownCall ? withRemark(name, call.text, locale) : []
   })
   const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
   const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const details = [
     t("meeting.hours", {
-      time: `${fullDayLabel(from, zone, locale)} ${spanLabel(from, new Date(meeting.endsAt), zone, locale)}`,
+      time: `${fullDayLabel(from, zone, locale)} ${spanLabel(from, new Date(ownCall?.endsAt ?? meeting.endsAt), zone, locale)}`,
     }),
     wordedAs === "changed" ? t("published.place", { place }) : "",
     address && t("meeting.address", { address }),
@@ -136,7 +139,7 @@ export function meetingNoticeWords(
     ...(agenda.length > 0 ? [t("meeting.agenda"), ...agenda] : []),
     ...new Set(called),
     meeting.note,
-    sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
+    !ownCall && sender.arriveEarlyMinutes > 0 && !namesArrival(meeting.note)
       ? t("meeting.early", { minutes: sender.arriveEarlyMinutes })
       : "",
   ]
@@ -144,7 +147,15 @@ export function meetingNoticeWords(
   const lines = [
     wordedAs === "changed"
       ? changedOpening(before ?? after, meeting.title, from, place, wording)
-      : t(`meeting.opening.${wordedAs}`, { title: meeting.title, time: whenWords(from, zone, wording), place }),
+      : ownCall
+        ? t("meeting.called", {
+            title: meeting.title,
+            time: whenWords(from, zone, wording),
+            place,
+            items: ownCall.titles,
+          })
+        : t(`meeting.opening.${wordedAs}`, { title: meeting.title, time: whenWords(from, zone, wording), place }),
+    occasion === "invited" && called.length > 0 ? t("meeting.someCalled") : "",
     movesOnLeave ? t("meeting.stillAway") : "",
     ...(isCalledOff || occasion === "away" ? [] : details),
     contact && t("meeting.contact", { contact }),

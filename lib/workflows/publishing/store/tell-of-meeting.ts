@@ -50,6 +50,16 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
       return {
         participationId,
         changes: [...changes],
+        personal: (locale) =>
+          occasion === "invited" && call(locale)
+            ? meetingNoticeWords(
+                occasion,
+                publishing,
+                sender,
+                { locale, t: wordsFor(locale, "notices") },
+                participationId,
+              )
+            : undefined,
         afresh:
           first && !away.has(participationId)
             ? { ...first.words, lines: first.linesOf(participationId, entries, officeLocale()).map(({ text }) => text) }

@@ -12,7 +12,11 @@ import { db } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
-import { loadUnitPlaces } from "@/lib/workflows/placeholders/queries"
+import { chainCounts } from "@/lib/session/unit-receipts/rules/chain/counts"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
+import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
+import { loadNoticeRounds, loadUnitPlaces } from "@/lib/workflows/placeholders/queries"
 import { giveName, importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
 import { formStart } from "@/lib/workflows/small-meetings/queries/start"
 import { differsFrom } from "@/lib/workflows/small-meetings/rules/unsent"
@@ -66,7 +70,8 @@ it("names, replaces, undoes and redoes in one seat, and tells nobody else", asyn
   const members = async () =>
     (await readRoll({ eventId, meetingId }, MONDAY)).people.filter(({ member }) => member).length
   expect(await members()).toBe(1)
-  expect(refusalOf(await give(0, "周平、吴刚"))).toBe("given_name_unread")
+  expect(refusalOf(await give(0, "周平、吴刚"))).toBe("given_name_several")
+  expect(refusalOf(await give(0, "请假"))).toBe("given_name_is_leave")
   accepted(await give(0, "周平 局长 13800000001"))
   expect(await members()).toBe(2)
   const link = await token(0)
@@ -87,7 +92,7 @@ it("names, replaces, undoes and redoes in one seat, and tells nobody else", asyn
     expect([(await published())[0], await diet()]).toEqual([name, need])
   }
   expect((await plan()).seating).toEqual(seating)
-  expect(await db().person.count({ where: { name: { in: ["吴刚", "县财政局"] } } })).toBe(0)
+  expect(await db().person.count({ where: { name: "县财政局" } })).toBe(0)
   expect(await db().noticeRecipient.count({ where: { notice: { eventId } } })).toBe(3)
   const { event } = await eventFor(office.admin, eventId)
   expect(differsFrom(await plan(), await draftPlan(db(), event))).toBe(false)
@@ -155,4 +160,52 @@ it("holds a place from the form of one person", async () => {
     await createParticipant(office.admin, { ...BLANK_PERSON, eventId, groupId: "", name: "TBC", unit: "Oakfield" }),
   )
   expect(await loadUnitPlaces(office.admin, eventId)).toMatchObject([{ unit: "Oakfield", name: "" }])
+})
+
+it("takes a name as the reply of a unit that knows, and tells whoever is replaced", async () => {
+  const { eventId, ids, give } = await announced("县应急局 待定\n县医保局2人\n县信访局 待定")
+  const matters = async () => (await untoldFor(office.admin, MONDAY, eventId)).matters
+  const untold = async () => (await matters()).flatMap(({ open }) => open.map(({ name }) => name)).sort()
+  const [matter] = await matters()
+  expect((await groupTextOf(matter)).text).toMatch(/单位 姓名 职务.*县医保局 2 人/)
+  accepted(await give(0, "马军"))
+  accepted(await give(0, "何平", "马军"))
+  expect(await untold()).toEqual(expect.arrayContaining(["何平", "马军"]))
+  await db().handMessage.updateMany({ data: { toldAt: MONDAY, how: "group" } })
+  accepted(await give(2, "卫东"))
+  expect(await untold()).toEqual([])
+  expect(await db().presence.count({ where: { participationId: ids[2], answer: "ATTEND" } })).toBe(1)
+  accepted(await give(2, "韩梅", "卫东"))
+  expect(await untold()).toEqual(["卫东"])
+  accepted(await give(2, "卫东", "韩梅"))
+  expect(await untold()).toEqual(["韩梅"])
+  const round = (await loadNoticeRounds(office.admin, eventId, ids)).get(ids[3])
+  expect(accepted(await ownTextOf(office.admin, { round, participationId: ids[3] }, MONDAY))).toContain("/p/")
+})
+
+it("reads short units, namesakes and a unit's leave in a chain", async () => {
+  const units = ["县发改局", "青山镇", "县人社局", "县市场监管局", "县审计局", "县生态环境局"]
+  const { eventId, ids, give, published } = await announced(units.map((unit) => `${unit} 待定`).join("\n"))
+  accepted(await give(0, "张伟"))
+  const bytes = Buffer.from("1. 青山镇 张伟\n2. 褚红 人社局副局长\n3. 市监局 施亮 参加\n4. 审计局 请假\n5. 环保局 秦岚")
+  const input = { eventId, noticeId: null, file: { name: "接龙.txt", bytes }, answers: {} }
+  const preview = async () => accepted(await plannedChain(db(), office.admin, input)).preview
+  const { questions } = await preview()
+  expect(questions).toMatchObject([{ code: "chain_unit" }])
+  input.answers = { [questions[0].key]: "县生态环境局" }
+  expect(chainCounts(await preview())).toMatchObject({ attend: 4, leave: 1 })
+  accepted(await importChainWithNames(office.admin, { ...input, digest: (await preview()).digest }, MONDAY))
+  expect(await published()).toEqual(["张伟", "张伟", "褚红", "施亮", "县审计局", "秦岚"])
+  expect(await db().presence.count({ where: { participationId: { in: ids }, answer: "ATTEND" } })).toBe(4)
+})
+
+it("leads with the time of a unit that is called for one item", async () => {
+  const form = { day: "2027-03-28", from: "09:00", to: "11:00", agenda: "学习\n审计；列席：县审计局" }
+  const { eventId, meetingId } = await office.hold(form)
+  accepted(await sendMeetingNotice(office.admin, { meetingId }, MONDAY))
+  const [{ id }] = await loadUnitPlaces(office.admin, eventId)
+  const round = (await loadNoticeRounds(office.admin, eventId, [id])).get(id)
+  const text = accepted(await ownTextOf(office.admin, { round, participationId: id }, MONDAY))
+  expect(text).toMatch(/请于.*9:50到/)
+  expect(text).not.toContain("9:00")
 })

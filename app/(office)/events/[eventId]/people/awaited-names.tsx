@@ -1,8 +1,11 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
+import { isInChina } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
-import { loadUnitPlaces, type UnitPlaceRow } from "@/lib/workflows/placeholders/queries"
+import { loadNoticeRounds, loadUnitPlaces, type UnitPlaceRow } from "@/lib/workflows/placeholders/queries"
+import { CopyUnitNotice } from "./copy-unit-notice"
 import { NameField } from "./name-field"
 
 /** The units that still owe a name, and those that have given one. Nothing where no unit holds a place. */
@@ -13,11 +16,22 @@ export async function AwaitedNames({
   eventId: string
   className?: string
 }): Promise<ReactNode> {
-  const places = await loadUnitPlaces(await requireActor(), eventId)
+  const actor = await requireActor()
+  const places = await loadUnitPlaces(actor, eventId)
   if (!places?.length) return null
   const [t, documents] = await Promise.all([getTranslations("placeholders"), getTranslations("documents")])
   const waiting = places.filter(({ name }) => name === "")
   const named = places.filter(({ name }) => name !== "")
+  const rounds = await loadNoticeRounds(
+    actor,
+    eventId,
+    waiting.map(({ id }) => id),
+  )
+  const chain = rounds && isInChina() && (
+    <LinkButton size="sm" href={`/events/${eventId}/notices/chain`}>
+      {(await getTranslations("unitReceipts"))("chain.title")}
+    </LinkButton>
+  )
   const list = (rows: readonly UnitPlaceRow[]): ReactNode => (
     <ul className="m-0 max-h-96 list-none divide-y divide-line-2 overflow-y-auto p-0">
       {rows.map(({ id, unit, name, post, seat }) => (
@@ -31,12 +45,13 @@ export async function AwaitedNames({
             </div>
           </div>
           <NameField eventId={eventId} participationId={id} unit={unit} replaces={name} />
+          {rounds?.has(id) ? <CopyUnitNotice round={rounds.get(id) ?? ""} participationId={id} unit={unit} /> : null}
         </li>
       ))}
     </ul>
   )
   return (
-    <Panel className={className} title={t("title")} aside={t("waiting", { count: waiting.length })}>
+    <Panel className={className} actions={chain} title={t("title")} aside={t("waiting", { count: waiting.length })}>
       {list(waiting)}
       {named.length > 0 ? (
         <details className="border-line-2 border-t">

@@ -18,6 +18,8 @@ export type ChainNames = {
   readonly belongs: string
   /** The units that owe a name. */
   readonly awaited?: readonly string[]
+  /** The people on the list, by the key of their name. */
+  readonly bearers?: ReadonlyMap<string, readonly { readonly belongs: readonly string[] }[]>
 }
 
 /** The number before an entry. 8:30 and 1.5 are none. */

@@ -42,10 +42,11 @@ function runsIn(chain: readonly Line[]): { lines: Line[]; hasExample: boolean }[
 function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
   const entriesOf = (text: string): ReturnType<typeof readEntry> =>
     text.length < SHOWN_CHARACTERS ? readEntry(text, known) : []
+  const givesName = (text: string): boolean => Boolean(readNaming(text, known)?.units.length)
   const isListed = ({ text }: Line): boolean =>
     entriesOf(text).some(
-      ({ name, belongs }) => known.names.has(nameKey(name)) || readNaming([...belongs, name].join(" "), known) !== null,
-    ) || readNaming(text, known) !== null
+      ({ name, belongs }) => known.names.has(nameKey(name)) || givesName([...belongs, name].join(" ")),
+    ) || givesName(text)
   const answers = (line: Line): boolean => ANSWER_START.test(line.text)
   const all = runsIn(chain)
   const last = all.at(-1)?.lines ?? []

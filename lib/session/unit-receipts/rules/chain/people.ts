@@ -5,6 +5,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainEntry, type ChainNames, isShortFor } from "./entry"
+import { unitsMeant } from "./given-names"
 import type { ChainImportRow } from "./list"
 
 /** So many people are offered for one entry. */
@@ -13,6 +14,7 @@ const OFFERED = 12
 export const chainNames = (people: readonly (KnownPerson & { readonly awaitsName?: boolean })[]): ChainNames => ({
   awaited: [...new Set(people.filter(({ awaitsName }) => awaitsName).map(({ name }) => name))],
   names: new Set(people.filter(({ awaitsName }) => !awaitsName).map(({ name }) => nameKey(name))),
+  bearers: groupedBy(people, ({ name }) => nameKey(name)),
   belongs: [...new Set(people.flatMap(({ belongs }) => belongs))].join("\n"),
 })
 
@@ -32,11 +34,16 @@ type Finder<Person> = (row: ChainImportRow, entry: ChainEntry, key: string) => P
  * Otherwise the user is asked under `key`. Undefined: the row waits, or is settled. `PersonNames` knows no nicknames, and would ask
  * only once for two namesakes who write the same.
  */
-export function chainFinder<Person extends KnownPerson>(people: readonly Person[]): Finder<Person> {
+export function chainFinder<Person extends KnownPerson & { readonly awaitsName?: boolean }>(
+  people: readonly Person[],
+): Finder<Person> {
   const byName = groupedBy(people, ({ name }) => nameKey(name))
   const near = nearNameFinder(people)
+  const places = people.filter(({ awaitsName }) => awaitsName)
+  const awaited = places.map(({ name }) => name)
   return (row, { name, belongs, phone }, key) => {
-    const bearers = byName.get(nameKey(name)) ?? []
+    const units = unitsMeant(name, awaited)
+    const bearers = byName.get(nameKey(name)) ?? places.filter((place) => units.includes(place.name))
     const owners = phone === "" ? [] : people.filter((person) => person.phone.replace(/\D/g, "") === phone)
     const fits = (person: Person): boolean => belongs.some((word) => bears(person, word))
     const surname = surnameIn(name)

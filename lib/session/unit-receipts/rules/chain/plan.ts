@@ -9,7 +9,7 @@ import { type AnswerFields, type AnswerState, answerFields } from "@/lib/core/pr
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainAnswer, readChainAnswer } from "./answer"
 import { plainLine, readEntry } from "./entry"
-import { readNaming } from "./given-names"
+import { type Naming, readNaming } from "./given-names"
 import type { ChainImportRow } from "./list"
 import { chainFinder, chainNames } from "./people"
 
@@ -170,6 +170,19 @@ function standingRead(own: readonly Read[]): Read | undefined {
   return standing
 }
 
+/** Asks which unit gives a name. Undefined: the row waits, or is settled. */
+function askUnit(row: ChainImportRow, units: readonly string[], notice: ChainNotice): string | undefined {
+  const answer = row.ask("entry", {
+    key: keyOf("unit", notice, row),
+    code: "chain_unit",
+    data: { value: row.values.entry ?? "" },
+    options: [...units.map((unit) => ({ id: unit, label: unit })), ...plainOptions("chainNobody")],
+  })
+  if (answer !== "chainNobody") return answer
+  row.note(null, "row_by_user", "note")
+  return row.settle("skipped")
+}
+
 /** Settles the rows of a chain, and returns what they change. */
 export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice): Judged<ChainWrite[]> {
   const known = chainNames(notice.people)
@@ -182,13 +195,16 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     notice.people.filter(({ awaitsName }) => awaitsName),
     ({ name }) => name,
   )
-  function nameRow(row: ChainImportRow, { unit, name, text }: NonNullable<ReturnType<typeof readNaming>>): undefined {
+  function nameRow(row: ChainImportRow, { units, name, text }: Naming): undefined {
+    const unit = units.length === 1 ? units[0] : askUnit(row, units.length > 0 ? units : [...freePlaces.keys()], notice)
+    if (!unit) return undefined
     const label = `${name} ${unit}`
     if (namings.has(label)) return row.settle("unchanged")
     const place = freePlaces.get(unit)?.shift()
     if (!place) return row.note(null, "chain_no_place", "error", { value: unit })
     namings.set(label, { participationId: place.id, fields: null, replaces: null, naming: text })
     row.show("name", [label])
+    row.show("answer", [wordOf("ATTEND")])
     return row.settle("update", [{ label: { word: "unitReceipts.fields.name" }, from: unit, to: name }])
   }
   function readRow(row: ChainImportRow): Read | undefined {

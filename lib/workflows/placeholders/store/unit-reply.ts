@@ -1,0 +1,49 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { aboutOfNotice } from "@/lib/core/notices/store/answer"
+import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
+import { answerFields } from "@/lib/core/presence/schema"
+import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { isLinkHolder } from "@/lib/kernel/actor"
+import { hasHeard } from "./hand-over"
+
+/** `placeIds`: the named place, and the unit's other waiting ones. */
+export type NameReply = { readonly id: string; readonly unit: string; readonly placeIds: string[] }
+
+/** The reply that a name for this place is. Null while the unit has yet to hear of the notice, or of a change. */
+export async function loadNameReply(
+  { tx, actor, now }: Writing,
+  { id, unit }: Omit<NameReply, "placeIds">,
+  isFromChain: boolean,
+): Promise<NameReply | null> {
+  const placeIds = (await loadSiblingPlaces(id, tx))?.ids ?? [id]
+  const reply = { id, unit, placeIds }
+  if (isLinkHolder(actor)) return reply
+  const untold = Prisma.sql`m."participationId" = ANY(${placeIds}) AND n.kind = 'PUBLISHED' AND m.kind = 'notice' AND ${stillWaits(now)}`
+  if ((await handMessages(tx, untold, now)).some(({ words, failure }) => !words.isFirst && !failure)) return null
+  return isFromChain || (await hasHeard(tx, placeIds)) ? reply : null
+}
+
+/** Records that the new holder attends, and was told through the unit. */
+export async function recordNameReply(
+  { tx, actor, event, now }: Writing,
+  { id, unit, placeIds }: NameReply,
+): Promise<void> {
+  const notice = await tx.notice.findFirst({
+    where: { eventId: event.id, kind: "PUBLISHED", recipients: { some: { participationId: id } } },
+  })
+  const person = await lockPresence(tx, event.id, id)
+  if (!notice || !person) return
+  await tx.noticeRecipient.updateMany({
+    where: { participationId: { in: placeIds }, notice: { kind: "PUBLISHED" }, readAt: null },
+    data: { readAt: now },
+  })
+  await tx.handMessage.updateMany({
+    where: { participationId: id, kind: "notice", toldAt: null },
+    data: { toldAt: now, how: "via", via: unit, toldBy: actor.name },
+  })
+  const fields = answerFields.parse({ answer: "ATTEND" })
+  // Somebody who may not attend keeps the place, without an answer.
+  await sayPresence(tx, actor, person, { about: aboutOfNotice(notice), fields, seenVersion: null }, now)
+}
