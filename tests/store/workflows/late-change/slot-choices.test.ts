@@ -36,7 +36,7 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
         .filter((_, index) => index % 2 === side)
         .map((participationId, position) => ({ role: "ATTEND", kind: "PERSON", participationId, position }) as const)
       const data = { eventId, title: `${name} breakout`, roomId: room.id, position: side, scopes: { create }, ...span }
-      groupIds.push((await db().meeting.create({ data: { ...data, kind: "OTHER" } })).id)
+      groupIds.push((await db().meeting.create({ data: { ...data, kind: "OTHER", scopeText: name } })).id)
     }
   })
   const { eventId, organiser } = session
