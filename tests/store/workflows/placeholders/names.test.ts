@@ -167,7 +167,7 @@ it("takes a name as the reply of a unit that knows, and tells whoever is replace
   const matters = async () => (await untoldFor(office.admin, MONDAY, eventId)).matters
   const untold = async () => (await matters()).flatMap(({ open }) => open.map(({ name }) => name)).sort()
   const [matter] = await matters()
-  expect((await groupTextOf(matter)).text).toMatch(/单位 姓名 职务.*县医保局 2 人/)
+  expect((await groupTextOf(matter)).text).toMatch(/单位、姓名、职务.*县医保局 2 人/)
   accepted(await give(0, "马军"))
   accepted(await give(0, "何平", "马军"))
   expect(await untold()).toEqual(expect.arrayContaining(["何平", "马军"]))
