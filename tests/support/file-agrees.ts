@@ -1,6 +1,5 @@
 import { afterEach, expect, vi } from "vitest"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import type { Finding } from "@/lib/core/findings/schema"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
@@ -10,7 +9,8 @@ import { wordsFor } from "@/lib/platform/messages"
 import { findingsOfFile } from "@/lib/workflows/event-file/rules/findings"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
-import { findingStream, unfoldFindings } from "@/lib/workflows/readiness/queries/stream"
+import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
+import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
 
 const lines = (findings: readonly (Finding & { waived: unknown })[]): string[] =>
   findings
@@ -23,19 +23,13 @@ export async function expectFileAgrees(eventId: string): Promise<void> {
   const { event } = (await eventFor(THE_PROGRAM, eventId)) as EventAccess
   const stopped = vi.isMockFunction(clock.now) ? undefined : vi.spyOn(clock, "now").mockReturnValue(now)
   try {
-    const server = await findingStream(event, db())
     const read = parseEventFile(JSON.stringify(await eventFileOf(event, true, now)))
     if (!read.ok) throw new Error(JSON.stringify(read.refusal))
     const documentWords = wordsFor("zh-CN", "documents")
     const file = findingsOfFile(read.value, { now, documentWords, coverage: () => printFontCoverage("serif") })
-    // Only the server drops the findings of meetings that are past but not closed.
-    const past = endedMeetingIds({ ...server.snapshot, closedIds: [] }).filter(
-      (id) => !server.snapshot.closedIds.includes(id),
-    )
-    const isCompared = ({ meetingIds }: Finding) => !meetingIds.some((id) => past.includes(id))
-    const { plan, duty } = server.snapshot
+    const { plan, duty } = await snapshotOf(event, db())
     if (plan.outside.length + duty.elsewhere.length === 0)
-      expect(lines(file.findings.filter(isCompared))).toEqual(lines(unfoldFindings(server.findings).filter(isCompared)))
+      expect(lines(file.findings)).toEqual(lines(await loadAllFindings(event, db())))
   } finally {
     stopped?.mockRestore()
   }

@@ -12,7 +12,7 @@ import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { TABLES } from "@/lib/workflows/nouns/tables"
-import { findingStream, unfoldFindings } from "@/lib/workflows/readiness/queries/stream"
+import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
 import { COMMAND_LIMITS } from "../rules/bulk"
 import { signedInFile } from "../rules/signed"
@@ -21,12 +21,12 @@ import type { FileTables } from "../schema/tables"
 
 /** The waivers and gate closings as a file names them. The members that they cover are stored, but are no columns of the file. */
 async function signedOf(event: EventHead, read: FileTables) {
-  const [{ findings }, waivers, closings] = await Promise.all([
-    findingStream(event, db()),
+  const [findings, waivers, closings] = await Promise.all([
+    loadAllFindings(event, db()),
     db().waiver.findMany({ where: { eventId: event.id } }),
     db().gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
   ])
-  return signedInFile(read, unfoldFindings(findings), waivers, closings)
+  return signedInFile(read, findings, waivers, closings)
 }
 
 /** The contents of an event's file. Callers check permissions. */

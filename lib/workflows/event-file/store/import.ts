@@ -19,7 +19,7 @@ import { isRefusedData } from "@/lib/platform/db-errors"
 import { newId } from "@/lib/platform/new-id"
 import { AFTER_COPY } from "@/lib/workflows/nouns/answers/after-copy"
 import { TABLES } from "@/lib/workflows/nouns/tables"
-import { findingStream, unfoldFindings } from "@/lib/workflows/readiness/queries/stream"
+import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
 import { eventToCopy, plannedRows, rowsToCopy } from "../queries/parts"
 import { readEventFile } from "../queries/unpack"
 import { forNextTime } from "../rules/next-time"
@@ -174,8 +174,8 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
     const reseated = startsOn ? await startAfresh(tx, actor, file.tables, matched, tables) : accept([])
     if (!reseated.ok) return reseated
     const findings =
-      tables.Waiver.length + tables.GateClosing.length > 0 ? (await findingStream(opened.value.event, tx)).findings : []
-    const signed = signedFromFile(tables, unfoldFindings(findings))
+      tables.Waiver.length + tables.GateClosing.length > 0 ? await loadAllFindings(opened.value.event, tx) : []
+    const signed = signedFromFile(tables, findings)
     for (const table of ["Waiver", "GateClosing"] as const) {
       const written = await insertTable(tx, table, signed[table])
       if (!written.ok) return written

@@ -89,6 +89,11 @@ export async function findingStream(event: EventHead, tx?: Tx): Promise<FindingS
   return { snapshot, findings: foldSlotFindings(withWaivers(findingsOf(snapshot), waivers), snapshot.plan) }
 }
 
+/** The findings that waivers and event files refer to: unfolded, and with those of past meetings. Callers check permissions. */
+export async function loadAllFindings(event: EventHead, tx: Tx): Promise<JudgedFinding[]> {
+  return judged(event, await snapshotOf(event, tx), tx)
+}
+
 /** The findings as waivers and files name them: a slot's conflict once for each group. */
 export const unfoldFindings = (findings: readonly JudgedFinding[]): JudgedFinding[] =>
   findings.flatMap((finding) => finding.parts ?? [finding])

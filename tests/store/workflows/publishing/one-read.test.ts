@@ -26,8 +26,8 @@ test("a publication reads meetings and people once to freeze and once to check t
     expect(await publishVersion(session.organiser, versionId, NOW)).toMatchObject({ ok: true }),
   )
   expect(plansRead(sent)).toBe(0)
-  // The third returns only the languages that people chose, which their new links inherit.
-  expect(readsOf("Participation", sent)).toBeLessThanOrEqual(3)
+  // The third returns only the languages that people chose, which their new links inherit, and the fourth only placeholders.
+  expect(readsOf("Participation", sent)).toBeLessThanOrEqual(4)
 })
 
 test("a seat that is given reads its meeting, who gets it and who has it: nobody else", async () => {
