@@ -90,7 +90,7 @@ export async function findingStream(event: EventHead, tx?: Tx): Promise<FindingS
 }
 
 /** The findings that waivers and event files refer to: unfolded, and with those of past meetings. Callers check permissions. */
-export async function loadAllFindings(event: EventHead, tx: Tx): Promise<JudgedFinding[]> {
+export async function loadAllFindings(event: EventHead, tx: Tx = db()): Promise<JudgedFinding[]> {
   return judged(event, await snapshotOf(event, tx), tx)
 }
 
