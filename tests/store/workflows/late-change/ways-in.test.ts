@@ -89,7 +89,11 @@ test("the API frees without asking, and gives back when the decision is changed"
 
 test("an answer that is refused is named and left undone, and the rest goes ahead", async () => {
   const busy = await busySession()
-  // Only staff may own a task, so this one cannot be saved again.
+  // A placeholder cannot own a task, so this one cannot be saved again.
+  await db().participation.update({
+    where: { id: busy.people.王伟 },
+    data: { person: { update: { isPlaceholder: true } } },
+  })
   await db().task.updateMany({ where: { leaderId: busy.id }, data: { ownerId: busy.people.王伟 } })
   const { presenceId } = await requested(busy)
   const { asked, agree } = await atForm(() => decide(busy.organiser, presenceId, APPROVED, NOW))
