@@ -14,6 +14,7 @@ import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { meetingHead } from "@/lib/workflows/small-meetings/queries/list"
 import { hasGoneOut } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -47,6 +48,7 @@ export default async function MeetingPage({ params }: Params) {
   const { event, membership, isClosed } = page
   const small = isSmallMeeting(event)
   const isOut = await hasGoneOut(event.id)
+  const isNoticeDone = isOut && (!small || (await untoldFor(actor, clock.now(), event.id)).people === 0)
   const { title, startsAt, endsAt, zone, place, chairText, cancelled } = head
   const time =
     startsAt && endsAt ? `${dayLabel(startsAt, zone, locale)} ${spanLabel(startsAt, endsAt, zone, locale)}` : ""
@@ -81,10 +83,10 @@ export default async function MeetingPage({ params }: Params) {
           {isClosed && mayRunEvent(actor, membership) ? (
             <Callout title={states("title")}>{states("text")}</Callout>
           ) : null}
-          {isOut ? null : <NoticePanel meetingId={meetingId} />}
+          {isNoticeDone ? null : <NoticePanel meetingId={meetingId} />}
           <AwaitedNames eventId={event.id} />
           <LinesPanel page={page} />
-          {isOut ? <NoticePanel meetingId={meetingId} /> : null}
+          {isNoticeDone ? <NoticePanel meetingId={meetingId} /> : null}
           {small && !cancelled ? <MeetingTasks actor={actor} eventId={event.id} /> : null}
         </div>
         <div className="grid min-w-0 gap-4">

@@ -33,7 +33,7 @@ export async function AwaitedNames({
     </LinkButton>
   )
   const list = (rows: readonly UnitPlaceRow[]): ReactNode => (
-    <ul className="m-0 max-h-96 list-none divide-y divide-line-2 overflow-y-auto p-0">
+    <ul className="m-0 max-h-[70vh] list-none divide-y divide-line-2 overflow-y-auto p-0">
       {rows.map(({ id, unit, name, post, seat }) => (
         <li key={id} className="relative flex flex-wrap items-center gap-x-3 gap-y-1 px-4 py-2">
           <div className="min-w-0 flex-1 basis-40 break-words">
@@ -44,8 +44,8 @@ export async function AwaitedNames({
                 .join(" · ")}
             </div>
           </div>
-          <NameField eventId={eventId} participationId={id} unit={unit} replaces={name} />
           {rounds?.has(id) ? <CopyUnitNotice round={rounds.get(id) ?? ""} participationId={id} unit={unit} /> : null}
+          <NameField eventId={eventId} participationId={id} unit={unit} replaces={name} />
         </li>
       ))}
     </ul>
