@@ -1,4 +1,5 @@
 import { OwnHead } from "@/components/session/itinerary/own-head"
+import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
 import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
 import { noteHomeSeen } from "@/lib/core/notices/store/by-hand"
@@ -34,6 +35,8 @@ export async function ownPage(address: string, search: URLSearchParams): Promise
   const tab = (["schedule", "papers", "own"] as const).find((name) => name === search.get("tab")) ?? "home"
   const eventId = (tab === "schedule" && address.startsWith("/s/") && search.get("event")) || undefined
   const holder = await holderAt(address, now, eventId)
+  if (!holder && address.startsWith("/p/") && (await receiptByToken(address.slice("/p/".length))))
+    return seeOther(`${address}/unit`)
   if (!holder || (eventId && holder.places.length === 0)) return gonePage()
   if (holder.isPlaceholder) return seeOther(`${address}/unit`)
   if (!holder.standing && holder.places.length === 0) return seeOther(`${address}/tasks`)

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
@@ -8,9 +9,10 @@ import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { type Occasion, occasionFor } from "@/lib/session/unit-receipts/queries/unit-page"
 import { mayGiveNames } from "./policy"
 
 /** A place that is or was held for a unit. `name` is "" while it waits. */
@@ -74,4 +76,28 @@ export async function loadNoticeRounds(
     select: { participationId: true, round: true },
   })
   return new Map(messages.map((message) => [message.participationId, message.round]))
+}
+
+type UnitReceipt = { unit: string; occasion: Occasion; names: string[]; waiting: number }
+
+/** What a unit's link shows after its last name. Null for any other token. */
+export async function loadUnitReceipt(token: string, now: Date): Promise<UnitReceipt | null> {
+  const subject = await receiptByToken(token)
+  const access = subject && (await eventFor(THE_PROGRAM, subject.eventId))
+  if (!subject || !access) return null
+  const { eventId, unit } = subject
+  const places = await db().participation.findMany({
+    where: {
+      eventId,
+      person: { unit },
+      NOT: TAKEN_OFF,
+      OR: [AWAITS_NAME, { id: { in: await loadNamedIds(eventId) } }],
+    },
+    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+    select: { id: true, person: { select: { name: true, isPlaceholder: true } } },
+  })
+  const names = places.flatMap(({ person }) => (person.isPlaceholder ? [] : person.name))
+  // Notices to these places are now addressed to the people themselves.
+  const occasion = { ...(await occasionFor(access.event, places, now)), notice: null }
+  return { unit, occasion, names, waiting: places.length - names.length }
 }

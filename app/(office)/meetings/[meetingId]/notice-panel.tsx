@@ -26,7 +26,7 @@ const TONES = { unsent: "amber", changed: "amber", checking: "blue", sent: "pine
 async function UnreachedPeople({ people }: { people: readonly Unreached[] }) {
   const t = await getTranslations("smallMeetings.notice")
   const nameOf = ({ name, unit, phone }: Unreached): string => {
-    const details = [unit, phone].filter(Boolean).join(" ")
+    const details = [unit === name ? "" : unit, phone].filter(Boolean).join(" ")
     return details === "" ? name : t("personWith", { name, details })
   }
   const groups = [

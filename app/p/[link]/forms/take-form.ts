@@ -1,10 +1,7 @@
-import { answerForm, answerWithPage, typedIn } from "@/app/_link/answer-form"
+import { answerForm, typedIn } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
-import { linkPage } from "@/app/_link/frame"
 import { leavePage } from "@/app/_link/home/leave-page"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { currentLocale } from "@/lib/platform/i18n"
-import { wordsFor } from "@/lib/platform/messages"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
@@ -25,15 +22,6 @@ export async function takeForm(
   if (!take || !delegate) return gonePage()
   const given = await fields()
   const outcome = await followingAbsences(take)(delegate, given)
-  // A placeholder's link ends with the unit's last name.
-  if (outcome.ok && delegate.isPlaceholder && !(await delegateByToken(link, { polled: true })))
-    return answerWithPage(
-      request,
-      await linkPage(
-        { home: `/p/${link}`, back: null, title: wordsFor(await currentLocale(), "placeholders")("thanks") },
-        null,
-      ),
-    )
   const next = (done: string): string => `/p/${link}${page}said=${done}`
   const typed = typedIn(Object.entries(given ?? {}))
   const leave =

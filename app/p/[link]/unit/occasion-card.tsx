@@ -12,13 +12,16 @@ type Props = { words: OwnWords; occasion: Occasion; hasMoved?: boolean }
 export function OccasionCard({ words: { t, locale }, occasion, hasMoved }: Props) {
   const { event, isCalledOff, isOver, hours, places, notice } = occasion
   const warning = isCalledOff ? "calledOff" : isOver ? "over" : hasMoved ? "moved" : null
+  const time = hours && periodLabel(hours.from, hours.to, event.zone, locale)
   return (
     <section className={CARD}>
       <h2 className="m-0 font-semibold text-[1em]">{event.title}</h2>
       {warning ? <p className="m-0 font-bold text-seal">{wordsFor(locale, "unitReceipts")(warning)}</p> : null}
       <div className={isCalledOff ? "line-through" : undefined}>
-        {hours ? (
-          <p className="m-0">{t("when", { time: periodLabel(hours.from, hours.to, event.zone, locale) })}</p>
+        {time ? (
+          <p className="m-0">
+            {occasion.isCalledLater ? wordsFor(locale, "placeholders")("ownTime", { time }) : t("when", { time })}
+          </p>
         ) : null}
         {places.length > 0 ? <p className="m-0">{t("where", { place: listed(places, locale) })}</p> : null}
       </div>

@@ -8,6 +8,7 @@ import type { LiveLink } from "../schema/live-links"
 import { feedKindOf, newFeedLink } from "./feed-links"
 import { openSubject } from "./feed-subjects"
 import { endPersonalLinks } from "./link-rows"
+import { listReceiptLinks } from "./receipt-links"
 
 /** The links that events have issued. One to which a standing link has led goes with that link. */
 async function personalLinks(tx: Tx, { actor, ids, now }: LinksInput): Promise<LiveLink[]> {
@@ -85,13 +86,20 @@ async function feedLinks(tx: Tx, { actor, ids }: LinksInput): Promise<LiveLink[]
 }
 
 export const liveLinks: LinkSource = {
-  list: async (tx, input) => [...(await personalLinks(tx, input)), ...(await feedLinks(tx, input))],
+  list: async (tx, input) => [
+    ...(await personalLinks(tx, input)),
+    ...(await listReceiptLinks(tx, input)),
+    ...(await feedLinks(tx, input)),
+  ],
   async end(tx, ids, { actor, renew, now }) {
     await endPersonalLinks(tx, ids, renew, now)
     const feeds = await tx.feedLink.updateManyAndReturn({
       where: { id: { in: ids }, revokedAt: null },
       data: { revokedAt: now },
     })
-    if (renew) await tx.feedLink.createMany({ data: feeds.map((feed) => newFeedLink(actor, feed, now)) })
+    if (renew)
+      await tx.feedLink.createMany({
+        data: feeds.filter(({ kind }) => feedKindOf(kind)).map((feed) => newFeedLink(actor, feed, now)),
+      })
   },
 }

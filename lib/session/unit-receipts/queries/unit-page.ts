@@ -29,7 +29,7 @@ export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()
 }
 
 /** What a unit answers about: the published hours and places of its people, and the latest notice that asks them. Callers check permissions. */
-export async function occasionFor(event: EventHead, members: readonly UnitMember[], now: Date) {
+export async function occasionFor(event: EventHead, members: readonly Pick<UnitMember, "id">[], now: Date) {
   const ids = members.map(({ id }) => id)
   const eventId = event.id
   const isSmall = isSmallMeeting(event)
@@ -66,6 +66,8 @@ export async function occasionFor(event: EventHead, members: readonly UnitMember
     isOver,
     notice: isOff || isOver ? null : notice,
     hours: times.length > 0 ? { from: new Date(Math.min(...times)), to: new Date(Math.max(...times)) } : null,
+    isCalledLater:
+      times.length > 0 && theirs.some(({ startsAt }) => startsAt && Date.parse(startsAt) < Math.min(...times)),
     places: [...new Set(places)].filter(Boolean),
     // A session asks for receipts before it has booked either.
     asks: { nights: !isSmall || hotels > 0, diet: !isSmall || sittings > 0 },

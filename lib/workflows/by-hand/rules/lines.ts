@@ -127,6 +127,7 @@ export const peopleIn = (lines: readonly HandLine[]): number => new Set(lines.ma
 export function namerOf({ open, rest }: Matter): (message: HandMessage) => string {
   const nameOf = recipientNames([...open, ...rest])
   return (message) => {
+    if (message.awaitsName) return message.name
     const where = message.groupName || message.unit
     const name = nameOf(message)
     return message.hasNamesake && where && name === message.name ? withRemark(name, where, officeLocale()) : name

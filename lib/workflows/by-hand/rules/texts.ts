@@ -61,7 +61,7 @@ export const personText = (line: HandLine, address: string | null, t: Say): stri
     headOf(ownWords(line, t), t),
     sayTo(line, t),
     askFor(line.words, address ? "link" : "reply", t),
-    address ? t("text.link", { address }) : "",
+    address ? t(line.awaitsName ? "text.unitLink" : "text.link", { address }) : "",
     ...line.words.signature,
   ])
 

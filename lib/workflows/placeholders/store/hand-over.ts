@@ -1,3 +1,4 @@
+import { keepAsReceiptLinks } from "@/lib/core/accounts/store/receipt-links"
 import type { Writing } from "@/lib/core/contracts/change"
 import { unusedPersons } from "@/lib/core/events/store/unused-persons"
 import type { ToldWords } from "@/lib/core/notices/store/tell-people"
@@ -80,7 +81,7 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
 
 /**
  * Takes from a place all that is its holder's own: links, messages, answers and needs. A placeholder's link and waiting messages pass
- * to the unit's next placeholder. Returns the holder's person id. Refuses holder_has_records.
+ * to the unit's next placeholder; the last one's link becomes read-only. Returns the holder's person id. Refuses holder_has_records.
  */
 export async function vacate(writing: Writing, id: string, { isUndo = false } = {}): Promise<Outcome<string>> {
   const { tx } = writing
@@ -95,7 +96,7 @@ export async function vacate(writing: Writing, id: string, { isUndo = false } = 
     await tx.handMessage.updateMany({ where, data: { participationId: nextId } })
     await tx.$executeRaw`
       UPDATE "OutboxMessage" SET payload = replace(payload::text, ${id}, ${nextId})::jsonb WHERE payload->>'pageOf' = ${id}`
-  }
+  } else if (person.isPlaceholder) await keepAsReceiptLinks(tx, id, { eventId: writing.event.id, unit: person.unit })
   if (!person.isPlaceholder) {
     // Once the notice is out, the unit may have told them without the office knowing.
     const isAnnounced = !isUndo && (await tx.noticeRecipient.count({ where })) > 0

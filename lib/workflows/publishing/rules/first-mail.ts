@@ -2,12 +2,14 @@ import type { Translator } from "next-intl"
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
-import { withRemark } from "@/lib/kernel/listed"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { listed, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fullDayLabel, instantOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { seatWords, speechWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { placeIn } from "./meeting-notice"
@@ -112,6 +114,20 @@ function scheduleLines(
   ]
 }
 
+/** The seats of all waiting `places` of the same unit as `id`. None for a person. */
+function unitSeatsAt(
+  plan: PlanSnapshot,
+  places: PlanSnapshot["people"],
+  id: string,
+  meetingId: string,
+): NonNullable<ItineraryEntry["seat"]>[] {
+  const own = places.find((place) => place.id === id)
+  if (!own) return []
+  const ids = places.filter(({ unit }) => unit === own.unit).map((place) => place.id)
+  const itineraries = itinerariesOf(plan, new Set(ids))
+  return ids.flatMap((placeId) => itineraries.get(placeId)?.find((entry) => entry.meetingId === meetingId)?.seat ?? [])
+}
+
 /** Words a person's own part in the meetings to come: whom they stand in for, their schedule or first seat, and each meeting that they chair or speak at. */
 export function ownPartLines(
   plan: PlanSnapshot,
@@ -123,14 +139,22 @@ export function ownPartLines(
     .filter(({ from }) => from > now)
     .sort((a, b) => a.from.getTime() - b.from.getTime())
     .map((part) => ({ ...part, speeches: speechesAt(part.meeting, plan) }))
+  const places = plan.people.filter(isPlaceholder)
   return (id, entries, { locale, t, changes }) => {
     const seated = nextEntry(
       entries.filter(({ seat }) => seat),
       now,
     )
     const seat = seated?.seat && seatWords(seated.seat, changes)
+    const unitSeats = seated
+      ? unitSeatsAt(plan, places, id, seated.meetingId).map((place) => seatWords(place, changes))
+      : []
+    const isOnly = plan.meetings.length === 1
     const seatLine =
-      seat && t(plan.meetings.length === 1 ? "meeting.seat" : "published.seatAt", { seat, title: seated.title })
+      seat &&
+      (unitSeats.length > 0
+        ? t(isOnly ? "unitSeats" : "unitSeatsAt", { seats: listed(unitSeats, locale), title: seated.title })
+        : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title: seated.title }))
     const own = new Map(entries.map((entry) => [entry.meetingId, entry]))
     const roles = toCome.flatMap(({ meeting, from, speeches }) => {
       const { role, away } = own.get(meeting.id) ?? {}

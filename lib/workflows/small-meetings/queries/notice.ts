@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import { authorsOf, mayCheckVersion, maySeePersonalData } from "@/lib/core/events/policy"
@@ -43,6 +44,15 @@ export type NoticePageData = {
   unseated: string[]
 }
 
+/** Whether a version only gives a unit's place another holder, which is no notice of the meeting. */
+function isHandOver(before: PlanSnapshot, after: PlanSnapshot): boolean {
+  const holders = new Map(before.people.map(({ id, personId }) => [id, personId]))
+  return (
+    after.people.some(({ id, personId }) => holders.has(id) && holders.get(id) !== personId) &&
+    isDeepStrictEqual(before.meetings, after.meetings)
+  )
+}
+
 /** The two plans between which the shown notice lies: the next to go out, or else the last that told anybody. */
 async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[], next: PlanSnapshot | null) {
   const published = heads
@@ -50,13 +60,18 @@ async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[],
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))
   const planOf = async (head: VersionHead | undefined) => (head ? frozenPlan(db(), event.id, head.id) : null)
   if (next) return { before: await planOf(published[0]), after: next, sentAt: null }
-  const last = await db().notice.findFirst({ where: { eventId: event.id, kind: "PUBLISHED" }, orderBy: { id: "desc" } })
-  const at = Math.max(
-    0,
-    published.findIndex(({ id }) => id === last?.versionId),
-  )
-  const after = await planOf(published[at])
-  return after && { before: await planOf(published[at + 1]), after, sentAt: published[at]?.publishedAt ?? null }
+  const notices = await db().notice.findMany({
+    where: { eventId: event.id, kind: "PUBLISHED" },
+    select: { versionId: true },
+  })
+  const announcedIds = new Set(notices.map(({ versionId }) => versionId))
+  for (const [at, head] of published.entries()) {
+    const previous = published[at + 1]
+    if (previous && announcedIds.size > 0 && !announcedIds.has(head.id)) continue
+    const [before, after] = await Promise.all([planOf(previous), planOf(head)])
+    if (after && !(before && isHandOver(before, after))) return { before, after, sentAt: head.publishedAt ?? null }
+  }
+  return null
 }
 
 async function unreachedOf(

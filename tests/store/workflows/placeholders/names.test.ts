@@ -16,8 +16,10 @@ import { chainCounts } from "@/lib/session/unit-receipts/rules/chain/counts"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
-import { loadNoticeRounds, loadUnitPlaces } from "@/lib/workflows/placeholders/queries"
+import { loadNoticeRounds, loadUnitPlaces, loadUnitReceipt } from "@/lib/workflows/placeholders/queries"
 import { giveName, importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
+import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
 import { formStart } from "@/lib/workflows/small-meetings/queries/start"
 import { differsFrom } from "@/lib/workflows/small-meetings/rules/unsent"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
@@ -208,4 +210,20 @@ it("leads with the time of a unit that is called for one item", async () => {
   const text = accepted(await ownTextOf(office.admin, { round, participationId: id }, MONDAY))
   expect(text).toMatch(/请于.*9:50到/)
   expect(text).not.toContain("9:00")
+})
+
+it("keeps the notice and a read-only link after a unit's last name", async () => {
+  const { eventId, meetingId, ids, give, token } = await announced("县交通局2人\n县住建局 待定")
+  const notice = async () => (await noticePageData(office.admin, await smallMeetingFor(office.admin, meetingId))).texts
+  const [link, texts] = [await token(0), await notice()]
+  const round = (await loadNoticeRounds(office.admin, eventId, ids)).get(ids[0])
+  const text = accepted(await ownTextOf(office.admin, { round, participationId: ids[0] }, MONDAY))
+  expect(text).toMatch(/贵单位座位：.+、[\s\S]*贵单位专用/)
+  for (const [at, name] of ["陆明", "江涛", "白雪"].entries()) accepted(await give(at, name))
+  expect(await notice()).toEqual(texts)
+  accepted(await give(1, "方华", "江涛"))
+  expect(await loadUnitReceipt(link, MONDAY)).toMatchObject({ names: ["陆明", "方华"], waiting: 0 })
+  expect(await delegateByToken(link)).toBeNull()
+  await db().event.update({ where: { id: eventId }, data: { archivedAt: MONDAY } })
+  expect(await loadUnitReceipt(link, MONDAY)).toBeNull()
 })

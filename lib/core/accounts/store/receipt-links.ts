@@ -1,0 +1,57 @@
+import type { LinksInput } from "@/lib/core/contracts/links"
+import { db, type Tx } from "@/lib/platform/db"
+import { linkedEvents } from "../queries/linked-events"
+import { linkTokenHash, looksLikeLinkToken } from "../rules/link-token"
+import type { LiveLink } from "../schema/live-links"
+
+/** The read-only link of a unit that has given all its names. It is a feed link, so it can never sign anybody in. */
+const KIND = "UNIT_RECEIPT"
+
+type Subject = { eventId: string; unit: string }
+
+function parseSubject(subjectId: string): Subject {
+  const [eventId = "", ...unit] = subjectId.split(" ")
+  return { eventId, unit: unit.join(" ") }
+}
+
+/** Keeps the addresses of a placeholder's links as receipt links. The caller deletes the personal links. */
+export async function keepAsReceiptLinks(tx: Tx, participationId: string, { eventId, unit }: Subject): Promise<void> {
+  const links = await tx.personalLink.findMany({
+    where: { participationId, revokedAt: null, standingLinkId: null },
+    select: { id: true, tokenHash: true, createdAt: true },
+  })
+  const common = { kind: KIND, subjectId: `${eventId} ${unit}`, createdById: "", createdByName: "" }
+  await tx.feedLink.createMany({ data: links.map((link) => ({ ...link, ...common })), skipDuplicates: true })
+}
+
+/** Null for an unknown or ended link, and while its event is archived. */
+export async function receiptByToken(token: string): Promise<Subject | null> {
+  if (!looksLikeLinkToken(token)) return null
+  const link = await db().feedLink.findFirst({
+    where: { tokenHash: linkTokenHash(token), kind: KIND, revokedAt: null },
+  })
+  if (!link) return null
+  const subject = parseSubject(link.subjectId)
+  return (await db().event.count({ where: { id: subject.eventId, archivedAt: null } })) > 0 ? subject : null
+}
+
+/** The receipt links that the actor may end. */
+export async function listReceiptLinks(tx: Tx, { actor, ids }: LinksInput): Promise<LiveLink[]> {
+  const rows = await tx.feedLink.findMany({ where: { id: ids && { in: ids }, kind: KIND, revokedAt: null } })
+  if (rows.length === 0) return []
+  const links = rows.map(({ id, subjectId }) => ({ id, ...parseSubject(subjectId) }))
+  const events = await tx.event.findMany({
+    where: {
+      id: { in: [...new Set(links.map(({ eventId }) => eventId))] },
+      AND: [await linkedEvents(tx, actor), ids ? {} : { archivedAt: null }],
+    },
+    select: { id: true, title: true },
+  })
+  const eventsById = new Map(events.map((event) => [event.id, event]))
+  return links.flatMap(({ id, eventId, unit }): LiveLink[] => {
+    const event = eventsById.get(eventId)
+    return event
+      ? [{ id, kind: "personal", holder: unit, event, handOver: "none", href: `/events/${eventId}/people` }]
+      : []
+  })
+}
