@@ -21,9 +21,13 @@ function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doub
   return isAway ? "away" : null
 }
 
-/** Gives each call in brackets to the name before it in its line. */
-function assignCalls(text: string, entries: readonly Entry[]): { calls: Map<Entry, TypedCall[]>; unread: string[] } {
+/** Gives each call in brackets to the name before it in its line. A call that is a remark is taken out of the remark. */
+function assignCalls(
+  text: string,
+  entries: readonly Entry[],
+): { calls: Map<Entry, TypedCall[]>; remarks: Map<Entry, string>; unread: string[] } {
   const calls = new Map<Entry, TypedCall[]>()
+  const remarks = new Map<Entry, string>()
   const unread: string[] = []
   for (const [index, line] of text.split(/\r\n?|\n/).entries())
     replaceCalls(line, (call, written, at) => {
@@ -38,7 +42,13 @@ function assignCalls(text: string, entries: readonly Entry[]): { calls: Map<Entr
       if (owners.length === 0) unread.push(written.trim())
       return written
     })
-  return { calls, unread }
+  for (const entry of entries)
+    replaceCalls(`(${entry.values.remark})`, (call, written) => {
+      calls.set(entry, [...(calls.get(entry) ?? []), call])
+      remarks.set(entry, call.rest)
+      return written
+    })
+  return { calls, remarks, unread }
 }
 
 /** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. `table`: the same text in cells. */
@@ -89,7 +99,10 @@ export function readPastedNames(
     }
   })
   // A remark in brackets tells namesakes apart, and whoever is away is asked about.
-  const words = entries.flatMap((entry, at) => unplacedWords(entry).filter((word) => word !== people[at]?.remark))
+  const words = entries.flatMap((entry, at) => {
+    const values = { ...entry.values, remark: called.remarks.get(entry) ?? entry.values.remark }
+    return unplacedWords({ ...entry, values }).filter((word) => word !== people[at]?.remark)
+  })
   return { names, unread: [...unread, ...called.unread, ...new Set(words)].map((line) => line.slice(0, SHOWN)) }
 }
 

@@ -1,5 +1,10 @@
 import { expect, it } from "vitest"
 import { readGivenName } from "@/lib/core/people/rules/import/given-name"
+import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
+import { readNaming } from "@/lib/session/unit-receipts/rules/chain/given-names"
+import { splitChain } from "@/lib/session/unit-receipts/rules/chain/lines"
+import { chainNames } from "@/lib/session/unit-receipts/rules/chain/people"
+import { readPastedText } from "@/lib/workflows/small-meetings/queries/pasted-text"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 
 const UNITS = ["城关镇", "城关镇人民政府", "白沙乡", "县财政局"]
@@ -46,4 +51,44 @@ it.each([
 
 it.each(["张立、李文", "副局长", "张立 1380000000", "张立（请假）"])("refuses %j as a given name", (text) => {
   expect(readGivenName(text, "县财政局")).toBeNull()
+})
+
+it.each(["还没定", "没定", "未确定", "暂无", "不确定", "稍后报", "Not Sure", "unknown"])(
+  "takes %j for no name",
+  (text) => {
+    expect([isPendingName(text), readGivenName(text, "县财政局")]).toEqual([true, null])
+  },
+)
+
+it.each([
+  [
+    "序号|单位|姓名|职务|人数|备注\n1|区政府|王伟|区长|1|\n2|区发改局|||2|\n3|区审计局||负责同志|1|列席第3项\n4|东湖街道||||",
+    "王伟 [区发改局] [区发改局] [区审计局 3] [东湖街道]",
+    [],
+  ],
+  ["单位|名额\n区发改局|两名\n东湖街道|1\n合计|3", "[区发改局] [区发改局] [东湖街道]", []],
+  ["单位|人数|联系人|电话\n区发改局|1|王芳|13800000001", "[区发改局 王芳 13800000001]", []],
+  ["Organisation|Places|Notes\nAcme Ltd|2|item 4 only", "[Acme Ltd 4] [Acme Ltd 4]", []],
+  ["单位|姓名|人数\n区发改局||若干", "[区发改局 unreadable]", ["若干"]],
+])("reads the cells %j", async (text, expected, unread) => {
+  const read = await readPastedText(text.replaceAll("|", "\t"))
+  const names = read.names.map(({ name, doubt, calls, placeholder }) =>
+    placeholder
+      ? `[${[name, doubt, calls?.[0]?.agendaItems, ...Object.values(placeholder)].filter(Boolean).join(" ")}]`
+      : name,
+  )
+  expect([names.join(" "), read.unread]).toEqual([expected, unread])
+})
+
+it.each([
+  ["西园街道办 邹凯 主任", ["邹凯 主任"]],
+  ["西园街道办事处邹凯", ["邹凯"]],
+  ["西园街道办公室主任 邹凯", ["办公室主任 邹凯"]],
+  ["东湖街道 姜明 谢兰", ["姜明", "谢兰"]],
+  ["区发改局 褚卫东 局长、蒋丽 科长", ["褚卫东 局长", "蒋丽 科长"]],
+  ["区发改局 局长褚卫东，科长蒋丽", ["局长 褚卫东", "科长 蒋丽"]],
+  ["东湖街道 还没定", []],
+])("reads the names of the chain entry %j", (line, expected) => {
+  const known = { ...chainNames([]), awaited: ["西园街道", "东湖街道", "区发改局"] }
+  expect(splitChain([`1. ${line}`], known).flatMap(({ text }) => readNaming(text, known)?.text ?? [])).toEqual(expected)
 })

@@ -12,6 +12,7 @@ import { isNameLike } from "./line"
 import { EVENT_PEOPLE, type PeopleList } from "./list"
 import { type PersonRecord, readNameLines } from "./name-lines"
 import { entriesWithPlaceholders } from "./placeholder-rows"
+import { asPlaceTable, skippedRows, unreadCells } from "./placeholder-table"
 import { asRows, hasEnglishHeadings } from "./reshape"
 import { kindOfWord } from "./words"
 
@@ -61,25 +62,27 @@ export function readPasted(
   return { entries: readEntries(rows.value.records, usual, units), unread: read.remarks.map(({ text }) => text) }
 }
 
-/** The people of a table that was pasted with English headings, and what its other columns say. Null for any other text. */
+/** The people of a table that was pasted with English headings or with units that have no name, and what its other columns say. Null for any other text. */
 export function readPastedTable(
   table: Table,
   usual: Category,
   units?: readonly string[],
 ): { entries: Entry[]; unread: string[] } | null {
-  if (!hasEnglishHeadings(table)) return null
+  const withPlaces = units && asPlaceTable(table)
+  if (!withPlaces && !hasEnglishHeadings(table)) return null
   const rows = readList(
     EVENT_PEOPLE,
-    { name: "", tables: [table] },
+    { name: "", tables: [withPlaces ?? table] },
     { groups: [], hasGroups: true },
     new Doubts({}, new Map()),
   )
   if (!rows.ok || rows.value.records.length === 0) return null
-  const { records } = rows.value
-  const unread = records.flatMap(({ kept, values }) => [
-    ...kept.map(({ text }) => text),
-    values.diet ?? "",
-    values.accessNeeds ?? "",
+  const entries = readEntries(rows.value.records, usual, units)
+  const unread = entries.flatMap((entry) => [
+    ...unreadCells(entry),
+    entry.row.values.diet ?? "",
+    entry.row.values.accessNeeds ?? "",
   ])
-  return { entries: readEntries(records, usual, units), unread: [...new Set(unread)].filter(Boolean) }
+  if (withPlaces) unread.push(...skippedRows(table, entries))
+  return { entries, unread: [...new Set(unread)].filter(Boolean) }
 }

@@ -4,7 +4,14 @@ import type { ListedPerson } from "../../schema"
 import type { Imported } from "./changes"
 import type { PersonRow } from "./columns"
 import { type Entry, entriesOf, isLine } from "./entry"
-import { expandUnit, isPendingName, type PlaceRequest, readPlaceRequest } from "./placeholder-text"
+import { expandUnit, isPendingName, type PlaceRequest, readPlaceCount, readPlaceRequest } from "./placeholder-text"
+
+export const COUNT_HEADING =
+  /^(?:(?:参会|参加|出席|列席|分配)?(?:人数|名额)(?:[(（][人名个][)）])?|(?:number of )?places|(?:head ?)?count)$/iu
+export const CONTACT_HEADING = /^(?:联系人|联络[员人]|contact(?: person)?)$/iu
+
+const keptUnder = ({ kept }: PersonRow, pattern: RegExp): string | undefined =>
+  kept.find(({ heading }) => pattern.test(heading))?.text
 
 /** The places that a row asks for: in its name, or by a unit beside 待定 or beside no name. */
 function requestIn(row: PersonRow, mayBeBlank: boolean): PlaceRequest | null {
@@ -46,12 +53,13 @@ export function entriesWithPlaceholders(
     row.note(null, "place_held", "note")
     const meant = expandUnit(request.unit, units)
     if (meant.length === 0) row.note("name", "units_unknown", "error", { value: request.unit })
-    const names = meant.flatMap((unit) => Array<string>(request.count).fill(unit))
+    const value = keptUnder(row, COUNT_HEADING)
+    const count = value === undefined ? request.count : readPlaceCount(value)
+    if (count === null) row.note("name", "place_count_unread", "error", { value: value ?? "" })
+    const names = meant.flatMap((unit) => Array<string>(count ?? 1).fill(unit))
     row.show("name", names)
     const contact = {
-      name:
-        request.contact.name ||
-        (row.kept.find(({ heading }) => /^(?:联系人|联络员|contact)$/iu.test(heading))?.text ?? ""),
+      name: request.contact.name || (keptUnder(row, CONTACT_HEADING) ?? ""),
       phone: request.contact.phone || values.phone,
       email: request.contact.email || values.email,
     }

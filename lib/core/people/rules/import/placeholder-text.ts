@@ -21,7 +21,7 @@ export type PlaceRequest = {
 }
 
 const PENDING =
-  /(?:参会)?(?:人员|人选|姓名|名单)?(?:待确定|待确认|待定|待报|未定|另报)|\b(?:names? )?(?:tb[acd]\b|t\.b\.[acd]|to (?:be (?:confirmed|announced|advised|decided|determined|named)|follow))\.?/giu
+  /(?:参会)?(?:人员|人选|姓名|名单)?(?:待确定|待确认|待定|待报|(?:暂时?|[还尚])?(?:没有?|未)确?定(?:好|下来)?|(?:暂时?|[还尚])?不确定|暂[无缺]|(?:稍后|随后|晚点)再?报|另报)|\b(?:not (?:yet )?(?:sure|known|decided)(?: yet)?|unknown|undecided)\b\.?|\b(?:names? )?(?:tb[acd]\b|t\.b\.[acd]|to (?:be (?:confirmed|announced|advised|decided|determined|named)|follow))\.?/giu
 const COUNT =
   /各?派?\s{0,3}(?<!\d)([1-9]\d?|[一二两三四五六七八九十]{1,3})\s*(?:个?人(?![民大力事])|[名位])|(?:(?<![a-z])x|[×*])\s*([1-9]\d?)\b|^([1-9]\d?) ?[x×] |\b([1-9]\d?) (?:places?|seats?|people|persons?|delegates?|representatives?|guests?)\b/iu
 const WISH =
@@ -40,6 +40,15 @@ const trimmed = (text: string): string => text.replace(EDGES, "").replace(/\s+/g
 /** True for 待定, TBC and the like. */
 export const isPendingName = (text: string): boolean =>
   text.trim() !== "" && trimmed(text.replace(PENDING, "").replace(/[()（）]/g, "")) === ""
+
+/** Reads a cell such as 2, 两名 or "3 places". Null unless it is a number from 1 to 99. */
+export function readPlaceCount(text: string): number | null {
+  const cell = text.normalize("NFKC").replace("两", "二")
+  const number = /^各?([1-9]\d?|[一二三四五六七八九十]{1,3}) ?(?:个?人|[个名位]|places?|seats?|people)?$/iu.exec(
+    cell,
+  )?.[1]
+  return number ? Number(number) || Number(numberOf(number)) || null : null
+}
 
 /** True for 各乡镇, which stands for several units. */
 export const isUnitClass = (unit: string): boolean => /^(?:[省市县区]直)?各/u.test(unit)

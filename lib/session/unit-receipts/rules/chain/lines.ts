@@ -2,7 +2,7 @@ import { SHOWN_CHARACTERS } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { ANSWER_START } from "./answer"
 import { type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
-import { readNaming } from "./given-names"
+import { readNaming, splitNamings } from "./given-names"
 
 /** `row`: the line of the paste, from 1. `joins`: the line of the entry that it continues. */
 export type ChainRow = { readonly row: number; readonly text: string; readonly isNote?: true; readonly joins?: number }
@@ -42,11 +42,14 @@ function runsIn(chain: readonly Line[]): { lines: Line[]; hasExample: boolean }[
 function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
   const entriesOf = (text: string): ReturnType<typeof readEntry> =>
     text.length < SHOWN_CHARACTERS ? readEntry(text, known) : []
+  const namingsOf = (text: string): string[] => (text.length < SHOWN_CHARACTERS ? splitNamings(text, known) : [])
   const givesName = (text: string): boolean => Boolean(readNaming(text, known)?.units.length)
   const isListed = ({ text }: Line): boolean =>
     entriesOf(text).some(
       ({ name, belongs }) => known.names.has(nameKey(name)) || givesName([...belongs, name].join(" ")),
-    ) || givesName(text)
+    ) ||
+    givesName(text) ||
+    namingsOf(text).length > 0
   const answers = (line: Line): boolean => ANSWER_START.test(line.text)
   const all = runsIn(chain)
   const last = all.at(-1)?.lines ?? []
@@ -83,6 +86,8 @@ function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
   return rows.flatMap((row) => {
     const people = row.isNote || row.joins ? [] : entriesOf(row.text)
     const number = ENTRY_NUMBER.exec(row.text)?.[0].trim() ?? ""
+    const namings = row.isNote || row.joins ? [] : namingsOf(row.text)
+    if (namings.length > 0) return namings.map((text) => ({ ...row, text: plainLine(`${number} ${text}`) }))
     if (people.length < 2) return [row]
     return people.map(({ name, belongs, phone, words }) => ({
       ...row,
