@@ -103,7 +103,7 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
     if (questions.length > 0 || unreadTimes.length > 0)
       form.current?.querySelector<HTMLElement>("fieldset button")?.focus()
     else if (task.title !== "" && unknown.length === 0)
-      void run({ ...task, eventId, ownerContact, dueWords, standard: "" })
+      void run({ ...task, eventId, ownerContact, dueWords, standard: "", proof: "tick" })
   })
   const answer = (choice: LineChoices) => {
     setChosen({ ...chosen, ...choice })
