@@ -20,7 +20,19 @@ beforeAll(async () => {
 })
 
 /** Columns that tie rows together, or that only the program keeps. */
-const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported", "unlistedAt", "keptFor"]
+const TIES = [
+  "id",
+  "createdAt",
+  "eventId",
+  "personId",
+  "groupId",
+  "standsForId",
+  "imported",
+  "unlistedAt",
+  "keptFor",
+  "isPlaceholder",
+  "tasksOnly",
+]
 /** Holds the columns of a file that are no field. */
 const KEPT = "keptColumns"
 

@@ -13,6 +13,7 @@ import { enterRecords, removeRecord } from "@/lib/day/absence-rules/store/enter"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
+import { resolveOwner } from "@/lib/session/tasks/store/owners"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -75,17 +76,23 @@ const JOINS: Readonly<Record<string, Join | string>> = {
     const made = await uploadEvent(actor, file?.bytes ?? Buffer.of(), {}, NOW)
     return made.ok ? made.value.eventId : eventId
   },
+  "lib/session/tasks/store/owners.ts": async (actor, eventId) => {
+    await inTransaction((tx) => resolveOwner(tx, actor, eventId, `person:${deputy.personId}`))
+    return eventId
+  },
+  "lib/core/people/store/insert.ts": "its callers choose the person, and are listed here",
+  "lib/core/people/store/placeholders.ts": "a placeholder is always a new record",
   "lib/core/people/store/bring-back.ts": "an undo brings back only who was on this list",
 }
 const tried = Object.entries(JOINS).filter((row): row is [string, Join] => typeof row[1] !== "string")
 
 const isJoined = async (eventId: string): Promise<boolean> =>
-  (await listedPeople(eventId)).some(({ personId }) => personId === deputy.personId)
+  (await db().participation.count({ where: { eventId, personId: deputy.personId } })) > 0
 
 describe("putting somebody on a list", () => {
   it("is tried in every file that does it", () => {
     const writing = sourcesWith(
-      /participations?\.(create|upsert)|participations: \{ (create|connect)|INSERT INTO "(Participation"|\$\{table)/,
+      /insertParticipations?\(|participations?\.(create|upsert)|participations: \{ (create|connect)|INSERT INTO "(Participation"|\$\{table)/,
     )
     expect(
       writing.filter((file) => !file.startsWith("lib/cli/")),
