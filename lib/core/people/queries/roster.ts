@@ -3,7 +3,6 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { replacementsIn } from "@/lib/core/presence/queries/replaced"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
@@ -45,7 +44,6 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
   const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null
   const places = strokePlaces(listed, event.settings)
   const names = displayNames(listed, assemblyOf(event))
-  const replacements = await replacementsIn(eventId)
   const coverage = printFontCoverage()
   const rows = listed.map(
     (person, index): RosterPerson =>
@@ -58,7 +56,6 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
         strokePlace: places[index] ?? 0,
         missingGlyphs: missingGlyphs(person.name, coverage),
         ...(person.standsForId ? { standsForId: person.standsForId } : {}),
-        ...(replacements.has(person.id) && { replacedBy: names.get(replacements.get(person.id) ?? "") }),
         ...(kept?.has(person.personId) && { keptColumns: kept.get(person.personId) }),
       }),
   )

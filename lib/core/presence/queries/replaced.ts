@@ -1,5 +1,7 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import type { RosterRow } from "@/lib/core/people/schema"
 import { db } from "@/lib/platform/db"
 import { partOf, scopeOf } from "../rules/scope"
 
@@ -38,4 +40,15 @@ export async function replacedCategories(eventId: string): Promise<string[]> {
 export async function countPeople(eventId: string): Promise<number> {
   const replacedIds = [...(await replacementsIn(eventId)).keys()]
   return db().participation.count({ where: { eventId, tasksOnly: false, id: { notIn: replacedIds } } })
+}
+
+/** The rows of a list, with the substitute's name for each person who is replaced. Callers check permissions. */
+export async function markReplaced(eventId: string, rows: RosterRow[]): Promise<RosterRow[]> {
+  const replacements = await replacementsIn(eventId)
+  if (replacements.size === 0) return rows
+  const substitutes = await participantsOf(eventId, db(), [...replacements.values()])
+  return rows.map((row) => ({
+    ...row,
+    replacedBy: substitutes.find(({ id }) => id === replacements.get(row.id))?.name,
+  }))
 }

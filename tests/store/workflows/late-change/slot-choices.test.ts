@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { initialSettings } from "@/lib/core/events/rules/assembly"
-import { signUpChangesFor } from "@/lib/core/meetings/queries/sign-ups"
+import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"

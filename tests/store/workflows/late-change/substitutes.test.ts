@@ -8,7 +8,7 @@ import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { sumOf } from "@/lib/core/notices/rules/tally"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
-import { countPeople, replacedCategories } from "@/lib/core/presence/queries/replaced"
+import { countPeople, markReplaced, replacedCategories } from "@/lib/core/presence/queries/replaced"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { clock } from "@/lib/platform/clock"
@@ -74,7 +74,7 @@ test.each(["office", "phone"])(
     expect(await countPeople(eventId)).toBe(headCount)
     const { rows } = await rosterPageFor(organiser, eventId, rosterView.parse({}))
     const position = rows.findIndex(({ id }) => id === who)
-    expect(rows.slice(position, position + 2)).toMatchObject([
+    expect(await markReplaced(eventId, rows.slice(position, position + 2))).toMatchObject([
       { replacedBy: "Ann Lee" },
       { name: "Ann Lee", unit: "Acme" },
     ])

@@ -11,7 +11,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { rosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
-import { replacedCategories } from "@/lib/core/presence/queries/replaced"
+import { markReplaced, replacedCategories } from "@/lib/core/presence/queries/replaced"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -101,7 +101,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
         <PeopleTable
           eventId={event.id}
           view={view}
-          list={list}
+          list={{ ...list, rows: await markReplaced(event.id, list.rows) }}
           groups={groups}
           mayEdit={mayEdit}
           maySeePersonal={maySeePersonal}

@@ -8,7 +8,7 @@ import { kindOfWord } from "./words"
 
 function columnOf(row: Table["rows"][number], field: "name" | "unit" | "remark"): number {
   const { headings, fallback } = PEOPLE_COLUMNS[field]
-  const known = `${headings}|${fallback}`.split("|").map(normaliseHeader)
+  const known = [headings, fallback].flatMap((words) => words.split("|")).map(normaliseHeader)
   return row.findIndex((cell) => known.includes(normaliseHeader(textOf(cell))))
 }
 

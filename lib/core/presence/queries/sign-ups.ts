@@ -1,13 +1,13 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { readPlan } from "@/lib/core/meetings/queries/known-plan"
+import { type SignUpChanges, signUpChanges } from "@/lib/core/meetings/rules/attendees"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { type SignUpChanges, signUpChanges } from "../rules/attendees"
-import { findUngrouped, type Ungrouped } from "../rules/group-choices"
-import { resolveScope } from "../rules/resolve"
-import type { MeetingPlan } from "../schema"
-import { readPlan } from "./known-plan"
+import { findUngrouped, type Ungrouped } from "../rules/ungrouped"
+import { presenceOf } from "./presence"
 
 /** `unmatched`: sessions whose participants, or a part of them, name nobody on the list. */
 export type AttendeeGaps = SignUpChanges & { unmatched: MeetingPlan[]; ungrouped: Ungrouped[] }

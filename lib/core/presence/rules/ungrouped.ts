@@ -1,0 +1,36 @@
+import type { EventState } from "@/lib/core/contracts/change"
+import { findGroupChoices } from "@/lib/core/meetings/rules/group-choices"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { overlaps } from "@/lib/kernel/interval"
+import { absentOf } from "./at-meeting"
+import { heldOf } from "./meeting-lists"
+
+/** With this share of the people in its groups, a slot is taken to be for everybody. */
+const NEARLY_ALL = 0.8
+
+export type Ungrouped = { id: string; title: string; names: string[] }
+
+/** Who is in no group of a slot that nearly everybody attends, and is neither away nor at another meeting. */
+export function findUngrouped({ meetings, participants, presence }: EventState): Ungrouped[] {
+  const parents = new Set(meetings.map(({ parentId }) => parentId))
+  const peopleAt = (some: readonly MeetingPlan[]): Set<string> =>
+    new Set(some.flatMap(({ scopes }) => [...resolveScope(scopes, participants)]))
+  return findGroupChoices(meetings).flatMap((choice) => {
+    const grouped = peopleAt(choice.groups)
+    // A substitute goes to the group of the person they stand for.
+    const expected = participants.filter(({ category, standsForId }) => category !== "STAFF" && !standsForId)
+    const missing = expected.filter(({ id }) => !grouped.has(id))
+    if (missing.length === 0 || expected.length - missing.length < expected.length * NEARLY_ALL) return []
+    const busy = peopleAt(
+      meetings.filter(
+        ({ id, cancelled, from, to }) =>
+          !cancelled && !parents.has(id) && from !== null && to !== null && overlaps({ from, to }, choice),
+      ),
+    )
+    const names = missing
+      .filter(({ id }) => !busy.has(id) && absentOf([id], presence, heldOf(choice)).length === 0)
+      .map(({ name }) => name)
+    return names.length > 0 ? { id: choice.id, title: choice.title, names } : []
+  })
+}
