@@ -8,7 +8,7 @@ import { kindOfWord } from "./words"
 
 function columnOf(row: Table["rows"][number], field: "name" | "unit" | "remark"): number {
   const { headings, fallback } = PEOPLE_COLUMNS[field]
-  const known = [headings, fallback].flatMap((words) => words.split("|")).map(normaliseHeader)
+  const known = `${headings}|${fallback}`.split("|").map(normaliseHeader)
   return row.findIndex((cell) => known.includes(normaliseHeader(textOf(cell))))
 }
 
@@ -17,7 +17,9 @@ export function asPlaceTable(table: Table): Table | null {
   const top = table.rows.slice(0, 30).findIndex((row) => row.length > 1 && columnOf(row, "unit") >= 0)
   const header = table.rows[top]
   if (!header) return null
-  const [unit, name, remark] = [columnOf(header, "unit"), columnOf(header, "name"), columnOf(header, "remark")]
+  const unit = columnOf(header, "unit")
+  const name = columnOf(header, "name")
+  const remark = columnOf(header, "remark")
   const body = table.rows.slice(top + 1).filter((row) => !isBlank(row[unit]))
   if (name >= 0) return body.some((row) => isBlank(row[name]) || isPendingName(textOf(row[name]))) ? table : null
   // Names may stand below a heading that is not known.
