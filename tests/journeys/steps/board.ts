@@ -61,7 +61,7 @@ export async function carry(
 
 /** Presses undo or redo, and waits until the button names the next change. */
 export async function turned(page: Page, press: () => Promise<void>): Promise<void> {
-  const next = page.getByRole("button", { name: "撤销" }).first()
+  const next = page.getByRole("button", { name: "撤销", exact: true }).first()
   const before = await next.getAttribute("title")
   await press()
   await expect.poll(() => next.getAttribute("title")).not.toBe(before)
