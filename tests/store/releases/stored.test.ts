@@ -206,6 +206,7 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
   })
 
   it("are imported with all their rows", async () => {
+    vi.spyOn(clock, "now").mockReturnValue(RECORDED_AT)
     await emptyDatabase()
     for (const file of files) expect(await lostByImport(file)).toEqual([])
   })

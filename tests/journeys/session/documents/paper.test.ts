@@ -59,8 +59,11 @@ test("every kind of paper of the published version: a PDF with pages, a Chinese 
   const agendas = links.filter(({ href }) => href.includes("documents/agenda"))
   const agenda = await fetched(page, agendas[0].href)
   expect([agenda.type, agenda.name]).toEqual([PDF, expect.stringMatching(/议程\.pdf$/)])
+  // Badges, link slips and task sheets belong to no version.
+  const unversioned = links.filter(({ href }) => /documents\/(?:attendance|links|tasks)/.test(href))
+  expect(unversioned.length).toBeGreaterThanOrEqual(3)
   const ofOpening = links
-    .filter((link) => !agendas.includes(link))
+    .filter((link) => !agendas.includes(link) && !unversioned.includes(link))
     .filter(({ href }) => href.includes(opening) || !href.includes("meeting="))
   const kinds = new Set(ofOpening.map(({ href }) => /documents\/([a-z-]+)/.exec(href)?.[1]))
   expect([...kinds].sort()).toEqual([
