@@ -56,7 +56,7 @@ export function More({
       </summary>
       <div
         ref={list}
-        className="absolute right-0 z-30 mt-1 flex w-max min-w-40 max-w-[calc(100vw-16px)] flex-col rounded-md border border-line bg-white py-1 shadow-float"
+        className="absolute right-0 z-50 mt-1 flex w-max min-w-40 max-w-[calc(100vw-16px)] flex-col rounded-md border border-line bg-white py-1 shadow-float"
       >
         {children}
       </div>
