@@ -89,8 +89,8 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await pressButton(page, /^Move it to that/)
   await seeText(page, "Some changes are not published")
 
-  await page.getByRole("textbox").fill("Tom order the flowers by Friday 5 pm")
-  await page.getByRole("textbox").press("Enter")
+  await page.getByLabel("Add a task in one line").fill("Tom order the flowers by Friday 5 pm")
+  await page.getByLabel("Add a task in one line").press("Enter")
   await page
     .getByRole("listitem")
     .filter({ hasText: /Order the flowers.*Tom Reyes.*17:00/ })

@@ -100,7 +100,7 @@ export function QuickChartForm(): ReactElement {
               </option>
             ))}
           </SelectField>
-          {form.layout === "rostrum" ? countField("onRostrum", ROSTRUM_SIZES) : null}
+          {form.layout === "topTable" ? countField("onRostrum", ROSTRUM_SIZES) : null}
           {form.layout === "round" ? countField("perTable", TABLE_SIZES) : null}
           <TextField
             label={t("heading")}

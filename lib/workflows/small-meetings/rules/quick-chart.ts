@@ -46,7 +46,7 @@ function buildHall(
         })),
       }
     }
-    case "rostrum":
+    case "topTable":
       return hall("theatre", Math.max(1, count - onRostrum))
     case "round":
       return hall(`rounds of ${perTable}`, Math.ceil(count / perTable) * perTable)
@@ -105,7 +105,7 @@ export function seatInTypedOrder(
   })
   const seats = new Map(assignments.map(({ participationId, seatId }) => [participationId, seatId]))
   // The stage tells the engine that desks face the front. It is drawn only if people sit on it.
-  const drawn = input.layout === "rostrum" ? hall : { name: hall.name, sections: hall.sections }
+  const drawn = input.layout === "topTable" ? hall : { name: hall.name, sections: hall.sections }
   return {
     hall: drawn,
     roster,

@@ -1,7 +1,16 @@
 import { z } from "zod"
 import { LONGEST_TOP_TABLE } from "@/lib/seating/rules/top-table"
 
-export const QUICK_LAYOUTS = ["boardroom", "u", "square", "facing", "rostrum", "theatre", "classroom", "round"] as const
+export const QUICK_LAYOUTS = [
+  "boardroom",
+  "u",
+  "square",
+  "facing",
+  "topTable",
+  "theatre",
+  "classroom",
+  "round",
+] as const
 export const MAX_QUICK_PEOPLE = 200
 export const TABLE_SIZES = [4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16, 18, 20] as const
 

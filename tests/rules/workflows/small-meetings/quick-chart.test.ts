@@ -36,7 +36,7 @@ it.each(["theatre", "classroom", "round"])("fills rows and tables in the typed o
 })
 
 it("puts the first five on the rostrum", () => {
-  expect(seatsFor("rostrum", 7).map(({ area }) => area)).toEqual([...Array(5).fill("stage"), "0", "0"])
+  expect(seatsFor("topTable", 7).map(({ area }) => area)).toEqual([...Array(5).fill("stage"), "0", "0"])
 })
 
 it.each([
