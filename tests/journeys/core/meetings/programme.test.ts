@@ -16,6 +16,7 @@ import {
   TALK,
   TALK_WITHOUT_ROOM,
 } from "@/tests/support/programmes"
+import { clickUnderMore } from "../../steps/more"
 
 useBrowser()
 
@@ -178,7 +179,7 @@ const FORMATS = [
 
 test("the plan goes out in four formats, the draft named as one", async () => {
   const page = await signedIn("zuzhi", `/events/${await sample.eventId()}/schedule`)
-  await page.getByRole("link", { name: "导出", exact: false }).first().click()
+  await clickUnderMore(page, "导出与订阅")
   await page.getByRole("heading", { name: "导出与订阅", level: 1 }).waitFor()
   await axe(page)
   // Name and contents as the server sends them: what a browser makes of the name is its own affair.
