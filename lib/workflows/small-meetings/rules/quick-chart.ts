@@ -87,7 +87,7 @@ export function seatInTypedOrder(
     u: 1,
     square: 1,
     facing: hosts.length,
-    rostrum: input.onRostrum,
+    topTable: input.onRostrum,
     theatre: 0,
     classroom: 0,
     round: 0,
