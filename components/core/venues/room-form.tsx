@@ -101,22 +101,17 @@ export function RoomForm({
                     : undefined
               }
             />
-            <TextField
-              label={t("fields.setUp")}
-              value={fields.setUp}
-              maxLength={4}
-              inputMode="numeric"
-              onChange={set("setUp")}
-              error={mistakes.has("setUp") ? t("fields.minutesWrong") : undefined}
-            />
-            <TextField
-              label={t("fields.clearAway")}
-              value={fields.clearAway}
-              maxLength={4}
-              inputMode="numeric"
-              onChange={set("clearAway")}
-              error={mistakes.has("clearAway") ? t("fields.minutesWrong") : undefined}
-            />
+            {(["setUp", "clearAway"] as const).map((margin) => (
+              <TextField
+                key={margin}
+                label={t(`fields.${margin}`)}
+                value={fields[margin]}
+                maxLength={4}
+                inputMode="numeric"
+                onChange={set(margin)}
+                error={mistakes.has(margin) ? t("fields.minutesWrong") : undefined}
+              />
+            ))}
             <BookingFields facts={booking} keepers={keepers} onChange={setBooking} />
           </div>
         </MoreFields>

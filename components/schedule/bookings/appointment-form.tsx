@@ -5,6 +5,7 @@ import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { MoreFields } from "@/components/ui/more-fields"
 import { useAction } from "@/components/ui/use-action"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { NAMEABLE_PEOPLE } from "./people-field"
@@ -80,53 +81,55 @@ export function AppointmentForm({
         />
       </div>
       <TimeFields severalDays value={fields} onChange={change} />
-      <div className="grid gap-3 sm:grid-cols-2">
-        <SelectField
-          label={t("fields.venue")}
-          value={fields.venueId}
-          onChange={(event) => change({ venueId: event.target.value })}
-        >
-          <option value="">{t("fields.noVenue")}</option>
-          {venues.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </SelectField>
-        <TextField
-          label={t("fields.noteInner")}
-          value={fields.note}
-          maxLength={500}
-          onChange={(event) => change({ note: event.target.value })}
-        />
-      </div>
-      <CheckField
-        label={t("appointments.absent")}
-        checked={absent}
-        onChange={(event) => setAbsent(event.target.checked)}
-      />
-      {absent ? (
-        <TextField
-          label={t("appointments.approvedBy")}
-          hint={t("appointments.approvedByHint")}
-          value={fields.approvedBy}
-          maxLength={40}
-          onChange={(event) => change({ approvedBy: event.target.value })}
-        />
-      ) : null}
-      <div className="flex flex-wrap gap-x-5">
+      <MoreFields label={t("appointments.more")}>
+        <div className="grid gap-3 sm:grid-cols-2">
+          <SelectField
+            label={t("fields.venue")}
+            value={fields.venueId}
+            onChange={(event) => change({ venueId: event.target.value })}
+          >
+            <option value="">{t("fields.noVenue")}</option>
+            {venues.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </SelectField>
+          <TextField
+            label={t("fields.noteInner")}
+            value={fields.note}
+            maxLength={500}
+            onChange={(event) => change({ note: event.target.value })}
+          />
+        </div>
         <CheckField
-          label={t("fields.tentative")}
-          checked={tentative && !absent}
-          disabled={absent}
-          onChange={(event) => setTentative(event.target.checked)}
+          label={t("appointments.absent")}
+          checked={absent}
+          onChange={(event) => setAbsent(event.target.checked)}
         />
-        <CheckField
-          label={t("appointments.confidential")}
-          checked={confidential}
-          onChange={(event) => setConfidential(event.target.checked)}
-        />
-      </div>
+        {absent ? (
+          <TextField
+            label={t("appointments.approvedBy")}
+            hint={t("appointments.approvedByHint")}
+            value={fields.approvedBy}
+            maxLength={40}
+            onChange={(event) => change({ approvedBy: event.target.value })}
+          />
+        ) : null}
+        <div className="flex flex-wrap gap-x-5">
+          <CheckField
+            label={t("fields.tentative")}
+            checked={tentative && !absent}
+            disabled={absent}
+            onChange={(event) => setTentative(event.target.checked)}
+          />
+          <CheckField
+            label={t("appointments.confidential")}
+            checked={confidential}
+            onChange={(event) => setConfidential(event.target.checked)}
+          />
+        </div>
+      </MoreFields>
       <div>
         <Button type="submit" tone="primary" busy={busy} disabled={!ready}>
           {t("appointments.save")}

@@ -26,6 +26,8 @@ export async function pick(field: Locator, query = "", hasText: string | RegExp 
 /** Gives a field with a `name` the value that its form is to send. For a picker that is a participation's id or a name, known or new. */
 export async function fillField(named: Locator, value: string): Promise<void> {
   const kind = await named.evaluate((element) => (element.closest("[data-picker]") ? "PICKER" : element.tagName))
+  const fold = named.locator("xpath=ancestor::details[@data-more-fields and not(@open)]/summary")
+  if ((await fold.count()) > 0) await fold.press("Enter")
   if (kind === "SELECT") return void (await named.selectOption(value))
   // A day or a time is typed into the field before the one that is sent.
   const typed =

@@ -1,7 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { db, type Tx } from "@/lib/platform/db"
-import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
+import { findingsForReview } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { WordedFinding } from "./lessons"
 
@@ -10,7 +10,7 @@ export async function waivedFindings(event: EventHead, locale: Locale, tx?: Tx):
   const waivers = await (tx ?? db()).waiver.findMany({ where: { eventId: event.id }, select: { findingKey: true } })
   if (waivers.length === 0) return []
   const words = findingWords(locale, event.zone)
-  return (await loadAllFindings(event, tx))
+  return (await findingsForReview(event, tx))
     .filter(({ key }) => waivers.some(({ findingKey }) => findingKey === key))
     .map((finding) => ({ key: finding.key, area: finding.area, about: words.finding(finding) }))
 }

@@ -94,9 +94,11 @@ export async function loadAllFindings(event: EventHead, tx: Tx = db()): Promise<
   return judged(event, await snapshotOf(event, tx), tx)
 }
 
-/** The findings as waivers and files name them: a slot's conflict once for each group. */
-export const unfoldFindings = (findings: readonly JudgedFinding[]): JudgedFinding[] =>
-  findings.flatMap((finding) => finding.parts ?? [finding])
+/** The stream with the findings of past meetings too, for the review after an event. Callers check permissions. */
+export async function findingsForReview(event: EventHead, tx?: Tx): Promise<JudgedFinding[]> {
+  const snapshot = await (tx ? snapshotOf(event, tx) : snapshotForPage(event))
+  return foldSlotFindings(await judged(event, snapshot, tx ?? db()), snapshot.plan)
+}
 
 /**
  * The part of the stream that a late change must not make worse: conflicts, seats and key tasks.

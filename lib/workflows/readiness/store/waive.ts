@@ -10,7 +10,7 @@ import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
 import type { unwaiveInput, WaiverWords, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
-import { findingStream, type JudgedFinding, unfoldFindings } from "../queries/stream"
+import { findingStream, type JudgedFinding } from "../queries/stream"
 
 export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
 
@@ -18,8 +18,9 @@ export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } 
 async function findWithSlot(event: EventHead, findingKey: string, tx: Tx): Promise<JudgedFinding[]> {
   const { findings } = await findingStream(event, tx)
   return (
-    findings.map((finding) => unfoldFindings([finding])).find((parts) => parts.some(({ key }) => key === findingKey)) ??
-    []
+    findings
+      .map((finding) => finding.parts ?? [finding])
+      .find((parts) => parts.some(({ key }) => key === findingKey)) ?? []
   )
 }
 
