@@ -14,32 +14,13 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Placement } from "./board-geometry"
+import { lateChangeAddress } from "./late-change-address"
 import { RoomChoice } from "./room-choice"
 import type { Scene } from "./scene"
 import { TouchesList } from "./touches-list"
 import type { PreviewMove } from "./types"
 import type { DeskActs } from "./use-desk-acts"
 import { useSlotMove } from "./use-slot-move"
-
-/** The address of this move as a late change. Null for a first placement or the loss of a room, which only the draft takes. */
-function lateChangeAddress(
-  meeting: MeetingPlan,
-  { from, to, roomId }: Placement,
-  withOthers: boolean,
-  zone: string,
-): string | null {
-  if (meeting.from === null || (meeting.roomId && !roomId)) return null
-  const search = new URLSearchParams({
-    what: "time",
-    meetingId: meeting.id,
-    day: dayOf(fromMinutes(from), zone),
-    from: formTime(fromMinutes(from), zone),
-    minutes: String(to - from),
-    roomId: roomId ?? "",
-  })
-  if (!withOthers) search.set("alone", "yes")
-  return `/events/${meeting.eventId}/change?${search}`
-}
 
 /** 移动到…: sets another time or room, or confirms a drag. Shows the effects before saving. */
 export function MoveDialog({

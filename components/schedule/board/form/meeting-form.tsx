@@ -44,9 +44,19 @@ export function MeetingForm({
       footer={
         <>
           <Button onClick={onClose}>{t("form.cancel")}</Button>
-          <Button tone="primary" busy={form.busy} disabled={!fields.title.trim()} onClick={form.save}>
+          <Button
+            tone={form.preview ? undefined : "primary"}
+            busy={form.busy}
+            disabled={!fields.title.trim()}
+            onClick={form.save}
+          >
             {t("form.save")}
           </Button>
+          {form.preview ? (
+            <Button tone="primary" busy={form.busy} disabled={!fields.title.trim()} onClick={form.preview}>
+              {t("move.preview")}
+            </Button>
+          ) : null}
         </>
       }
     >
@@ -101,6 +111,7 @@ export function MeetingForm({
           </div>
         </MoreFields>
       </div>
+      {form.preview ? <p className="mt-3 mb-0 text-ink-2 text-sm">{t("form.draftOnly")}</p> : null}
     </Dialog>
   )
 }
