@@ -96,7 +96,11 @@ export async function printQuickChart(
   const size = attend.length <= MOST_ON_A4 ? "a4" : "a3"
   const parts = ["seat-chart", "name-cards"]
     .map((kind) =>
-      buildDocument(paper, documentInput.parse({ kind, meeting: meetingId, size, posts: "all" }), new Map()),
+      buildDocument(
+        paper,
+        documentInput.parse({ kind, meeting: meetingId, size, posts: kind === "name-cards" ? "all" : "none" }),
+        new Map(),
+      ),
     )
     .filter((part) => part !== null)
   const bytes = await aside("renderParts", parts, { tags: false })
