@@ -1,12 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ReactNode } from "react"
 import type { z } from "zod"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { resolveLocalTime } from "@/lib/kernel/clock-change"
@@ -21,17 +21,6 @@ import { OwnerPicker } from "./owner-picker"
 import type { TaskScene } from "./types"
 
 type Typed = Omit<z.input<typeof createTaskInput>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
-
-function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
-  return (
-    <details>
-      <summary className="min-h-7 text-blue">
-        {title} {count || ""}
-      </summary>
-      {children}
-    </details>
-  )
-}
 
 function KindFields({ given }: { given: TaskRecord }) {
   const t = useTranslations("tasks")
@@ -154,9 +143,9 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
             given={given.helperIds}
           />
           <KindFields given={given} />
-          <Folded title={t("fields.after")} count={afterIds.length}>
+          <MoreFields label={`${t("fields.after")} ${afterIds.length || ""}`}>
             <TickGroups name="afterIds" legend={t("fields.after")} things={others} given={afterIds} least={250} />
-          </Folded>
+          </MoreFields>
         </DeadlineFields>
       </ActionForm>
     </Dialog>

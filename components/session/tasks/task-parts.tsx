@@ -85,13 +85,10 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
     return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={input} />
   return (
     <>
-      {status === "OPEN" && tasksNeedAccepting(task.assembly) ? (
-        <ActionButton {...button} label={t("accept")} done={t("accepted")} action={actions.accept} input={input} />
-      ) : null}
       {proof === "tick" ? (
         <ActionButton
           {...button}
-          label={t(tasksNeedAccepting(task.assembly) ? "tick" : "markDone")}
+          label={t("finish")}
           done={t("finished")}
           action={actions.finish}
           input={{ ...input, result: "" }}
@@ -99,9 +96,9 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
       ) : (
         <FormDialog
           {...button}
-          label={t(tasksNeedAccepting(task.assembly) ? "finish" : "markDone")}
+          label={t("finish")}
           lead={task.standard}
-          submit={t(tasksNeedAccepting(task.assembly) ? "finish" : "markDone")}
+          submit={t("finish")}
           done={t("finished")}
           action={actions.finish}
           fixed={input}
@@ -122,6 +119,16 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
           />
         </FormDialog>
       )}
+      {status === "OPEN" && tasksNeedAccepting(task.assembly) ? (
+        <ActionButton
+          {...button}
+          tone="quiet"
+          label={t("accept")}
+          done={t("accepted")}
+          action={actions.accept}
+          input={input}
+        />
+      ) : null}
     </>
   )
 }

@@ -13,13 +13,13 @@ export function UntoldProvider({ children, ...untold }: Untold & { children: Rea
   return <UntoldContext value={untold}>{children}</UntoldContext>
 }
 
-/** Warns that the owner of an unfinished task has not been told. */
+/** Warns that the owner of a task has not been told, until it is accepted or finished. */
 export function UntoldNote({ task }: { task: Pick<TaskRecord, "id" | "ownerId" | "status"> }): ReactNode {
   const t = useTranslations("tasks")
   const { buttons, pendingIds } = useContext(UntoldContext)
   const ownButtons = task.ownerId && buttons[task.ownerId]
   const isPending = pendingIds.includes(task.id)
-  if (task.status === "DONE" || !(ownButtons || isPending)) return null
+  if (task.status !== "OPEN" || !(ownButtons || isPending)) return null
   return (
     <div className="no-print flex w-full flex-wrap items-center gap-2 text-sm">
       <span className="text-amber">▲ {t(isPending ? "untold.pending" : "untold.waiting")}</span>

@@ -18,44 +18,33 @@ import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { ownTasks, provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, tasksNeedAccepting, usualProof } from "@/lib/session/tasks/rules/task"
+import { dueText, tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { takeForm } from "../forms/take-form"
 
-function FinishForm({
-  task: { id: taskId, proof, assembly },
-  link,
-  words,
-}: {
-  task: TaskDto
-  link: string
-  words: OwnWords
-}) {
+function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDto; link: string; words: OwnWords }) {
   const t = wordsFor(words.locale, "tasks")
   const { limitMb } = TASK_FILE_LIMITS
   const photo = proof === "photo"
-  const withFile = proof !== "tick"
-  if (!withFile && usualProof(assembly) === "tick")
+  if (proof === "tick")
     return (
       <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
-        <Send>{t("markDone")}</Send>
+        <Send>{t("finish")}</Send>
       </PostForm>
     )
   return (
     <Fold title={t("finish")}>
-      <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo={withFile ? "/tasks" : undefined}>
-        <Line name="result" label={t("result")} value="" required={withFile && !photo} max={2000} />
-        {withFile ? (
-          <Upload
-            label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
-            name="file"
-            required={photo}
-            accept={photo ? PICTURE_TYPES : undefined}
-            limit={{ mb: limitMb, tooBig: messageOfData(words.refusals, "upload_too_big", TASK_FILE_LIMITS) }}
-          />
-        ) : null}
-        <Send>{t("tick")}</Send>
+      <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo="/tasks">
+        <Line name="result" label={t("result")} value="" required={!photo} max={2000} />
+        <Upload
+          label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
+          name="file"
+          required={photo}
+          accept={photo ? PICTURE_TYPES : undefined}
+          limit={{ mb: limitMb, tooBig: messageOfData(words.refusals, "upload_too_big", TASK_FILE_LIMITS) }}
+        />
+        <Send>{t("finish")}</Send>
       </PostForm>
     </Fold>
   )
@@ -87,11 +76,6 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}
         </p>
       ) : null}
-      {waiting > 0 && tasksNeedAccepting(open[0]?.assembly) ? (
-        <PostForm link={link} name="accept-tasks" fields={{}}>
-          <Send>{t("mine.acceptAll", { count: waiting })}</Send>
-        </PostForm>
-      ) : null}
       {open.length === 0 ? <EmptyState title={t("mine.none")} /> : null}
       {[...open.filter(isOwn), ...open.filter((task) => !isOwn(task))].map((task) => (
         <section key={task.id} className="border-line-2 border-t pt-3">
@@ -116,6 +100,11 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           {task.ownerId ? <FinishForm task={task} link={link} words={words} /> : null}
         </section>
       ))}
+      {waiting > 0 && tasksNeedAccepting(open[0]?.assembly) ? (
+        <PostForm link={link} name="accept-tasks" fields={{}}>
+          <Send isPlain>{t("mine.acceptAll", { count: waiting })}</Send>
+        </PostForm>
+      ) : null}
     </>,
   )
 }

@@ -2,7 +2,9 @@ import type { LeadContext } from "@/lib/core/events/rules/lead-time"
 import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
 import type { Phrase, Place } from "@/lib/kernel/when/phrase"
+import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { TypedDue } from "../schema"
+import { USUAL_DUE_TIME } from "../schema/choices"
 import { type Deadline, deadlinesOf, type WrittenDeadline } from "./written-deadline"
 
 /** Words of a line that may be its deadline. `meetingIds`: the meetings that they can refer to. */
@@ -69,6 +71,22 @@ export function deadlinesOfTime(time: LineTime, given: string | null, now: Date,
       time,
     }))
   })
+}
+
+/** Work is often due shortly before the office opens. */
+const EARLIEST_USUAL_TIME = "08:00"
+
+/** 周五8点前: of two readings of an hour on one day, keeps the one in the working day, unless it has passed. */
+export function preferDaytime(deadlines: readonly LineDeadline[], now: Date, zone: Zone): LineDeadline[] {
+  const isDaytime = (due: Date): boolean =>
+    timeOf(due, zone) >= EARLIEST_USUAL_TIME && timeOf(due, zone) <= USUAL_DUE_TIME
+  const settledDays = deadlines
+    .flatMap(({ dueAt, time }) => (dueAt && time.phrase.from.time?.clock ? new Date(dueAt) : []))
+    .filter((due) => due >= now && isDaytime(due))
+    .map((due) => dayOf(due, zone))
+  return deadlines.filter(
+    ({ dueAt }) => !dueAt || isDaytime(new Date(dueAt)) || !settledDays.includes(dayOf(new Date(dueAt), zone)),
+  )
 }
 
 /** The deadlines that words meant when they were typed, by the calendar of `ground`. None when they cannot be read. */

@@ -1,6 +1,8 @@
+import { POST } from "@/lib/core/names/rules/behind"
 import { isNearName } from "@/lib/core/names/rules/candidates"
-import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
+import { beginsWithSurname, hasFrequentSurname } from "@/lib/core/names/rules/common-surnames"
 import { folded } from "@/lib/core/names/rules/folded"
+import { timesIn } from "@/lib/kernel/when/find"
 import type { LinePerson } from "./line-names"
 
 export const LATIN_NAME = /\p{Lu}[\p{L}'’-]+(?: (?:(?:van|von|de|der) )*\p{Lu}[\p{L}'’-]+){0,2}/u.source
@@ -23,19 +25,28 @@ const NO_VERB = /^(?:and|or|for|of|in|on|at|by|with|from|about|as|is|was|during|
 const THING =
   /\b(?:hall|room|hotel|centre|center|office|team|committee|board|council|group|ltd|meeting|session|assembly|forum|conference|workshop|dinner|lunch|break|reception|report|agenda|programme|paper|pack|badge|card|list|plan|table|desk|release|item|step|day|night|annual|final|main|opening|closing)s?\b|['’]s$/i
 
-const CHINESE_OPENING = /^\s*(?:[请由让]\s*)?(\p{sc=Han}{2,4}?)(?:同志)?[于在]?(?:[\s：:，,]+|(?=负责))(?=\S)/u
+const CHINESE_OPENING = new RegExp(
+  `^\\s*(?:(?:[请由让]|麻烦)\\s*)?(\\p{sc=Han}${POST}|\\p{sc=Han}{2,4}?)(?:同志|${POST})?[于在]?(?:[\\s：:，,]+|(?=负责))(?=\\S)`,
+  "u",
+)
 const CHINESE_REQUEST =
   /^\s*[请由让]\s*([小老]\p{sc=Han}|\p{sc=Han}{2,3}?(?=同志|[把将印订送做写买]|打印|准备|联系|安排|通知|确认|预订|整理|检查|核对|布置|起草))(?:同志)?/u
 /** Behind the title, beside the line break that stands for the deadline, or with 负责. */
 const CHINESE_LATER =
   /\n {0,9}(\p{sc=Han}{2,3}) *$|[ ，,](\p{sc=Han}{2,3}) *\n *$|[\s，,][请由]?(\p{sc=Han}{2,4})负责\s*$/u
-const FAMILIAR = /^[小老](?=\p{sc=Han}$)/u
+/** What stands beside a bare surname: 小王, 张主任. */
+const FAMILIAR = new RegExp(`^[小老](?=\\p{sc=Han}$)|(?<=^\\p{sc=Han})(?:${POST}|老师|总)$`, "u")
 /** Everyday words that begin with a surname. */
 const CHINESE_WORD =
-  /^(?:[安文车简席路项全应司房包单费成关申解管连商明和印景游卫付]|方[案向式]|周[报边知末]|张[贴榜]|马上|高[铁速清]|白[板天酒]|程序|章程|任[务命免]|金额|陈[列述]|许可|余[额款]|顾问|严[格禁]|纪[要律念]|施工|祝[酒贺词]|温度|荣誉)|[组部处科办局队表单册牌卡证稿费]$/
+  /^(?:方[案向式]|周[报边知末]|张[贴榜]|马上|高[铁速清]|白[板天酒]|程序|章程|任[务命免]|金额|陈[列述]|许可|余[额款下]|顾问|严[格禁]|纪[要律念]|施工|祝[酒贺词]|温度|荣誉|毛[巾毯笔]|车辆|麻烦|老师)/
+/** Beginnings and endings that are more frequent in other words than in names. */
+const DOUBTFUL =
+  /^[安文车简席路项全应司房包单费成关申解管连商明和印景游卫付]|.[组部处科办局队表单册牌卡证稿费机器纸品款料件箱灯杯袋椅桌票]$|..[把将订送做写买印接交查报]$/
+const ADDRESSED = /^\s*[请由让]/
 
 export const isChineseName = (word: string): boolean =>
-  /^\p{sc=Han}{2,4}$/u.test(word) &&
+  /^\p{sc=Han}{2,6}$/u.test(word) &&
+  (word.length <= 4 || FAMILIAR.test(word)) &&
   beginsWithSurname(word.replace(FAMILIAR, "")) &&
   !/(?:会|会议|式|厅|室)$/.test(word)
 
@@ -48,7 +59,32 @@ function guessChineseName(line: string): NameGuess | null {
     const name = groups.find(Boolean) ?? ""
     const rest = line.replace(words, "")
     if (!isChineseName(name) || rest.trim() === "") continue
-    return { name, rest, isClear: !CHINESE_WORD.test(name) || words.includes("同志") }
+    if (words.includes("同志")) return { name, rest, isClear: true }
+    // A word that runs into the deadline is as often the object of the task: 沙发周三前搬走.
+    const mayBeObject = words.includes(`${name}\n`) && !ADDRESSED.test(words) && !rest.startsWith("负责")
+    const isWord = CHINESE_WORD.test(name)
+    if (isWord && mayBeObject) continue
+    const bare = name.replace(FAMILIAR, "")
+    return { name, rest, isClear: !isWord && !DOUBTFUL.test(bare) && (!mayBeObject || hasFrequentSurname(bare)) }
+  }
+  return null
+}
+
+/** The opening of a line that is a new name and runs into a time: 请吴刚 in 请吴刚周五签到. `known`: the listed names in the line. */
+export function findNameBeforeTime(line: string, known: readonly string[]): string | null {
+  const text = line.trimStart()
+  const run = /^\p{sc=Han}{2,8}/u.exec(text)?.[0] ?? ""
+  for (let end = 2; end <= run.length; end++) {
+    const opening = run.slice(0, end)
+    if (known.some((name) => opening.includes(name))) return null
+    const rest = text.slice(end)
+    const guess = guessChineseName(`${opening}\n${rest}`)
+    if (!guess?.isClear || guess.rest !== rest) continue
+    const start = opening.indexOf(guess.name)
+    // 周三 in 周三下午 only looks like a name, and 小周 in 小周周三 only like a week.
+    const isInTime = timesIn(text).some(({ at, phrase }) => (phrase ? at < start + guess.name.length : at <= start))
+    if (isInTime && !FAMILIAR.test(guess.name)) return null
+    if (timesIn(text, { people: [...known, opening] }).some(({ at }) => at === end)) return opening
   }
   return null
 }
@@ -74,7 +110,9 @@ export function findSimilarIds(typed: string, people: readonly LinePerson[]): st
   const key = folded(typed)
   const letters = sortLetters(key)
   const isSimilar = (name: string): boolean =>
-    FAMILIAR.test(typed) ? name.startsWith(typed.slice(1)) : isNearName(name, key) || sortLetters(name) === letters
+    FAMILIAR.test(typed)
+      ? name.startsWith(typed.replace(FAMILIAR, ""))
+      : isNearName(name, key) || sortLetters(name) === letters
   return people.filter(({ name }) => isSimilar(folded(name))).map(({ id }) => id)
 }
 

@@ -6,9 +6,9 @@ import { pick } from "@/lib/kernel/pick"
 import type { TaskRecord } from "../schema"
 import { parseUnlistedId } from "../schema/choices"
 import { areaOfTitle, areasCalled } from "./area-words"
-import { deadlinesOfTime, timesOfLine } from "./line-deadline"
+import { deadlinesOfTime, preferDaytime, timesOfLine } from "./line-deadline"
 import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
-import { type OwnerContact, splitAtContact } from "./line-new-name"
+import { findNameBeforeTime, type OwnerContact, splitAtContact } from "./line-new-name"
 import { type PeopleReader, readOwner, takeOwnerTag } from "./line-owner"
 
 type Ground = {
@@ -165,12 +165,17 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
   const urgent = take(/(!+|(?<!\S)紧急(?!\S))/g).length > 0
   const isChinese = !isAlphabetic(line)
   const people = isChinese ? staffWritten(line, context).map(({ name }) => name) : fullNamesIn(line, context.staff)
-  const { times, sure, unread } = timesOfLine(line, context.meetings, people)
+  const newName = findNameBeforeTime(line, people)
+  const { times, sure, unread } = timesOfLine(line, context.meetings, newName ? [...people, newName] : people)
   const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
   const given = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
   const readings = times.map((time) => ({
     time,
-    deadlines: deadlinesOfTime(time, given, context.now, context.leadGround),
+    deadlines: preferDaytime(
+      deadlinesOfTime(time, given, context.now, context.leadGround),
+      context.now,
+      context.leadGround.event.zone,
+    ),
   }))
   const impossible = readings.filter(({ deadlines }) => deadlines.length === 0).map(({ time }) => time.words)
   const unreadTimes = chosen.keepUnread ? [] : [...unread, ...impossible]
@@ -215,7 +220,7 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
 }
 
 /**
- * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
+ * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. Where two readings are likely it asks, and
  * takes the answers in `chosen`.
  */
 export function readTaskLine(typed: string, context: Ground, chosen: LineChoices = {}): ReadLine {

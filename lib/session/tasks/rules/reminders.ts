@@ -12,6 +12,13 @@ export type TaskReminder = Reminder<"given" | "moved" | "calledOff" | "restored"
 /** What is due sooner (milliseconds) is told even in the quiet hours. */
 const PRESSING = 2 * 3_600_000
 
+/** The mark that says that the owner knows of the task and its present deadline. */
+export const deadlineMark = ({
+  ownerId,
+  assignedAt,
+  dueAt,
+}: Pick<TaskRecord, "ownerId" | "assignedAt" | "dueAt">): string => `due ${ownerId} ${assignedAt} ${dueAt}`
+
 /**
  * Who is told what about a task now, the most pressing last. `toldAt`: the marks of earlier reminders, with their times in
  * milliseconds. The owner always hears before the leading official does. Of a task that is `calledOff` the owner hears only that,
@@ -39,7 +46,7 @@ export function remindersFor(
   const off = `due ${given} off`
   const knownOff = lastKnown?.[0] === off
   if (task.calledOff) return !knownOff && (lastKnown || task.status === "ACCEPTED") ? [toOwner("calledOff", off)] : []
-  const current = `due ${given} ${dueAt}`
+  const current = deadlineMark(task)
   const news =
     lastKnown?.[0] === current ? [] : [toOwner(knownOff ? "restored" : lastKnown ? "moved" : "given", current)]
   const soon = left >= 0 && dueAt !== null && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1)

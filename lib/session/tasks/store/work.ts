@@ -14,6 +14,7 @@ import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkEvidence } from "../rules/evidence"
+import { deadlineMark } from "../rules/reminders"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
@@ -26,7 +27,7 @@ async function openTask(
   tx: Tx,
   actor: Actor,
   { eventId, taskId: id }: TaskInput,
-): Promise<Outcome<{ task: Prisma.TaskModel; event: EventHead }>> {
+): Promise<Outcome<{ task: Prisma.TaskModel; event: EventHead; isOwner: boolean }>> {
   const worker = await taskWorkerIn(tx, actor, eventId)
   if (!worker.ok) return worker
   const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
@@ -35,7 +36,7 @@ async function openTask(
   if (!theirs && !worker.value.mayPlan)
     return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
   if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
-  return accept({ task, event: worker.value.event })
+  return accept({ task, event: worker.value.event, isOwner: task.ownerId === worker.value.id })
 }
 
 /** A step of the work on a task. `decide` returns null when it is made already. */
@@ -43,13 +44,13 @@ const step = (
   action: string,
   actor: Actor,
   { eventId, taskId: id }: TaskInput,
-  decide: (task: Prisma.TaskModel, tx: Tx) => Promise<Outcome<Next | null>>,
+  decide: (task: Prisma.TaskModel, tx: Tx, isOwner: boolean) => Promise<Outcome<Next | null>>,
 ) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const open = await openTask(tx, actor, { eventId, taskId: id })
     if (!open.ok) return open
-    const { task, event } = open.value
-    const next = await decide(task, tx)
+    const { task, event, isOwner } = open.value
+    const next = await decide(task, tx, isOwner)
     if (!next.ok || !next.value) return next.ok ? accept(null) : next
     const { status, result } = await tx.task.update({
       where: { id },
@@ -66,11 +67,32 @@ const step = (
     return accept(null)
   })
 
+/** The owner has acted on these tasks, so nobody has to announce them: neither by hand nor by the reminder job. */
+async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now: Date): Promise<void> {
+  const ownerId = tasks[0]?.ownerId
+  if (!ownerId) return
+  const { personId } = await tx.participation.findUniqueOrThrow({ where: { id: ownerId }, select: { personId: true } })
+  const ends = tasks.map(({ id }) => ({ about: id, until: toMinutes(now), personId }))
+  await endHandLines(tx, { kind: "task", ends, knownAt: now }, now)
+  const marks = tasks.map(({ id, assignedAt, dueAt }) => {
+    const mark = deadlineMark({
+      ownerId,
+      assignedAt: assignedAt?.toISOString() ?? null,
+      dueAt: dueAt?.toISOString() ?? null,
+    })
+    return [id, { [mark]: now.getTime() }]
+  })
+  const json = JSON.stringify(Object.fromEntries(marks))
+  await tx.$executeRaw`UPDATE "Task" SET told = told || value FROM jsonb_each(${json}::jsonb) WHERE id = key`
+}
+
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
 export const acceptTask = (actor: Actor, input: TaskInput, now: Date) =>
-  step("task.accept", actor, input, async ({ status }) =>
-    accept(status === "OPEN" ? { status: "ACCEPTED", acceptedAt: now } : null),
-  )
+  step("task.accept", actor, input, async (task, tx, isOwner) => {
+    if (task.status !== "OPEN") return accept(null)
+    if (isOwner) await markKnownToOwner(tx, [task], now)
+    return accept({ status: "ACCEPTED", acceptedAt: now })
+  })
 
 /** Accepts all tasks of an event that the actor owns and still has to do. */
 export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateInput, now: Date) =>
@@ -82,6 +104,7 @@ export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateInput, now: Da
       where: { ...STILL_TO_DO, eventId, ownerId: worker.value.id, status: "OPEN" },
       data,
     })
+    await markKnownToOwner(tx, tasks, now)
     await writeAudits(
       tx,
       actor,
@@ -132,12 +155,14 @@ export async function finishTask(
 ): Promise<Outcome<null>> {
   const upload = file && (await acceptTaskFile(actor, input, file))
   if (upload && !upload.ok) return upload
-  return step("task.finish", actor, input, async ({ proof, status }, tx) => {
+  return step("task.finish", actor, input, async (task, tx, isOwner) => {
+    const { proof, status } = task
     if (status === "DONE") return refuse({ code: "changed_meanwhile" })
     const sound = checkResult(proof, result, upload !== undefined && pictureType(upload.value.bytes) !== null)
     if (!sound.ok) return sound
     const kept = upload && (await keepFile(tx, actor, input, upload.value))
     if (kept && !kept.ok) return kept
+    if (isOwner) await markKnownToOwner(tx, [task], now)
     await endReminders(tx, [input.taskId], now)
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })

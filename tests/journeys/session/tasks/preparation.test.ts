@@ -189,7 +189,7 @@ test("a meeting's row turns green when its check list is done, with the photogra
   for (const task of await open()) {
     const { row, area, title, proof } = task
     await page.goto(`/events/${eventId}/readiness?row=${row}&area=${area}`)
-    await pressButton(page, `${proof === "tick" ? "确认" : "办结"} · ${title}`)
+    await pressButton(page, `办结 · ${title}`)
     if (proof === "photo") await attach(picture)
     if (proof !== "tick") await sendDialog(page, { result: "12" })
     await expect.poll(open, { timeout: 30_000 }).not.toContainEqual(task)

@@ -121,7 +121,7 @@ test.each([true, false])(
       await phone.goto(`${path}/tasks`)
       await task.locator("summary").click()
       await task.getByLabel(/^照片/).setInputFiles({ name: "现场.png", mimeType: "image/png", buffer })
-      await task.getByRole("button", { name: "确认" }).click()
+      await task.getByRole("button", { name: "办结" }).click()
     }
     const picture = await page.screenshot()
     await send(Buffer.from("no picture"))

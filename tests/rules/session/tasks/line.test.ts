@@ -40,7 +40,7 @@ test.each([
 })
 
 test.each([
-  ["明天8点 苏波 试音", "due", [local("01-06T08:00"), local("01-06T20:00")]],
+  ["明天7点 苏波 试音", "due", [local("01-06T07:00"), local("01-06T19:00")]],
   ["王伟 试音", "owner", ["s2", "s3"]],
   ["苏波 试音 @全体会议", "meeting", ["m0", "m1"]],
 ])("%s asks for the %s, and takes the answer", (line, part, options) => {

@@ -21,7 +21,7 @@ import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import { createTask, handOverTasks } from "@/lib/session/tasks/store/plan"
 import { listUnaddressedOwners, remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
-import { finishTask } from "@/lib/session/tasks/store/work"
+import { acceptOwnTasks, acceptTask, finishTask } from "@/lib/session/tasks/store/work"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { holderAt } from "@/lib/workflows/personal-page/store"
@@ -196,3 +196,25 @@ test("a new owner keeps their address, and one without any is shown as not told"
   expect(await loadUnaddressedTaskIds(eventId)).toEqual([])
   expect((await loadUntoldOwners(organiser, later, eventId)).map(({ name }) => name)).toContain("Mary Dunne")
 })
+
+test.each([
+  { name: "Ada Finch", act: acceptOwnTasks, byOwner: true, listedFirst: true, records: ["receipt"] },
+  { name: "Ben Hale", act: acceptTask, byOwner: true, listedFirst: true, records: ["receipt"] },
+  { name: "Cy Moore", act: finishTask, byOwner: true, listedFirst: true, records: ["receipt"] },
+  { name: "Di Shaw", act: acceptOwnTasks, byOwner: true, listedFirst: false, records: [] },
+  { name: "Ed Wynn", act: acceptTask, byOwner: false, listedFirst: true, records: [null] },
+])(
+  "$name counts as told only by acting on the task in person",
+  async ({ name, act, byOwner, listedFirst, records }) => {
+    const later = at("2027-01-11", "16:00")
+    const { id: taskId } = accepted(await give(`new:${name}`))
+    const participationId = await offered(name)
+    if (listedFirst) await listUnaddressedOwners(eventId, later)
+    const actor = byOwner ? ({ kind: "delegate", eventId, participationId, name } as const) : organiser
+    const input = { eventId, taskId, result: "已印" }
+    accepted(await act(actor, input, later))
+    await remindOfTasks(later)
+    expect((await loadUntoldOwners(organiser, later, eventId)).some((line) => line.name === name)).toBe(!byOwner)
+    expect((await db().handMessage.findMany({ where: { participationId } })).map(({ how }) => how)).toEqual(records)
+  },
+)
