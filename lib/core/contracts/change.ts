@@ -50,6 +50,8 @@ export type CardsToMove = {
   readonly startsAt: string | null
   readonly cards: number
   readonly onStage: number
+  /** Seat ids; null for a card that is made or taken away. */
+  readonly moves: readonly { participationId: string; from: string | null; to: string | null }[]
 }
 
 /** 临时变动 as the nouns see it. Nothing of it has been written yet. */

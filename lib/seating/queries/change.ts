@@ -2,11 +2,14 @@ import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventSettings } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Tx } from "@/lib/platform/db"
+import { canFloorStay } from "../rules/change/can-stay"
 import { type Proposals, proposeChange } from "../rules/change/propose"
 import { type ChangeInput, outOf } from "../rules/change/sort-out"
 import { awayAfter, sharedChange } from "../rules/shared-hall"
 import { engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
 import type { ChangeProposal, LateChangeView, SeatChange } from "../schema/change"
+import { loadSettledMeetings } from "./settled"
 import { seatingSituations } from "./situation"
 
 /** The plan in the form the rules for late changes need. */
@@ -17,6 +20,16 @@ export function changeInput(
   const { plan, hall } = situation
   const input = engineInput(situation, hall.geometry, customs, plan.settings)
   return { ...input, meetingId: situation.meeting.id, seats: plan.seats, holds: plan.holds, reserves: plan.reserves }
+}
+
+/** Whether the seat editor recommends moving nobody on the floor. Callers check permissions. */
+export async function shouldKeepSeats(
+  eventId: string,
+  input: ChangeInput,
+  change: SeatChange,
+  tx?: Tx,
+): Promise<boolean> {
+  return (await loadSettledMeetings(eventId, tx)).has(input.meetingId ?? "") && canFloorStay(input, change)
 }
 
 /** The possible ways to handle a late change. Null when the plan does not exist or the actor may not edit it. */
@@ -31,10 +44,9 @@ export async function lateChangeFor(
   const [situation] = await seatingSituations(eventId, meetingId)
   if (!situation?.hall || !situation.plan) return null
   const { hall, plan } = situation
-  const { proposals, problems } = proposeChange(
-    changeInput({ ...situation, hall, plan }, access.event.settings),
-    change,
-  )
+  const input = changeInput({ ...situation, hall, plan }, access.event.settings)
+  const isSettled = await shouldKeepSeats(eventId, input, change)
+  const { proposals, problems } = proposeChange({ ...input, isSettled }, change)
   const out = outOf(change)
   const possible = proposals.filter((proposal) => sharedChange(plan, hall.geometry, proposal.cards, out) === null)
   const known = new Set(plan.away)

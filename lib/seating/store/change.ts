@@ -2,7 +2,7 @@ import { setRanks } from "@/lib/core/people/store/ranks"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { changeInput } from "../queries/change"
+import { changeInput, shouldKeepSeats } from "../queries/change"
 import { attendingOf } from "../rules/attending"
 import type { SolvedPlan, WorkedProposal } from "../rules/change/propose"
 import { proposeChange } from "../rules/change/propose"
@@ -39,8 +39,9 @@ export async function changeSeats(
   const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value
-  const input = { ...changeInput({ ...situation, hall, plan }, event.settings), isSettled: fields.isSettled }
-  const { proposals, ranks } = proposeChange(input, fields.change, [fields.method])
+  const input = changeInput({ ...situation, hall, plan }, event.settings)
+  const isSettled = fields.isSettled ?? (await shouldKeepSeats(event.id, input, fields.change, tx))
+  const { proposals, ranks } = proposeChange({ ...input, isSettled }, fields.change, [fields.method])
   const [chosen] = proposals
   if (!chosen) return refuse({ code: "no_such_plan" })
   const shared = sharedChange(plan, hall.geometry, chosen.cards, outOf(fields.change))

@@ -35,6 +35,8 @@ const whoFields = z.object({
   lastOrder: z.array(personKey).max(MOST_PEOPLE).optional(),
   /** True: people are seated in the order of the list, whatever rank the directory gives them. */
   asListed: z.boolean().default(false),
+  /** With a body and `asListed`: the pasted names come before its other members. */
+  pastedFirst: z.boolean().optional(),
 })
 export type WhoFields = z.output<typeof whoFields>
 

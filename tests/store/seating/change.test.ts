@@ -64,6 +64,18 @@ describe("a late change from the proposals to the plan", () => {
     expect(entry?.after).toMatchObject({ method: "recommended", cards: { removed: 2 } })
   })
 
+  it("recommends moving nobody on the floor once a seat was given by hand", async () => {
+    const id = await on("0/4/10")
+    const leaves = lateChange.parse({ absent: [id] })
+    expect((await ask(leaves, "recommended")).shown.length).toBeGreaterThan(1)
+    await db().$executeRaw`UPDATE "SeatAssignment" SET reason = NULL WHERE "seatId" = 'stage/0/6'`
+    for (const change of [leaves, lateChange.parse({ added: [id] })]) {
+      const asked = await ask(change, "recommended")
+      expect(asked.shown).toMatchObject([{ participationId: id }])
+      expect(code(await applyChange(own.organiser, asked))).toBe("ok")
+    }
+  })
+
   it("refuses what was shown of a plan that has changed, with how many cards differ, and does nothing", async () => {
     const change = lateChange.parse({ absent: [await on("0/4/10")] })
     const asked = await ask(change, "closeUp")

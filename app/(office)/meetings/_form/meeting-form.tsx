@@ -36,6 +36,7 @@ const PREVIEWED = [
   "without",
   "parts",
   "asListed",
+  "pastedFirst",
   "lastOrder",
   "agenda",
   "wholeMeeting",

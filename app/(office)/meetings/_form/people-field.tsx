@@ -25,6 +25,7 @@ function Invitees({ form, preview: { people: all, busy, calls }, change }: Liste
   const people = all.filter(({ key }) => !form.without.includes(key))
   const busyCount = people.filter(({ key }) => busy[key]).length
   const chair = chairAmong(people, form.chair)?.key ?? NO_CHAIR
+  const asksWhoIsFirst = form.asListed && form.bodyId !== "" && form.names.trim() !== ""
   return (
     <>
       <p role="status" className="m-0 flex flex-wrap items-center gap-x-3">
@@ -94,9 +95,19 @@ function Invitees({ form, preview: { people: all, busy, calls }, change }: Liste
               checked={form.asListed}
               onChange={({ target }) => change({ asListed: target.checked })}
             />
+            {asksWhoIsFirst ? (
+              <SelectField
+                label={t("first.label")}
+                value={form.pastedFirst ? "pasted" : "members"}
+                onChange={({ target }) => change({ pastedFirst: target.value === "pasted", chair })}
+              >
+                <option value="members">{t("first.members")}</option>
+                <option value="pasted">{t("first.pasted")}</option>
+              </SelectField>
+            ) : null}
           </div>
           <p className="m-0 text-[13px] text-ink-2">
-            {t(form.asListed && form.bodyId === "" ? "typedOrder" : "order")}
+            {t(asksWhoIsFirst || (form.asListed && form.bodyId === "") ? "typedOrder" : "order")}
           </p>
         </>
       )}
@@ -132,8 +143,8 @@ export function PeopleField({ form, bodies, preview, isCurrent, error, change }:
     change({ personIds: [...new Set([...form.personIds, id])], without: form.without.filter((key) => key !== id) })
   const isListed = (id: string): boolean =>
     form.without.includes(id) || (preview?.people.some(({ key }) => key === id) ?? true)
-  // A pasted list keeps its order unless the box is unticked afterwards. A body has its own order.
-  const startsOwnList = form.names === "" && form.bodyId === ""
+  // A pasted list keeps its order unless the box is unticked afterwards.
+  const startsOwnList = form.names === ""
   const unavailable = isCurrent ? form.personIds.filter((id) => !isListed(id)) : []
   return (
     <div className="grid gap-3">

@@ -8,6 +8,8 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { mayPlanTasks } from "../policy"
+import { loadCardTaskHistory } from "../queries/card-moves"
+import { areCardsInPlace, cardKey } from "../rules/card-moves"
 import { finishTasksIn } from "./work"
 
 /**
@@ -57,3 +59,33 @@ async function findNotifiedMeetings(eventId: string): Promise<string[]> {
 }
 
 export const finishNoticeTasks = (now: Date): Promise<void> => finishKeyTasks("NOTICE", findNotifiedMeetings, now)
+
+/** Finishes the tasks to move name cards whose people are back on the seats where the cards still stand. */
+export async function finishCardTasks(now: Date): Promise<void> {
+  const open = await db().task.findMany({
+    where: {
+      oneOff: true,
+      area: "cards",
+      status: "OPEN",
+      event: { archivedAt: null, meetings: { some: { endsAt: { gt: now } } } },
+    },
+    select: { id: true, eventId: true },
+  })
+  const result = wordsFor(officeLocale(), "tasks")("autoResult.seatsRestored")
+  for (const [eventId, tasks] of groupedBy(open, (task) => task.eventId)) {
+    await inEventAs(THE_PROGRAM, eventId, mayPlanTasks, async (tx) => {
+      const history = await loadCardTaskHistory(eventId, tx)
+      const seats = await tx.seatAssignment.findMany({
+        where: { plan: { eventId } },
+        select: { participationId: true, seatId: true, plan: { select: { meetingId: true } } },
+      })
+      const wanted = new Map(seats.map((seat) => [cardKey(seat.plan.meetingId, seat.participationId), seat.seatId]))
+      const ids = history
+        .filter(({ id, isUntouched }) => isUntouched && tasks.some((task) => task.id === id))
+        .filter(({ moves }) => areCardsInPlace(moves, history, wanted))
+        .map(({ id }) => id)
+      if (ids.length > 0) await finishTasksIn(tx, THE_PROGRAM, eventId, ids, now, result)
+      return accept(null)
+    })
+  }
+}

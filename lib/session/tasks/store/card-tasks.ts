@@ -11,7 +11,9 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { printedCards } from "@/lib/session/documents/queries/prints"
+import { loadCardTaskHistory } from "../queries/card-moves"
 import { taskRecords } from "../queries/tasks"
+import { areCardsInPlace, cardKey, type TaskCardMove } from "../rules/card-moves"
 import { blankTask } from "../rules/task"
 import { taskRolesOf } from "./task-roles"
 import { writeTasks } from "./write"
@@ -29,6 +31,7 @@ type CardTask = {
   readonly title: Worded
   readonly owner: Named | null
   readonly dueAt: Date | null
+  readonly cards: readonly CardsToMove[]
 }
 type Cause = Pick<Change, "event" | "subject" | "cards" | "now">
 
@@ -74,6 +77,7 @@ async function cardTasksFor(
       title: say((t) => t(`onChange.cards.${way}`, values)),
       owner: ownerAt(meetingId),
       dueAt,
+      cards: own,
     }
   })
 }
@@ -113,6 +117,11 @@ function saidOf(tasks: readonly CardTask[], zone: string): Said {
   }
 }
 
+const listMoves = (cards: readonly CardsToMove[], idOf = (id: string): string => id): TaskCardMove[] =>
+  cards.flatMap(({ meetingId, moves }) =>
+    moves.map(({ participationId, from, to }) => ({ card: cardKey(meetingId, idOf(participationId)), from, to })),
+  )
+
 /** Returns the ids of the new tasks. */
 async function raise(
   { tx, actor, event, now }: Writing,
@@ -129,7 +138,8 @@ async function raise(
     dueAt: dueAt?.toISOString() ?? null,
     priority: 1,
   }))
-  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put })
+  const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [], idOf)]))
+  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put, cards })
   if (!written.ok) return written
   const ids = put.map(({ id }) => id)
   await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })
@@ -154,11 +164,14 @@ export const cardTasks: Responder = {
   async undo(undoing, kept) {
     const { tx, actor, event, now } = undoing
     const tasks = await taskRecords(event.id, tx, keptIds.parse(kept))
+    const moves = listMoves(await printedAmong(undoing, tx))
+    const wanted = new Map(moves.map(({ card, to }) => [card, to]))
+    const inPlace = tasks.length > 0 && areCardsInPlace(moves, await loadCardTaskHistory(event.id, tx), wanted)
     const drop = tasks.filter(({ status }) => status !== "DONE").map(({ id }) => id)
     const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })
     if (!dropped.ok) return dropped
     const untouched = tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
-    const back = untouched ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
+    const back = untouched || inPlace ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
     const raised = await raise(undoing, back)
     return raised.ok ? accept({ ...saidOf(back, event.zone), kept: raised.value }) : raised
   },

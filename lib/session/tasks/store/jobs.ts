@@ -1,9 +1,10 @@
 import type { Job } from "@/lib/core/contracts/noun"
-import { finishNoticeTasks } from "./auto-finish"
+import { finishCardTasks, finishNoticeTasks } from "./auto-finish"
 import { remindOfTasks } from "./remind"
 
 async function followTasks(now: Date): Promise<void> {
   await finishNoticeTasks(now)
+  await finishCardTasks(now)
   await remindOfTasks(now)
 }
 

@@ -11,6 +11,7 @@ import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { taskRecords } from "../queries/tasks"
+import type { TaskCardMove } from "../rules/card-moves"
 import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
@@ -23,6 +24,8 @@ export type TaskChange = {
   readonly drop?: readonly string[]
   readonly reason?: string
   readonly typed?: TypedDue
+  /** The name cards that new tasks ask to move, by task id. */
+  readonly cards?: ReadonlyMap<string, TaskCardMove[]>
 }
 export type OpenTasks = {
   readonly tx: Tx
@@ -83,7 +86,7 @@ export async function writeTasks(
   open: OpenTasks,
   actor: Actor,
   action: string,
-  { put = [], drop = [], reason, typed }: TaskChange,
+  { put = [], drop = [], reason, typed, cards }: TaskChange,
 ): Promise<Outcome<number, TaskRefusal>> {
   const {
     tx,
@@ -116,7 +119,7 @@ export async function writeTasks(
       action,
       subject: { kind: "task", id, title: (is ?? was)?.title ?? "" },
       before: was && pick(was, AUDITED),
-      after: is && { ...pick(is, AUDITED), reason, _typed: typed },
+      after: is && { ...pick(is, AUDITED), reason, _typed: typed, _cards: cards?.get(id) },
     }
   })
   await writeAudits(tx, actor, records)

@@ -89,5 +89,10 @@ export const cardsToMove = (seats: readonly (MeetingTouched & Pick<SeatsLine, "c
       meetingId,
       startsAt,
       cards: cards.length,
+      moves: cards.map(({ participationId, from, to }) => ({
+        participationId,
+        from: from?.seatId ?? null,
+        to: to?.seatId ?? null,
+      })),
       onStage: cards.filter(({ from, to }) => (from ?? to)?.seatId.startsWith("stage/")).length,
     }))

@@ -56,7 +56,11 @@ export async function undoAnswers(
   const leaveStands = (await writing.tx.presence.count({ where: standing })) > 0
   const approved = { ...standing, id: record.presenceId ?? "" }
   const reopens = record.wasRequest && (await writing.tx.presence.count({ where: approved })) > 0
-  const undoing = { ...writing, subject, renaming, leaveStands, reopens, cards: cardsToMove(seats), published }
+  const cards = cardsToMove(seats).map((line) => ({
+    ...line,
+    moves: line.moves.map((move) => ({ ...move, from: move.to, to: move.from })),
+  }))
+  const undoing = { ...writing, subject, renaming, leaveStands, reopens, cards, published }
   const done: Answered = { answers: [], told: [] }
   for (const { by, title, kept } of [...record.answers].reverse()) {
     const undone = await RESPONDERS.get(by)?.undo?.(undoing, kept)

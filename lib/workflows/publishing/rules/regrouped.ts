@@ -43,7 +43,11 @@ export function cardsByPerson(
     if (first === undefined) continue
     const moved = [...new Set([...was.keys(), ...is.keys()])].filter(moves)
     const onStage = moved.filter((id) => (was.get(id) ?? is.get(id))?.startsWith("stage/")).length
-    byPerson.set(first, [...(byPerson.get(first) ?? []), { meetingId, startsAt, cards: moved.length, onStage }])
+    const cards = moved.map((id) => ({ participationId: id, from: was.get(id) ?? null, to: is.get(id) ?? null }))
+    byPerson.set(first, [
+      ...(byPerson.get(first) ?? []),
+      { meetingId, startsAt, cards: moved.length, onStage, moves: cards },
+    ])
   }
   return byPerson
 }

@@ -149,7 +149,7 @@ const UNRANKED = Number.MAX_SAFE_INTEGER
 
 /** In the order of rank, and leaders with their duty. A form has an order of its own only if it lists all members who come. */
 async function inOrder(
-  people: Member[],
+  { people, pastedKeys }: { people: Member[]; pastedKeys: readonly string[] },
   who: WhoFields,
   body: BodyHead | null,
   day: string,
@@ -160,7 +160,11 @@ async function inOrder(
   const hasOwnOrder = who.asListed && people.every(({ key, isMember }) => !isMember || who.personIds.includes(key))
   const ownOrder = [...(who.lastOrder ?? []), ...who.personIds, ...people.map(({ key }) => key)]
   const isOwn = body !== null && isLedByOffice(body.kind)
-  return inOrderOfRank(people, leaderIds, ({ key, personId, inBody }) => {
+  return inOrderOfRank(people, leaderIds, ({ key, personId, inBody, isMember }) => {
+    const typedAt = body && who.asListed ? pastedKeys.indexOf(key) : -1
+    if (typedAt >= 0 && who.pastedFirst) return { personId, own: typedAt - pastedKeys.length }
+    // A pasted leader who is no member stays where they were typed.
+    if (typedAt >= 0 && !isMember && !hasOwnOrder) return { personId: null }
     return { personId, inBody, own: hasOwnOrder ? ownOrder.indexOf(key) : null }
   }).map(({ inBody: _, ...person }) => {
     const leader = leaders.find(({ personId }) => personId === person.personId)
@@ -204,7 +208,7 @@ export async function invitedBy(
       return [calls.length > 0 ? { ...first, calls, part: "OBSERVER" } : first]
     })
     .map((person) => ({ ...person, part: who.parts[person.key] ?? person.part }))
-  const listed = await inOrder(named, who, body, day, tx)
+  const listed = await inOrder({ people: named, pastedKeys: pasted.people.map(({ key }) => key) }, who, body, day, tx)
   if (listed.length + pasted.questions.filter(({ answer }) => answer === "").length > MOST_PEOPLE)
     return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
   const people = [...listed.filter(({ part }) => part === "DEPUTY"), ...listed.filter(({ part }) => part !== "DEPUTY")]

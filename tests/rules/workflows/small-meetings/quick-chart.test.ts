@@ -14,9 +14,9 @@ const NAMES = ["Baker", "Wilson", "Hughes", "Okafor", "Cox", "Thompson", "Patel"
 )
 
 /** The seats in the order of the list. */
-function seatsFor(layout: string, hosts: number, visitors = 0) {
+function seatsFor(layout: string, hosts: number, visitors = 0, onRostrum?: number) {
   const { hall, assignments } = seatInTypedOrder(
-    quickChartInput.parse({ layout }),
+    quickChartInput.parse({ layout, onRostrum }),
     people(hosts),
     people(visitors),
     "Room",
@@ -35,8 +35,12 @@ it.each(["theatre", "classroom", "round"])("fills rows and tables in the typed o
   expect(rows).toEqual(rows.toSorted((a, b) => a - b))
 })
 
-it("puts the first five on the rostrum", () => {
-  expect(seatsFor("topTable", 7).map(({ area }) => area)).toEqual([...Array(5).fill("stage"), "0", "0"])
+it.each([2, 5, 9])("puts only the first %i at the top table", (count) => {
+  expect(seatsFor("topTable", count + 2, 0, count).map(({ area }) => area)).toEqual([
+    ...Array(count).fill("stage"),
+    "0",
+    "0",
+  ])
 })
 
 it.each([

@@ -2,6 +2,8 @@ import { expect, test } from "vitest"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { db } from "@/lib/platform/db"
+import { applyMoves } from "@/lib/seating/store/move"
+import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
@@ -70,4 +72,23 @@ test("a returned change says why, and a chair stays open until another is named"
     data: { participationId: idOf("张三") },
   })
   expect(await open()).toMatchObject(waiting)
+})
+
+test("the tasks to move cards end when a later change restores the seats", async () => {
+  const { session, confirm, asked, idOf, seats } = await lateDesk()
+  const { eventId, organiser } = session
+  const statuses = async () => {
+    await finishCardTasks(later(6))
+    return (await db().task.findMany({ where: { eventId, oneOff: true } })).map(({ status }) => status)
+  }
+  const from = (await seats()).赵四
+  accepted(
+    await confirm(asked({ what: "leave", who: idOf("赵四"), scope: "event", reason: "住院", approvedBy: "李秋实" })),
+  )
+  expect(await statuses()).toEqual(["OPEN"])
+  await db().presence.deleteMany({ where: { participationId: idOf("赵四") } })
+  const { id: planId } = await db().seatingPlan.findUniqueOrThrow({ where: { meetingId: session.opening } })
+  const moves = [{ participationId: idOf("赵四"), from: null, to: from, reason: null }]
+  accepted(await applyMoves(organiser, { eventId, planId, moves }))
+  expect(await statuses()).toEqual(["DONE"])
 })

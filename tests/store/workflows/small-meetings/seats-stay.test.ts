@@ -1,10 +1,14 @@
 import { expect, test } from "vitest"
+import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
+import { confirmLeaderOrder } from "@/lib/core/rank/store/confirm"
 import { db } from "@/lib/platform/db"
 import { loadSettledMeetings } from "@/lib/seating/queries/settled"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { isBriefChange } from "@/lib/workflows/late-change/rules/brief"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { invitedBy } from "@/lib/workflows/small-meetings/queries/invited"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
@@ -13,6 +17,7 @@ import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce
 import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
+import { bodyWith } from "@/tests/store/core/directory/office"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { accepted } from "../publishing/flow"
@@ -74,5 +79,41 @@ test.each([
     accepted(await confirmChange(clerk, { ...asked, shown, publish: true, ahead: "" }, NOW))
     expect(await seats()).toMatchObject({ ...others, [`${surname}立群`]: expect.any(String) })
     expect(await db().participation.count({ where: { wheelchair: true, person: { name, unit: "县财政局" } } })).toBe(1)
+  }
+  if (how !== "published") return
+
+  const before = await seats()
+  const chair = await db().participation.findFirstOrThrow({ where: { eventId, rank: 1 } })
+  const happened = { what: "leave", who: chair.id, scope: "event", reason: "住院", approvedBy: "李秋实" }
+  const leave = changeInput.parse({ eventId, happened })
+  const { shown } = (await changePageData(clerk, eventId, leave, null, NOW)).preview
+  const made = accepted(await confirmChange(clerk, { ...leave, shown, publish: false, ahead: "" }, NOW))
+  expect(await seats()).not.toEqual(before)
+  accepted(await undoChange(clerk, made, NOW))
+  expect(await seats()).toEqual(before)
+})
+
+test("pasted names keep their order beside a body, behind or before its members", async () => {
+  const clerk = await makeUser("吴小满", "ADMINISTRATOR")
+  const { member } = await bodyWith(clerk, "常委会", "姓名,职务\n郑怀远,主任")
+  const { shown } = await leaderOrderFor(clerk, NOW)
+  accepted(await confirmLeaderOrder(clerk, { personIds: [member("郑怀远").personId], shown }, NOW))
+  const { bodyId } = await bodyWith(clerk, "调研组", "姓名,性别\n丁一,男\n高峰,男", { kind: "list" })
+  for (const [choice, expected] of [
+    [{}, "郑怀远 丁一 高峰 欧阳明华"],
+    [{ asListed: true }, "丁一 高峰 欧阳明华 郑怀远"],
+    [{ asListed: true, pastedFirst: true }, "欧阳明华 郑怀远 高峰 丁一"],
+  ] as const) {
+    const who = { ...pasted("欧阳明华"), names: "欧阳明华、郑怀远、高峰", bodyId, ...choice }
+    const form = holdInput.parse({
+      title: "座谈会",
+      day: "2027-03-15",
+      from: "10:00",
+      to: "11:00",
+      roomId: "room",
+      ...who,
+    })
+    const { people } = accepted(await invitedBy(clerk, form, form, db()))
+    expect(people.map(({ name }) => name).join(" ")).toBe(expected)
   }
 })
