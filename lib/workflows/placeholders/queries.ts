@@ -12,6 +12,8 @@ import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { type Occasion, occasionFor } from "@/lib/session/unit-receipts/queries/unit-page"
 import { mayGiveNames } from "./policy"
 
@@ -29,6 +31,12 @@ export async function loadNamedIds(eventId: string, tx: Tx = db()): Promise<stri
   const entries = await tx.auditEntry.groupBy({ by: ["subjectId"], where: { eventId, action: NAME_GIVEN } })
   return entries.map(({ subjectId }) => subjectId)
 }
+
+/** Whether any place is or was held for a unit. Callers check permissions. */
+export const hasUnitPlaces = async (eventId: string): Promise<boolean> =>
+  (await db().participation.count({
+    where: { eventId, OR: [AWAITS_NAME, { id: { in: await loadNamedIds(eventId) } }] },
+  })) > 0
 
 const askedFor = z.object({ post: z.string() }).catch({ post: "" })
 
@@ -66,10 +74,10 @@ export async function loadNoticeRounds(
   if (!access || !maySendNotices(actor, access.membership)) return null
   const participationId = { in: ids }
   const notices = await db().notice.findMany({
-    where: { eventId, kind: "PUBLISHED", wantsAnswer: true, recipients: { some: { participationId } } },
-    select: { id: true },
+    where: { eventId, kind: "PUBLISHED", wantsAnswer: true },
+    select: { id: true, recipients: { where: { participationId }, select: { id: true } } },
   })
-  if (notices.length === 0) return null
+  if (notices.every(({ recipients }) => recipients.length === 0)) return null
   const messages = await db().handMessage.findMany({
     where: { participationId, round: { in: notices.map(({ id }) => noticeRound(id)) } },
     orderBy: { round: "asc" },
@@ -78,7 +86,9 @@ export async function loadNoticeRounds(
   return new Map(messages.map((message) => [message.participationId, message.round]))
 }
 
-type UnitReceipt = { unit: string; occasion: Occasion; names: string[]; waiting: number }
+/** A seat at the current or next meeting. `meeting` is its title, or "" if the event has no other. */
+type NamedSeat = { name: string; seat: NonNullable<ItineraryEntry["seat"]>; meeting: string }
+type UnitReceipt = { unit: string; occasion: Occasion; names: string[]; seats: NamedSeat[]; waiting: number }
 
 /** What a unit's link shows after its last name. Null for any other token. */
 export async function loadUnitReceipt(token: string, now: Date): Promise<UnitReceipt | null> {
@@ -99,5 +109,13 @@ export async function loadUnitReceipt(token: string, now: Date): Promise<UnitRec
   const names = places.flatMap(({ person }) => (person.isPlaceholder ? [] : person.name))
   // Notices to these places are now addressed to the people themselves.
   const occasion = { ...(await occasionFor(access.event, places, now)), notice: null }
-  return { unit, occasion, names, waiting: places.length - names.length }
+  const plan = (await latestPublished(db(), eventId))?.snapshot
+  const itineraries = plan && itinerariesOf(plan, new Set(places.map(({ id }) => id)))
+  const seats = places.flatMap(({ id, person: { name } }): NamedSeat[] => {
+    const next = itineraries
+      ?.get(id)
+      ?.find(({ seat, cancelled, away, endsAt }) => seat && !cancelled && !away && new Date(endsAt) > now)
+    return next?.seat ? [{ name, seat: next.seat, meeting: plan?.meetings.length === 1 ? "" : next.title }] : []
+  })
+  return { unit, occasion, names, seats, waiting: places.length - names.length }
 }

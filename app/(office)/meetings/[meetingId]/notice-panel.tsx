@@ -14,7 +14,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import type { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
 import { MatterRows } from "../../today/untold/matter-rows"
@@ -47,8 +47,10 @@ async function UnreachedPeople({ people }: { people: readonly Unreached[] }) {
   )
 }
 
+type Props = { meetingId: string; untold: Awaited<ReturnType<typeof untoldFor>> }
+
 /** The notice of a small meeting: to whom it goes and what it says, with the one press that sends it. Nothing for other meetings. */
-export async function NoticePanel({ meetingId }: { meetingId: string }) {
+export async function NoticePanel({ meetingId, untold }: Props) {
   const actor = await requireActor()
   const small = await smallMeetingFor(actor, meetingId)
   if (!small || !mayReadPresence(actor)) return null
@@ -64,7 +66,6 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
   const { phase } = await stateOfMeeting(meetingId)
   const isOver = phase === "closed" || (meeting.endsAt !== null && meeting.endsAt <= clock.now())
   const maySend = mayRun && !isOver && !room && (state === "changed" || (state === "unsent" && count > 0))
-  const untold = await untoldFor(actor, clock.now(), event.id)
   const isUnreached = (await eventsWithUnreached([event.id], clock.now())).has(event.id)
   const label = checkerName ? t("sendToChecker", { name: checkerName }) : count > 0 ? t("send", { count }) : t("apply")
   return (

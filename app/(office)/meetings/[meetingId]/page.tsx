@@ -48,7 +48,9 @@ export default async function MeetingPage({ params }: Params) {
   const { event, membership, isClosed } = page
   const small = isSmallMeeting(event)
   const isOut = await hasGoneOut(event.id)
-  const isNoticeDone = isOut && (!small || (await untoldFor(actor, clock.now(), event.id)).people === 0)
+  const untold = small ? await untoldFor(actor, clock.now(), event.id) : null
+  const isNoticeDone = isOut && untold?.people === 0
+  const notice = untold && <NoticePanel meetingId={meetingId} untold={untold} />
   const { title, startsAt, endsAt, zone, place, chairText, cancelled } = head
   const time =
     startsAt && endsAt ? `${dayLabel(startsAt, zone, locale)} ${spanLabel(startsAt, endsAt, zone, locale)}` : ""
@@ -83,10 +85,10 @@ export default async function MeetingPage({ params }: Params) {
           {isClosed && mayRunEvent(actor, membership) ? (
             <Callout title={states("title")}>{states("text")}</Callout>
           ) : null}
-          {isNoticeDone ? null : <NoticePanel meetingId={meetingId} />}
+          {isNoticeDone ? null : notice}
           <AwaitedNames eventId={event.id} />
           <LinesPanel page={page} />
-          {isNoticeDone ? <NoticePanel meetingId={meetingId} /> : null}
+          {isNoticeDone ? notice : null}
           {small && !cancelled ? <MeetingTasks actor={actor} eventId={event.id} /> : null}
         </div>
         <div className="grid min-w-0 gap-4">

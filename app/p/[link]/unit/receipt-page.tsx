@@ -3,6 +3,7 @@ import { ownWords } from "@/app/_link/words"
 import { listed } from "@/lib/kernel/listed"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
+import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { loadUnitReceipt } from "@/lib/workflows/placeholders/queries"
 import { OccasionCard } from "./occasion-card"
 
@@ -10,11 +11,16 @@ import { OccasionCard } from "./occasion-card"
 export async function receiptPage(token: string): Promise<Response> {
   const receipt = await loadUnitReceipt(token, clock.now())
   if (!receipt) return gonePage()
-  const { unit, occasion, names, waiting } = receipt
+  const { unit, occasion, names, seats, waiting } = receipt
   const words = await ownWords()
   const t = wordsFor(words.locale, "placeholders")
   const { contactName, contactPhone } = occasion.event.settings
   const contact = `${contactName} ${contactPhone}`.trim()
+  const seatLines = seats.map(({ name, seat, meeting }) =>
+    [t("seatOf", { name, seat: seatWords(seat, wordsFor(words.locale, "changes")) }), meeting]
+      .filter(Boolean)
+      .join(" · "),
+  )
   return htmlPage(
     { title: unit },
     <div className="flex flex-col gap-3 px-4 pt-3">
@@ -22,6 +28,9 @@ export async function receiptPage(token: string): Promise<Response> {
       <OccasionCard words={words} occasion={occasion} />
       {names.length > 0 ? (
         <p className="m-0 font-semibold">{t("given", { names: listed(names, words.locale) })}</p>
+      ) : null}
+      {seatLines.length > 0 && !occasion.isCalledOff ? (
+        <p className="m-0 whitespace-pre-line">{seatLines.join("\n")}</p>
       ) : null}
       {occasion.isCalledOff || occasion.isOver ? null : (
         <p className="m-0">{waiting > 0 ? t("waiting", { count: waiting }) : t("thanks")}</p>

@@ -29,8 +29,8 @@ export async function replacementsIn(eventId: string): Promise<Map<string, strin
 }
 
 /** The category of each person who is replaced. Callers check permissions. */
-export async function replacedCategories(eventId: string): Promise<string[]> {
-  const ids = [...(await replacementsIn(eventId)).keys()]
+export async function replacedCategories(replacements: ReadonlyMap<string, string>): Promise<string[]> {
+  const ids = [...replacements.keys()]
   if (ids.length === 0) return []
   const people = await db().participation.findMany({ where: { id: { in: ids } }, select: { category: true } })
   return people.map(({ category }) => category)
@@ -43,8 +43,11 @@ export async function countPeople(eventId: string): Promise<number> {
 }
 
 /** The rows of a list, with the substitute's name for each person who is replaced. Callers check permissions. */
-export async function markReplaced(eventId: string, rows: RosterRow[]): Promise<RosterRow[]> {
-  const replacements = await replacementsIn(eventId)
+export async function markReplaced(
+  eventId: string,
+  rows: RosterRow[],
+  replacements: ReadonlyMap<string, string>,
+): Promise<RosterRow[]> {
   if (replacements.size === 0) return rows
   const substitutes = await participantsOf(eventId, db(), [...replacements.values()])
   return rows.map((row) => ({

@@ -104,7 +104,8 @@ async function writeNames(
       ? await findOrCreatePerson(writing, given, unit)
       : accept((await tx.person.create({ data: { name: unit, unit, isPlaceholder: true } })).id)
     if (!person.ok) return person
-    const reply = given && (await loadNameReply(writing, { id, unit }, isFromChain))
+    // What the former holder has heard says nothing about a replacement.
+    const reply = isPlaceholder && (await loadNameReply(writing, { id, unit }, isFromChain))
     if (reply) replies.push(reply)
     const vacated = await vacate(writing, id)
     if (!vacated.ok) return vacated

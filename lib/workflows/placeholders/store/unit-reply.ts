@@ -11,7 +11,7 @@ import { hasHeard } from "./hand-over"
 /** `placeIds`: the named place, and the unit's other waiting ones. */
 export type NameReply = { readonly id: string; readonly unit: string; readonly placeIds: string[] }
 
-/** The reply that a name for this place is. Null while the unit has yet to hear of the notice, or of a change. */
+/** The reply that a name for this waiting place is. Null while the unit has yet to hear of the notice, or of a change. */
 export async function loadNameReply(
   { tx, actor, now }: Writing,
   { id, unit }: Omit<NameReply, "placeIds">,

@@ -12,6 +12,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { loadNamedIds } from "@/lib/workflows/placeholders/queries"
 import { addresseesOf, stepOf } from "@/lib/workflows/publishing/queries/addressees"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
@@ -53,6 +54,18 @@ function isHandOver(before: PlanSnapshot, after: PlanSnapshot): boolean {
   )
 }
 
+/** The ids of the versions with a notice, except those that only repeat the previous text to the units' places. */
+async function loadAnnouncedIds(eventId: string): Promise<Set<string | null>> {
+  const others = { participationId: { notIn: await loadNamedIds(eventId) } }
+  const notices = await db().notice.findMany({
+    where: { eventId, kind: "PUBLISHED" },
+    orderBy: { id: "asc" },
+    select: { versionId: true, body: true, recipients: { where: others, select: { id: true } } },
+  })
+  const news = notices.filter(({ body, recipients }, at) => recipients.length > 0 || body !== notices[at - 1]?.body)
+  return new Set(news.map(({ versionId }) => versionId))
+}
+
 /** The two plans between which the shown notice lies: the next to go out, or else the last that told anybody. */
 async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[], next: PlanSnapshot | null) {
   const published = heads
@@ -60,11 +73,7 @@ async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[],
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))
   const planOf = async (head: VersionHead | undefined) => (head ? frozenPlan(db(), event.id, head.id) : null)
   if (next) return { before: await planOf(published[0]), after: next, sentAt: null }
-  const notices = await db().notice.findMany({
-    where: { eventId: event.id, kind: "PUBLISHED" },
-    select: { versionId: true },
-  })
-  const announcedIds = new Set(notices.map(({ versionId }) => versionId))
+  const announcedIds = await loadAnnouncedIds(event.id)
   for (const [at, head] of published.entries()) {
     const previous = published[at + 1]
     if (previous && announcedIds.size > 0 && !announcedIds.has(head.id)) continue

@@ -5,6 +5,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { documentInput } from "@/lib/session/documents/schema"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
+import { hasUnitPlaces } from "@/lib/workflows/placeholders/queries"
 import { smallMeetingFor } from "../queries/meeting"
 import { MOST_ON_A4 } from "../rules/seating-defaults"
 
@@ -17,8 +18,15 @@ export async function printMeetingPapers(
   const small = await smallMeetingFor(actor, meetingId)
   if (!small) return refuse({ code: "nothing_to_print" })
   const size = (await db().seatAssignment.count({ where: { plan: { meetingId } } })) <= MOST_ON_A4 ? "a4" : "a3"
+  const posts = (await hasUnitPlaces(small.event.id)) ? "all" : "none"
   const asks = ["seat-chart", "name-cards", "sign-in"].map((kind) =>
-    documentInput.parse({ kind, meeting: meetingId, version: "draft", size }),
+    documentInput.parse({
+      kind,
+      meeting: meetingId,
+      version: "draft",
+      size,
+      posts: kind === "sign-in" ? "none" : posts,
+    }),
   )
   const title = (): string => wordsFor(when.locale, "smallMeetings")("page.papersFile", { title: small.meeting.title })
   const together = { subjectId: meetingId, version: "draft", people: [], asks, title } as const

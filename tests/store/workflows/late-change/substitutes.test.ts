@@ -8,7 +8,7 @@ import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { sumOf } from "@/lib/core/notices/rules/tally"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
-import { countPeople, markReplaced, replacedCategories } from "@/lib/core/presence/queries/replaced"
+import { countPeople, markReplaced, replacedCategories, replacementsIn } from "@/lib/core/presence/queries/replaced"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { clock } from "@/lib/platform/clock"
@@ -70,11 +70,12 @@ test.each(["office", "phone"])(
     }
     const { changeId } = accepted(await confirm(asked(happened, { answers: chairedBy("") })))
     expect(sumOf(await receiptTallies(eventId))).toMatchObject({ total: before.total, attends: 0 })
-    expect(await replacedCategories(eventId)).toHaveLength(1)
+    const replacements = await replacementsIn(eventId)
+    expect(await replacedCategories(replacements)).toHaveLength(1)
     expect(await countPeople(eventId)).toBe(headCount)
     const { rows } = await rosterPageFor(organiser, eventId, rosterView.parse({}))
     const position = rows.findIndex(({ id }) => id === who)
-    expect(await markReplaced(eventId, rows.slice(position, position + 2))).toMatchObject([
+    expect(await markReplaced(eventId, rows.slice(position, position + 2), replacements)).toMatchObject([
       { replacedBy: "Ann Lee" },
       { name: "Ann Lee", unit: "Acme" },
     ])

@@ -16,6 +16,7 @@ import { chainCounts } from "@/lib/session/unit-receipts/rules/chain/counts"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
+import { tickLines } from "@/lib/workflows/by-hand/store/tick"
 import { loadNoticeRounds, loadUnitPlaces, loadUnitReceipt } from "@/lib/workflows/placeholders/queries"
 import { giveName, importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -23,8 +24,10 @@ import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
 import { formStart } from "@/lib/workflows/small-meetings/queries/start"
 import { differsFrom } from "@/lib/workflows/small-meetings/rules/unsent"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
+import { textInFile } from "@/tests/support/readers/file-text"
 import { accepted, MONDAY, refusalOf, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 
 freshDatabase()
@@ -164,7 +167,7 @@ it("holds a place from the form of one person", async () => {
   expect(await loadUnitPlaces(office.admin, eventId)).toMatchObject([{ unit: "Oakfield", name: "" }])
 })
 
-it("takes a name as the reply of a unit that knows, and tells whoever is replaced", async () => {
+it("takes a name as the reply of a unit that knows, and tells both people of a replacement", async () => {
   const { eventId, ids, give } = await announced("县应急局 待定\n县医保局2人\n县信访局 待定")
   const matters = async () => (await untoldFor(office.admin, MONDAY, eventId)).matters
   const untold = async () => (await matters()).flatMap(({ open }) => open.map(({ name }) => name)).sort()
@@ -178,11 +181,35 @@ it("takes a name as the reply of a unit that knows, and tells whoever is replace
   expect(await untold()).toEqual([])
   expect(await db().presence.count({ where: { participationId: ids[2], answer: "ATTEND" } })).toBe(1)
   accepted(await give(2, "韩梅", "卫东"))
-  expect(await untold()).toEqual(["卫东"])
+  expect(await untold()).toEqual(["卫东", "韩梅"])
+  expect(await db().presence.count({ where: { participationId: ids[2] } })).toBe(0)
+  expect(await db().noticeRecipient.findMany({ where: { participationId: ids[2] } })).toMatchObject([{ readAt: null }])
   accepted(await give(2, "卫东", "韩梅"))
-  expect(await untold()).toEqual(["韩梅"])
+  expect(await untold()).toEqual(["卫东", "韩梅"])
   const round = (await loadNoticeRounds(office.admin, eventId, ids)).get(ids[3])
   expect(accepted(await ownTextOf(office.admin, { round, participationId: ids[3] }, MONDAY))).toContain("/p/")
+})
+
+it("settles early names with one post of the notice to the group", async () => {
+  const { eventId, ids, give } = await announced("县气象局 待定\n县供销社2人")
+  const matters = async () => (await untoldFor(office.admin, MONDAY, eventId)).matters
+  const [{ round }] = await matters()
+  for (const [at, name] of ["唐宁", "宋佳", "袁野"].entries()) accepted(await give(at, name))
+  expect((await matters()).map((matter) => matter.round)).toEqual([round])
+  accepted(await give(2, "待定", "袁野"))
+  expect((await loadNoticeRounds(office.admin, eventId, [ids[2]])).get(ids[2])).toBe(round)
+  accepted(await tickLines(office.admin, { round, how: "group", via: "" }, MONDAY))
+  expect(await matters()).toMatchObject([{ open: [{ name: "袁野" }] }])
+  expect(await db().noticeRecipient.count({ where: { notice: { eventId }, readAt: null } })).toBe(0)
+})
+
+it("prints the unit with the name on the chart and the card", async () => {
+  const { meetingId, give } = await announced("县档案局 待定\n县税务局 待定")
+  accepted(await give(0, "欧阳兰"))
+  const { bytes } = accepted(await printMeetingPapers(office.admin, meetingId, { now: MONDAY, locale: "zh-CN" }))
+  const text = (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
+  // The chart, both faces of the card, and the sign-in sheet.
+  for (const unit of [/县档案局/g, /县税务局/g]) expect(text.match(unit), text).toHaveLength(4)
 })
 
 it("reads short units, namesakes and a unit's leave in a chain", async () => {
@@ -213,7 +240,7 @@ it("leads with the time of a unit that is called for one item", async () => {
 })
 
 it("keeps the notice and a read-only link after a unit's last name", async () => {
-  const { eventId, meetingId, ids, give, token } = await announced("县交通局2人\n县住建局 待定")
+  const { eventId, meetingId, ids, give, token, plan } = await announced("县交通局2人\n县住建局 待定")
   const notice = async () => (await noticePageData(office.admin, await smallMeetingFor(office.admin, meetingId))).texts
   const [link, texts] = [await token(0), await notice()]
   const round = (await loadNoticeRounds(office.admin, eventId, ids)).get(ids[0])
@@ -222,7 +249,16 @@ it("keeps the notice and a read-only link after a unit's last name", async () =>
   for (const [at, name] of ["陆明", "江涛", "白雪"].entries()) accepted(await give(at, name))
   expect(await notice()).toEqual(texts)
   accepted(await give(1, "方华", "江涛"))
-  expect(await loadUnitReceipt(link, MONDAY)).toMatchObject({ names: ["陆明", "方华"], waiting: 0 })
+  const [{ seats }] = (await plan()).seating
+  expect(await loadUnitReceipt(link, MONDAY)).toMatchObject({
+    names: ["陆明", "方华"],
+    waiting: 0,
+    seats: ["陆明", "方华"].map((name, at) => ({
+      name,
+      seat: { label: seats.find(({ participationId }) => participationId === ids[at]).label },
+    })),
+    occasion: { hours: { from: expect.any(Date) }, places: [expect.any(String)] },
+  })
   expect(await delegateByToken(link)).toBeNull()
   await db().event.update({ where: { id: eventId }, data: { archivedAt: MONDAY } })
   expect(await loadUnitReceipt(link, MONDAY)).toBeNull()

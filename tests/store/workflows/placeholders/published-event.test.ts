@@ -15,6 +15,8 @@ import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -140,6 +142,14 @@ it("publishes a name without the draft, and carries it into an open proposal", a
     personId,
     duty: "Teller",
   })
+})
+
+it("covers a name by the group text of a first notice that is still to be posted", async () => {
+  const { matters } = await untoldFor(admin, MONDAY, eventId)
+  const matter = matters.find(({ open }) => open.some(({ name }) => name === "Ruth Oakes"))
+  const first = await db().notice.findFirst({ where: { eventId }, orderBy: { id: "asc" } })
+  expect(matter.round).toBe(`notice:${first.id}`)
+  expect((await groupTextOf(matter)).covers.map(({ name }) => name)).toContain("Ruth Oakes")
 })
 
 it("erases a former holder without the next, and leaves every version readable", async () => {

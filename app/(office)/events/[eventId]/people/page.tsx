@@ -11,7 +11,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { rosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
-import { markReplaced, replacedCategories } from "@/lib/core/presence/queries/replaced"
+import { markReplaced, replacedCategories, replacementsIn } from "@/lib/core/presence/queries/replaced"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -36,7 +36,8 @@ export default async function PeoplePage({ params, searchParams }: Props) {
   const words = await getTranslations("directory")
   const offers = await offersFor(actor, event.id, clock.now())
   const base = `/events/${event.id}/people`
-  const replaced = await replacedCategories(event.id)
+  const replacements = await replacementsIn(event.id)
+  const replaced = await replacedCategories(replacements)
   const coming = (category: (typeof CATEGORIES)[number]): number =>
     (list.categories[category] ?? 0) - replaced.filter((other) => other === category).length
   const counts = CATEGORIES.filter((category) => list.categories[category])
@@ -101,7 +102,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
         <PeopleTable
           eventId={event.id}
           view={view}
-          list={{ ...list, rows: await markReplaced(event.id, list.rows) }}
+          list={{ ...list, rows: await markReplaced(event.id, list.rows, replacements) }}
           groups={groups}
           mayEdit={mayEdit}
           maySeePersonal={maySeePersonal}

@@ -1,3 +1,4 @@
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
@@ -23,7 +24,7 @@ export function cardFacts(paper: Paper, meetingId: string, { part, posts }: Card
         {
           id: person.id,
           name: person.name,
-          post: showsPost ? unitAndPost(person) : "",
+          post: showsPost && !isPlaceholder(person) ? unitAndPost(person) : "",
           seatId: seat.seatId,
           seat: seatWords(paper, seat),
           group,

@@ -10,7 +10,7 @@ import { foldEmptyRows } from "./fold-rows"
 import { enlargeTableSeats, type TableSeat } from "./table-seats"
 
 export type ChartChoice = Pick<DocumentInput, "size" | "tiles" | "view" | "section"> &
-  Partial<Pick<DocumentInput, "format">>
+  Partial<Pick<DocumentInput, "format" | "posts">>
 
 export type DrawnHall = {
   meeting: SnapshotMeeting

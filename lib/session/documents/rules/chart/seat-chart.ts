@@ -1,4 +1,5 @@
 import { spacedName } from "@/lib/core/names/rules/normalise"
+import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { seatTurn } from "@/lib/core/venues/rules/seat-turn"
 import type { HallDoor, Seat } from "@/lib/core/venues/schema"
 import type { ChartSeat, SeatChartDocument } from "../../schema/chart"
@@ -63,7 +64,7 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
   const { geometry, meeting } = drawn
   const scale = chartScale(geometry, choice.size, choice.tiles, legendTexts(paper, drawn))
   const { looks, lookOf } = looksFor(paper, [...drawn.taken.values()])
-  const seats = chartSeats(paper, drawn, scale, lookOf, (choice.format ?? "pdf") === "pdf")
+  const seats = chartSeats(paper, drawn, scale, lookOf, choice)
   const { t } = paper
   const width = round(geometry.width * scale.x)
   const height = round(geometry.height * scale.y)
@@ -99,6 +100,8 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
 
 /** The share of a seat without a number that an addition takes. */
 const ADDITION_PART = 0.3
+/** Points. A unit that would be smaller is left out. */
+const SMALLEST_UNIT = 4
 const NOBODY = { name: "", plain: true, size: 1, narrow: 1 }
 
 function chartSeats(
@@ -106,7 +109,7 @@ function chartSeats(
   drawn: DrawnHall,
   scale: ChartScale,
   lookOf: ReadonlyMap<string, number>,
-  mayListGuests: boolean,
+  { format = "pdf", posts }: ChartChoice,
 ): ChartSeat[] {
   const { geometry, taken, companions } = drawn
   const people = peopleById(paper)
@@ -116,7 +119,7 @@ function chartSeats(
   const fitName = (name: string, area: NameArea): ReturnType<typeof setName> => {
     const fitted = setName(name, area, usual, paper.assembly)
     const isTooSmall = fitted.size < SMALLEST_LATIN && isSetAsLatin(name, paper.assembly)
-    return isTooSmall && mayListGuests ? abbreviateName(name, area, paper.assembly) : fitted
+    return isTooSmall && format === "pdf" ? abbreviateName(name, area, paper.assembly) : fitted
   }
   return geometry.seats.map((seat) => {
     const id = taken.get(seat.id)
@@ -124,10 +127,13 @@ function chartSeats(
     const w = round(size.w)
     const h = round(size.h)
     const person = companions.has(seat.id) ? paper.t("companion") : spacedName((id && people.get(id)?.name) || "")
-    const addition = id === undefined || companions.has(seat.id) ? "" : shortAddition(paper, id)
     const area = nameArea(size)
     // It shares the line of the seat's number. Where none is printed, it takes a part of the name's height.
     const height = labelled ? labelSize(size) / POINTS_PER_MM : area.height * ADDITION_PART
+    const holder = id === undefined || companions.has(seat.id) ? undefined : people.get(id)
+    const unit = posts === "all" && holder && !isPlaceholder(holder) ? holder.unit : ""
+    const showsUnit = unit !== "" && fitSize(`${seat.label} ${unit}`, area.width, height) >= SMALLEST_UNIT
+    const addition = (holder && shortAddition(paper, holder.id)) || (showsUnit ? unit : "")
     const below = labelled ? `${seat.label} ${addition}` : addition
     const room = addition === "" || labelled ? area : { ...area, height: area.height - height }
     return {
