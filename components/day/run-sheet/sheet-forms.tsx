@@ -7,6 +7,7 @@ import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { editSheetInput, RunContent, ShownStep } from "@/lib/day/run-sheet/schema"
@@ -92,40 +93,45 @@ export function StepForm({
         </SelectField>
       </FieldGroup>
       <ScriptField fields={fields} text={step?.script} />
-      <FieldGroup>
-        {STAGE_NOTES.map((note) => (
-          <TextField
-            key={note}
-            name={`step.${note}`}
-            label={live(`notes.${note}`)}
-            maxLength={60}
-            defaultValue={step?.[note]}
-          />
-        ))}
-      </FieldGroup>
-      {placesOf(step?.cues).map((place) => (
-        <FieldGroup key={place} least={240} legend={`${live("cues")} ${place + 1}`}>
-          <TextField
-            name={`step.cues.${place}.text`}
-            label={t("matter")}
-            maxLength={100}
-            defaultValue={step?.cues[place]?.text}
-          />
-          <Picker
-            name={`step.cues.${place}.personId`}
-            label={live("who")}
-            empty={live("nobody")}
-            from={people}
-            given={[step?.cues[place]?.personId]}
-          />
-          <TextField
-            name={`step.cues.${place}.before`}
-            label={t("before")}
-            {...minutesField}
-            defaultValue={step?.cues[place]?.before ?? 0}
-          />
+      <MoreFields
+        label={t("moreStepFields")}
+        defaultOpen={step && (step.cues.length > 0 || STAGE_NOTES.some((note) => step[note]))}
+      >
+        <FieldGroup>
+          {STAGE_NOTES.map((note) => (
+            <TextField
+              key={note}
+              name={`step.${note}`}
+              label={live(`notes.${note}`)}
+              maxLength={60}
+              defaultValue={step?.[note]}
+            />
+          ))}
         </FieldGroup>
-      ))}
+        {placesOf(step?.cues).map((place) => (
+          <FieldGroup key={place} least={240} legend={`${live("cues")} ${place + 1}`}>
+            <TextField
+              name={`step.cues.${place}.text`}
+              label={t("matter")}
+              maxLength={100}
+              defaultValue={step?.cues[place]?.text}
+            />
+            <Picker
+              name={`step.cues.${place}.personId`}
+              label={live("who")}
+              empty={live("nobody")}
+              from={people}
+              given={[step?.cues[place]?.personId]}
+            />
+            <TextField
+              name={`step.cues.${place}.before`}
+              label={t("before")}
+              {...minutesField}
+              defaultValue={step?.cues[place]?.before ?? 0}
+            />
+          </FieldGroup>
+        ))}
+      </MoreFields>
       {step ? <CheckField name="remove" label={t("removeStep")} /> : null}
     </FormDialog>
   )

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { openMoreFields } from "@/tests/journeys/steps/more"
 import { pick } from "@/tests/journeys/steps/pick"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "../steps/database"
@@ -70,6 +71,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await pressButton(page, "新建走访或体检")
   await page.getByLabel("种类").selectOption("checkUp")
   await page.locator("select[name=repeat]").selectOption("quarter")
+  await openMoreFields(page.getByRole("dialog"))
   await page.getByLabel("休息日也安排").check()
   await lookAt(page, "veterans-new-round")
   await sendDialog(page, {

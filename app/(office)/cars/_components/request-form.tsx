@@ -9,6 +9,7 @@ import { Button, type ButtonSize, type ButtonTone } from "@/components/ui/button
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import type { RequestChoices } from "@/lib/cars/cars/queries/choices"
 import type { GivenRequest } from "@/lib/cars/cars/rules/form"
@@ -60,6 +61,11 @@ export function RequestForm(props: Props) {
   const offered = [...choices.places, { id: RIDERS_HOME, name: t("request.ridersHome") }]
   const hidden = [given.fromId, given.toId].filter((id) => id && !offered.some((place) => place.id === id))
   const places = [...offered, ...hidden.map((id = "") => ({ id, name: t("places.home") }))]
+  const hasOptions =
+    (given.payer ?? "usual") !== "usual" ||
+    Boolean(
+      given.groupName || given.groupCount || given.contact || given.holidayReason || given.alone || given.essential,
+    )
   return (
     <ActionForm
       action={submitCarRequestAction}
@@ -122,30 +128,32 @@ export function RequestForm(props: Props) {
           </>
         )}
       </FieldGroup>
-      <FieldGroup least={180}>
-        <TextField name="purpose" label={t("request.purpose")} defaultValue={given.purpose} maxLength={100} />
-        <PayerField {...props} />
-        <TextField name="groupName" label={t("request.groupName")} defaultValue={given.groupName} maxLength={40} />
-        <TextField
-          type="number"
-          name="groupCount"
-          label={t("request.groupCount")}
-          defaultValue={given.groupCount || ""}
-          min={0}
-          max={500}
-        />
-        <TextField name="contact" label={t("request.contact")} defaultValue={given.contact} maxLength={60} />
-        <TextField
-          name="holidayReason"
-          label={t("request.holidayReason")}
-          defaultValue={given.holidayReason}
-          maxLength={100}
-        />
-      </FieldGroup>
-      <CheckField name="alone" label={t("request.alone")} defaultChecked={given.alone} />
-      {choices.mayMarkEssential ? (
-        <CheckField name="essential" label={t("request.essentialField")} defaultChecked={given.essential} />
-      ) : null}
+      <TextField name="purpose" label={t("request.purpose")} defaultValue={given.purpose} maxLength={100} />
+      <MoreFields label={t("request.moreFields")} defaultOpen={hasOptions}>
+        <FieldGroup least={180}>
+          <PayerField {...props} />
+          <TextField name="groupName" label={t("request.groupName")} defaultValue={given.groupName} maxLength={40} />
+          <TextField
+            type="number"
+            name="groupCount"
+            label={t("request.groupCount")}
+            defaultValue={given.groupCount || ""}
+            min={0}
+            max={500}
+          />
+          <TextField name="contact" label={t("request.contact")} defaultValue={given.contact} maxLength={60} />
+          <TextField
+            name="holidayReason"
+            label={t("request.holidayReason")}
+            defaultValue={given.holidayReason}
+            maxLength={100}
+          />
+        </FieldGroup>
+        <CheckField name="alone" label={t("request.alone")} defaultChecked={given.alone} />
+        {choices.mayMarkEssential ? (
+          <CheckField name="essential" label={t("request.essentialField")} defaultChecked={given.essential} />
+        ) : null}
+      </MoreFields>
     </ActionForm>
   )
 }

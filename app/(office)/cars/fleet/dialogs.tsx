@@ -3,6 +3,7 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField } from "@/components/ui/when-field"
 import { licenceFor } from "@/lib/cars/cars/rules/fitness"
 import {
@@ -49,30 +50,44 @@ export function VehicleDialog({
           max={MOST_SEATS}
           required
         />
-        <SelectField name="licence" label={t("fleet.needs")} defaultValue={licence}>
-          <option value="">{t("fleet.bySeats")}</option>
-          {optionsFor(LICENCES, String)}
-        </SelectField>
         <SelectField name="driverId" label={t("fleet.usualDriver")} defaultValue={vehicle?.driverId ?? ""}>
           <option value="">{t("fleet.noDriver")}</option>
           {namedOptions(drivers.filter(({ id, retired }) => !retired || id === vehicle?.driverId))}
         </SelectField>
-        <DayField name="inspectionUntil" label={t("fleet.inspection")} defaultValue={vehicle?.inspectionUntil} />
-        <DayField name="insuranceUntil" label={t("fleet.insurance")} defaultValue={vehicle?.insuranceUntil} />
-        <TextField
-          type="number"
-          name="odometerKm"
-          label={t("fleet.odometer")}
-          hint={t("fleet.odometerHint")}
-          defaultValue={vehicle?.odometerKm ?? ""}
-          min={0}
-          max={MOST_ODOMETER}
-        />
       </FieldGroup>
-      <TextField name="note" label={t("fleet.note")} defaultValue={vehicle?.note} maxLength={200} />
       <CheckField name="hired" label={t("fleet.hiredVehicle")} defaultChecked={vehicle?.hired} />
-      <CheckField name="onCall" label={t("fleet.onCallVehicle")} defaultChecked={vehicle?.onCall} />
-      {vehicle ? <CheckField name="retired" label={t("fleet.retired")} defaultChecked={vehicle.retired} /> : null}
+      <MoreFields
+        label={t("fleet.moreVehicleFields")}
+        defaultOpen={Boolean(
+          licence ||
+            vehicle?.inspectionUntil ||
+            vehicle?.insuranceUntil ||
+            vehicle?.note ||
+            vehicle?.onCall ||
+            vehicle?.retired,
+        )}
+      >
+        <FieldGroup least={200}>
+          <SelectField name="licence" label={t("fleet.needs")} defaultValue={licence}>
+            <option value="">{t("fleet.bySeats")}</option>
+            {optionsFor(LICENCES, String)}
+          </SelectField>
+          <DayField name="inspectionUntil" label={t("fleet.inspection")} defaultValue={vehicle?.inspectionUntil} />
+          <DayField name="insuranceUntil" label={t("fleet.insurance")} defaultValue={vehicle?.insuranceUntil} />
+          <TextField
+            type="number"
+            name="odometerKm"
+            label={t("fleet.odometer")}
+            hint={t("fleet.odometerHint")}
+            defaultValue={vehicle?.odometerKm ?? ""}
+            min={0}
+            max={MOST_ODOMETER}
+          />
+        </FieldGroup>
+        <TextField name="note" label={t("fleet.note")} defaultValue={vehicle?.note} maxLength={200} />
+        <CheckField name="onCall" label={t("fleet.onCallVehicle")} defaultChecked={vehicle?.onCall} />
+        {vehicle ? <CheckField name="retired" label={t("fleet.retired")} defaultChecked={vehicle.retired} /> : null}
+      </MoreFields>
     </FormDialog>
   )
 }
@@ -95,14 +110,14 @@ export function DriverDialog({ driver, phone }: { driver?: Driver; phone?: strin
         <TextField type="tel" name="phone" label={t("fleet.phone")} defaultValue={phone} maxLength={40} />
       </FieldGroup>
       {driver ? null : <CheckField name="namesake" label={t("fleet.namesake")} />}
-      <FieldGroup least={200}>
-        <SelectField name="licence" label={t("fleet.licence")} defaultValue={driver?.licence ?? "C1"}>
-          {optionsFor(LICENCES, String)}
-        </SelectField>
-        <DayField name="licenceUntil" label={t("fleet.licenceUntil")} defaultValue={driver?.licenceUntil} />
-      </FieldGroup>
+      <SelectField name="licence" label={t("fleet.licence")} defaultValue={driver?.licence ?? "C1"}>
+        {optionsFor(LICENCES, String)}
+      </SelectField>
       <CheckField name="hired" label={t("fleet.hiredDriver")} defaultChecked={driver?.hired} />
       {driver ? <CheckField name="retired" label={t("fleet.retired")} defaultChecked={driver.retired} /> : null}
+      <MoreFields label={t("fleet.moreDriverFields")} defaultOpen={Boolean(driver?.licenceUntil)}>
+        <DayField name="licenceUntil" label={t("fleet.licenceUntil")} defaultValue={driver?.licenceUntil} />
+      </MoreFields>
     </FormDialog>
   )
 }

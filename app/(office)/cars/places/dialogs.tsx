@@ -2,6 +2,7 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import type { placesPageData } from "@/lib/cars/cars/queries/page-data"
 import { APPROVALS, type Drive } from "@/lib/cars/cars/schema/fleet"
 import { DriveFields } from "../_components/drive-fields"
@@ -34,27 +35,29 @@ export function PlaceDialog({
     >
       <TextField name="name" label={t("places.name")} defaultValue={place?.name} required maxLength={60} />
       {base && base !== place ? <DriveFields drive={drive} legend={t("places.fromBase", { base: base.name })} /> : null}
-      <TextAreaField
-        rows={2}
-        name="otherNames"
-        data-lines
-        label={t("places.otherNames")}
-        hint={t("places.otherNamesHint")}
-        defaultValue={place?.otherNames.join("\n")}
-      />
       <TextField name="address" label={t("places.address")} defaultValue={place?.address} maxLength={200} />
-      <SelectField
-        name="venueId"
-        label={t("places.venue")}
-        hint={t("places.venueHint")}
-        defaultValue={place?.venueId ?? ""}
-      >
-        <option value="">{t("places.noVenue")}</option>
-        {namedOptions(pageData.venues)}
-      </SelectField>
       <CheckField name="far" label={t("places.far")} defaultChecked={place?.far} />
       {place?.unlisted ? <CheckField name="unlisted" label={t("places.isUnlisted")} defaultChecked /> : null}
       <CheckField name="home" label={t("places.isHome")} defaultChecked={place?.home} />
+      <MoreFields label={t("places.moreFields")} defaultOpen={Boolean(place?.otherNames.length || place?.venueId)}>
+        <TextAreaField
+          rows={2}
+          name="otherNames"
+          data-lines
+          label={t("places.otherNames")}
+          hint={t("places.otherNamesHint")}
+          defaultValue={place?.otherNames.join("\n")}
+        />
+        <SelectField
+          name="venueId"
+          label={t("places.venue")}
+          hint={t("places.venueHint")}
+          defaultValue={place?.venueId ?? ""}
+        >
+          <option value="">{t("places.noVenue")}</option>
+          {namedOptions(pageData.venues)}
+        </SelectField>
+      </MoreFields>
     </FormDialog>
   )
 }

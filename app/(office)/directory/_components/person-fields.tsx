@@ -3,6 +3,7 @@ import { NewNameField } from "@/components/core/directory/new-name-field"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
@@ -39,17 +40,24 @@ export function PersonFields({ person, under = "" }: Props) {
         {line("phone")}
         <UnitPicker name={`${under}unit`} label={t("fields.unit")} given={person?.unit} />
         {line("post")}
-        <SelectField name={`${under}sex`} label={t("fields.sex")} defaultValue={person?.sex ?? ""}>
-          <option value="">{words("notStated")}</option>
-          {optionsFor(SEXES, (sex) => t(`sex.${sex}`))}
-        </SelectField>
-        {isCongressOffice() || person?.ethnicity ? (
-          line("ethnicity")
-        ) : (
-          <input type="hidden" name={`${under}ethnicity`} value="" />
-        )}
-        {line("email")}
       </FieldGroup>
+      <MoreFields
+        label={words("person.moreFields")}
+        defaultOpen={Boolean(person?.sex || person?.ethnicity || person?.email)}
+      >
+        <FieldGroup least={200}>
+          <SelectField name={`${under}sex`} label={t("fields.sex")} defaultValue={person?.sex ?? ""}>
+            <option value="">{words("notStated")}</option>
+            {optionsFor(SEXES, (sex) => t(`sex.${sex}`))}
+          </SelectField>
+          {isCongressOffice() || person?.ethnicity ? (
+            line("ethnicity")
+          ) : (
+            <input type="hidden" name={`${under}ethnicity`} value="" />
+          )}
+          {line("email")}
+        </FieldGroup>
+      </MoreFields>
       {person ? null : <CheckField name={`${under}namesake`} label={words("person.namesake")} />}
     </>
   )

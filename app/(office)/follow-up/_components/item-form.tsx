@@ -10,6 +10,7 @@ import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { FieldErrors } from "@/components/ui/refused-fields"
 import { DayField } from "@/components/ui/when-field"
 import { calendarDay } from "@/lib/core/events/schema"
@@ -189,19 +190,12 @@ export function ItemForm(props: Props) {
         maxLength={ITEM_LIMITS.text}
       />
       <SourceFields {...props} />
-      <PersonOrName part="asker" given={item && { id: item.askerId, name: item.asker }} />
-      <div className={TWO}>
-        {item ? null : <UnitField units={choices.units} />}
-        <SelectField
-          name="supervisorId"
-          label={t("fields.supervisor")}
-          hint={t("form.supervisorHint")}
-          defaultValue={item?.supervisorId ?? userId}
-        >
-          {namedOptions([...present, ...others])}
-        </SelectField>
-      </div>
-      {item ? null : <PersonOrName part="owner" />}
+      {item ? null : (
+        <div className={TWO}>
+          <UnitField units={choices.units} />
+          <PersonOrName part="owner" />
+        </div>
+      )}
       {changed && !changed.mayCorrectDue ? (
         <p className="m-0 text-ink-2 text-sm">{t("form.bySteps")}</p>
       ) : (
@@ -222,8 +216,24 @@ export function ItemForm(props: Props) {
           />
         </div>
       )}
-      <HelperFields item={item} units={choices.units} />
-      <CheckPointFields given={item?.checkPoints ?? []} />
+      <MoreFields
+        label={t("form.moreFields")}
+        defaultOpen={Boolean(item?.asker || item?.helpers.length || item?.checkPoints.length)}
+      >
+        <div className={TWO}>
+          <PersonOrName part="asker" given={item && { id: item.askerId, name: item.asker }} />
+          <SelectField
+            name="supervisorId"
+            label={t("fields.supervisor")}
+            hint={t("form.supervisorHint")}
+            defaultValue={item?.supervisorId ?? userId}
+          >
+            {namedOptions([...present, ...others])}
+          </SelectField>
+        </div>
+        <HelperFields item={item} units={choices.units} />
+        <CheckPointFields given={item?.checkPoints ?? []} />
+      </MoreFields>
     </ActionForm>
   )
 }

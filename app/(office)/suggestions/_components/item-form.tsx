@@ -8,6 +8,7 @@ import { ActionForm } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
@@ -166,7 +167,6 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
               {optionsFor(kinds, (name) => t(`kinds.${name}`))}
             </SelectField>
             <LeadField deputies={deputies} lead={values.lead} onChange={(lead) => setValues({ ...values, lead })} />
-            <TextField {...field("contact")} label={t("fields.contact")} />
           </FieldGroup>
           <TextField {...field("title")} label={t("fields.title")} />
           {shownParts(kind, values).map((part) => (
@@ -181,17 +181,20 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
             {t("text.length", { length: textLength(values), most: longestText })}
           </p>
           <TextAreaField {...field("signers")} label={t("fields.signers")} hint={t("entry.signersHint")} rows={2} />
-          <FieldGroup least={240}>
-            <TextField {...field("delegation")} label={t("fields.delegation")} />
-            {!stored || stored.byStaff ? (
-              <DayAndTimeField
-                {...field("receivedAt")}
-                onChange={(receivedAt) => setValues({ ...values, receivedAt })}
-                label={t("fields.receivedAt")}
-                hint={t("entry.receivedHint")}
-              />
-            ) : null}
-          </FieldGroup>
+          {!stored || stored.byStaff ? (
+            <DayAndTimeField
+              {...field("receivedAt")}
+              onChange={(receivedAt) => setValues({ ...values, receivedAt })}
+              label={t("fields.receivedAt")}
+              hint={t("entry.receivedHint")}
+            />
+          ) : null}
+          <MoreFields label={t("entry.moreFields")} defaultOpen={Boolean(values.contact || values.delegation)}>
+            <FieldGroup least={240}>
+              <TextField {...field("contact")} label={t("fields.contact")} />
+              <TextField {...field("delegation")} label={t("fields.delegation")} />
+            </FieldGroup>
+          </MoreFields>
           {!stored || stored.isDraft ? <CheckField name="asDraft" label={t("entry.asDraft")} /> : null}
           {stored?.byLink ? <CheckField name="wordingOnly" label={t("entry.wordingOnly")} /> : null}
         </ActionForm>

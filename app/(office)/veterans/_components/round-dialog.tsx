@@ -6,6 +6,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { clockText } from "@/lib/kernel/day-minutes"
 import {
@@ -86,8 +87,10 @@ function RoundFields({ round, places }: Props) {
         ) : null}
       </FieldGroup>
       <PlaceList id="round-places" places={places} />
-      <TextField name="bring" label={t("round.bring")} defaultValue={round?.bring} maxLength={TEXT_LIMITS.bring} />
-      <CheckField name="everyDay" label={t("round.everyDay")} defaultChecked={round?.everyDay} />
+      <MoreFields label={t("round.moreFields")} defaultOpen={Boolean(round?.bring || round?.everyDay)}>
+        <TextField name="bring" label={t("round.bring")} defaultValue={round?.bring} maxLength={TEXT_LIMITS.bring} />
+        <CheckField name="everyDay" label={t("round.everyDay")} defaultChecked={round?.everyDay} />
+      </MoreFields>
     </>
   )
 }

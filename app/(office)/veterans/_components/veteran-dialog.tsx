@@ -5,6 +5,7 @@ import { NewNameField } from "@/components/core/directory/new-name-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { USUAL_DOOR_MINUTES } from "@/lib/cars/cars/rules/needs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
 import { WHEELCHAIR_MINUTES } from "@/lib/veterans/rules/roll"
@@ -46,48 +47,59 @@ export function VeteranDialog({ veteran, places }: { veteran?: Veteran; places: 
         <SelectField name="standing" label={t("fields.standing")} defaultValue={veteran?.standing}>
           {optionsFor(STANDINGS, (standing) => t(`standings.${standing}`))}
         </SelectField>
-        <SelectField name="sex" label={t("fields.sex")} defaultValue={veteran?.sex ?? ""}>
-          <option value="">{directory("notStated")}</option>
-          {optionsFor(SEXES, (sex) => people(`sex.${sex}`))}
-        </SelectField>
         <TextField {...own("phone")} type="tel" />
-        <TextField {...own("post")} />
-        <SelectField name="retirement" label={t("fields.retirement")} defaultValue={veteran?.retirement ?? ""}>
-          <option value="">{directory("notStated")}</option>
-          {optionsFor(RETIREMENTS, (kind) => t(`retirements.${kind}`))}
-        </SelectField>
-        <TextField {...kept("benefits")} />
-        <TextField
-          name="bornOn"
-          label={t("fields.bornOn")}
-          placeholder="1938-05"
-          defaultValue={veteran?.bornOn}
-          maxLength={20}
-        />
       </FieldGroup>
       <TextField {...kept("address")} />
-      <FieldGroup least={260}>
-        <TextField {...kept("area")} hint={t("hints.area")} list="veteran-areas" />
-        <TextField {...kept("spouse")} hint={t("hints.spouse")} />
-        <TextField {...kept("bring")} />
-        <TextField {...kept("papers")} />
-      </FieldGroup>
+      <TextField {...kept("area")} hint={t("hints.area")} list="veteran-areas" />
       <PlaceList id="veteran-areas" places={places} />
-      <TextField {...kept("household")} hint={t("hints.household")} />
-      <TextAreaField {...kept("wishes")} rows={2} hint={t("hints.wishes")} />
-      <TextAreaField {...kept("remark")} rows={2} hint={t("hints.remark")} />
-      <CheckField name="ownWay" label={t("fields.ownWay")} defaultChecked={veteran?.ownWay} />
-      <CheckField name="wheelchair" label={t("fields.wheelchair")} defaultChecked={veteran?.wheelchair} />
-      <CheckField name="escort" label={t("fields.escort")} defaultChecked={veteran?.escort} />
-      <TextField
-        name="doorMinutes"
-        type="number"
-        min={1}
-        max={MOST_DOOR_MINUTES}
-        label={t("fields.doorMinutes")}
-        hint={t("hints.doorMinutes", { usual: USUAL_DOOR_MINUTES, wheelchair: WHEELCHAIR_MINUTES })}
-        defaultValue={veteran?.doorMinutes || ""}
-      />
+      <MoreFields label={t("roll.personalFields")}>
+        <FieldGroup least={180}>
+          <SelectField name="sex" label={t("fields.sex")} defaultValue={veteran?.sex ?? ""}>
+            <option value="">{directory("notStated")}</option>
+            {optionsFor(SEXES, (sex) => people(`sex.${sex}`))}
+          </SelectField>
+          <TextField {...own("post")} />
+          <SelectField name="retirement" label={t("fields.retirement")} defaultValue={veteran?.retirement ?? ""}>
+            <option value="">{directory("notStated")}</option>
+            {optionsFor(RETIREMENTS, (kind) => t(`retirements.${kind}`))}
+          </SelectField>
+          <TextField {...kept("benefits")} />
+          <TextField
+            name="bornOn"
+            label={t("fields.bornOn")}
+            placeholder="1938-05"
+            defaultValue={veteran?.bornOn}
+            maxLength={20}
+          />
+        </FieldGroup>
+        <TextField {...kept("spouse")} hint={t("hints.spouse")} />
+        <TextField {...kept("household")} hint={t("hints.household")} />
+        <TextAreaField {...kept("remark")} rows={2} hint={t("hints.remark")} />
+      </MoreFields>
+      <MoreFields
+        label={t("roll.visitFields")}
+        defaultOpen={Boolean(
+          veteran?.wishes || veteran?.ownWay || veteran?.wheelchair || veteran?.escort || veteran?.doorMinutes,
+        )}
+      >
+        <TextAreaField {...kept("wishes")} rows={2} hint={t("hints.wishes")} />
+        <FieldGroup least={260}>
+          <TextField {...kept("bring")} />
+          <TextField {...kept("papers")} />
+        </FieldGroup>
+        <CheckField name="ownWay" label={t("fields.ownWay")} defaultChecked={veteran?.ownWay} />
+        <CheckField name="wheelchair" label={t("fields.wheelchair")} defaultChecked={veteran?.wheelchair} />
+        <CheckField name="escort" label={t("fields.escort")} defaultChecked={veteran?.escort} />
+        <TextField
+          name="doorMinutes"
+          type="number"
+          min={1}
+          max={MOST_DOOR_MINUTES}
+          label={t("fields.doorMinutes")}
+          hint={t("hints.doorMinutes", { usual: USUAL_DOOR_MINUTES, wheelchair: WHEELCHAIR_MINUTES })}
+          defaultValue={veteran?.doorMinutes || ""}
+        />
+      </MoreFields>
       {veteran ? null : <CheckField name="namesake" label={directory("person.namesake")} />}
     </FormDialog>
   )

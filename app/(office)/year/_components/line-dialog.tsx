@@ -6,6 +6,7 @@ import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { dayIn, partsOf, periodAround } from "@/lib/workflows/year/rules/periods"
 import { periodWords } from "@/lib/workflows/year/rules/words"
@@ -94,27 +95,34 @@ function LineFields({ line, bodies, points }: Props) {
             {namedOptions(isKnown ? bodies : [...bodies, { id: line.bodyId ?? "", name: t("unchanged") }])}
           </SelectField>
         ) : null}
-        {isSitting ? (
-          <TextField
-            name="noticeDays"
-            type="number"
-            label={t("noticeDays")}
-            hint={t("noticeHint")}
-            defaultValue={line.noticeDays ?? ""}
-            min={0}
-            max={90}
-          />
-        ) : null}
-        {span !== "year" && others.length > 0 ? (
-          <SelectField name="parentId" label={t("parent")} defaultValue={line.parentId ?? ""}>
-            <option value="">{t("nothing")}</option>
-            {namedOptions(others)}
-          </SelectField>
-        ) : null}
         <UnitPicker name="unit" label={t("unit")} given={line.unit} />
-        <TextField name="owner" label={t("owner")} defaultValue={line.owner} maxLength={YEAR_LIMITS.name} />
       </FieldGroup>
-      <TextAreaField name="note" label={t("note")} defaultValue={line.note} maxLength={YEAR_LIMITS.note} rows={2} />
+      <MoreFields
+        label={t("moreFields")}
+        defaultOpen={Boolean(line.owner || line.note || line.parentId) || typeof line.noticeDays === "number"}
+      >
+        <FieldGroup least={200}>
+          <TextField name="owner" label={t("owner")} defaultValue={line.owner} maxLength={YEAR_LIMITS.name} />
+          {isSitting ? (
+            <TextField
+              name="noticeDays"
+              type="number"
+              label={t("noticeDays")}
+              hint={t("noticeHint")}
+              defaultValue={line.noticeDays ?? ""}
+              min={0}
+              max={90}
+            />
+          ) : null}
+          {span !== "year" && others.length > 0 ? (
+            <SelectField name="parentId" label={t("parent")} defaultValue={line.parentId ?? ""}>
+              <option value="">{t("nothing")}</option>
+              {namedOptions(others)}
+            </SelectField>
+          ) : null}
+        </FieldGroup>
+        <TextAreaField name="note" label={t("note")} defaultValue={line.note} maxLength={YEAR_LIMITS.note} rows={2} />
+      </MoreFields>
     </>
   )
 }

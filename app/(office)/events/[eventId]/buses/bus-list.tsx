@@ -5,6 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { List } from "@/components/ui/list/list"
+import { MoreFields } from "@/components/ui/more-fields"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import type { BusPageData, fleetChoices } from "@/lib/logistics/buses/queries/page-data"
 import { takenSeats } from "@/lib/logistics/buses/rules/propose"
@@ -93,17 +94,19 @@ function BusForm({ pageData, fleet, bus }: Props & { bus?: Bus }) {
           {namedOptions(fleet.vehicles.map(({ id, ...vehicle }) => ({ id, name: t("vehicleChoice", vehicle) })))}
         </SelectField>
       ) : null}
-      <FieldGroup>
-        <TextField name="plate" label={t("plate")} maxLength={20} defaultValue={bus?.plate} />
-        <TextField name="driverName" label={t("driver")} maxLength={40} defaultValue={bus?.driverName} />
-        <TextField
-          name="driverPhone"
-          label={t("driverPhone")}
-          type="tel"
-          maxLength={30}
-          defaultValue={bus?.driverPhone}
-        />
-      </FieldGroup>
+      <MoreFields label={t("moreBusFields")} defaultOpen={Boolean(bus?.plate || bus?.driverName || bus?.driverPhone)}>
+        <FieldGroup>
+          <TextField name="plate" label={t("plate")} maxLength={20} defaultValue={bus?.plate} />
+          <TextField name="driverName" label={t("driver")} maxLength={40} defaultValue={bus?.driverName} />
+          <TextField
+            name="driverPhone"
+            label={t("driverPhone")}
+            type="tel"
+            maxLength={30}
+            defaultValue={bus?.driverPhone}
+          />
+        </FieldGroup>
+      </MoreFields>
     </TellingDialog>
   )
 }

@@ -6,6 +6,7 @@ import { type ReactNode, useId, useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { DayField } from "@/components/ui/when-field"
 import { possibleCategories } from "@/lib/core/people/rules/categories"
@@ -112,15 +113,6 @@ function Fields({ choices, material, meetingId = "", secret }: Props) {
         />
         {secret ? null : (
           <>
-            <TextField
-              name="agendaItem"
-              label={t("fields.agendaItem")}
-              defaultValue={material?.agendaItem}
-              list={agendaId}
-              maxLength={300}
-              autoComplete="off"
-            />
-            <TextField name="author" label={t("column.author")} defaultValue={material?.author} maxLength={60} />
             <SelectField
               name="form"
               label={t("fields.form")}
@@ -134,32 +126,60 @@ function Fields({ choices, material, meetingId = "", secret }: Props) {
             </SelectField>
           </>
         )}
-        <TextField
-          name="leadDays"
-          type="number"
-          label={t("fields.leadDays")}
-          hint={t("fields.leadDaysHint")}
-          defaultValue={material?.leadDays ?? 0}
-          min={0}
-          max={90}
-        />
-        <DayField name="dueOn" label={t("fields.dueOn")} hint={t("fields.dueOnHint")} defaultValue={material?.dueOn} />
-        {form === "screen" ? null : (
-          <TextField
-            name="reserve"
-            type="number"
-            label={t("fields.reserve")}
-            hint={t("fields.reserveHint")}
-            defaultValue={material?.reserve ?? ""}
-            min={0}
-            max={1000}
-          />
-        )}
       </FieldGroup>
       <datalist id={agendaId}>
         {optionsFor([...new Set(choices.meetings.find(({ id }) => id === meeting)?.agenda)], (title) => title)}
       </datalist>
       <PeopleFields choices={choices} material={material} meeting={meeting} form={form} />
+      <MoreFields
+        label={t("moreFields")}
+        defaultOpen={
+          Boolean(material?.agendaItem || material?.author || material?.leadDays || material?.dueOn) ||
+          typeof material?.reserve === "number"
+        }
+      >
+        <FieldGroup least={220}>
+          {secret ? null : (
+            <>
+              <TextField
+                name="agendaItem"
+                label={t("fields.agendaItem")}
+                defaultValue={material?.agendaItem}
+                list={agendaId}
+                maxLength={300}
+                autoComplete="off"
+              />
+              <TextField name="author" label={t("column.author")} defaultValue={material?.author} maxLength={60} />
+            </>
+          )}
+          <TextField
+            name="leadDays"
+            type="number"
+            label={t("fields.leadDays")}
+            hint={t("fields.leadDaysHint")}
+            defaultValue={material?.leadDays ?? 0}
+            min={0}
+            max={90}
+          />
+          <DayField
+            name="dueOn"
+            label={t("fields.dueOn")}
+            hint={t("fields.dueOnHint")}
+            defaultValue={material?.dueOn}
+          />
+          {form === "screen" ? null : (
+            <TextField
+              name="reserve"
+              type="number"
+              label={t("fields.reserve")}
+              hint={t("fields.reserveHint")}
+              defaultValue={material?.reserve ?? ""}
+              min={0}
+              max={1000}
+            />
+          )}
+        </FieldGroup>
+      </MoreFields>
     </>
   )
 }

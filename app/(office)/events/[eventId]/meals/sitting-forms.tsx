@@ -2,6 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import { TellingDialog } from "@/components/core/notices/telling"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { possibleCategories } from "@/lib/core/people/rules/categories"
@@ -57,13 +58,6 @@ export function PlanMealsForm({ pageData: { event, sittings, context } }: Props)
         <DayField name="firstDay" label={t("firstDay")} required defaultValue={event.startsOn} />
         <DayField name="lastDay" label={t("lastDay")} required defaultValue={event.endsOn} />
         <TextField name="place" label={t("place")} maxLength={60} defaultValue={sittings[0]?.place} />
-        <TextField
-          {...HEADS}
-          name="waveSize"
-          label={t("waveSize")}
-          hint={t("waveSizeHint")}
-          defaultValue={USUAL_WAVE}
-        />
       </FieldGroup>
       {USUAL_MEALS.map(({ key, from, to }, at) => (
         <FieldGroup key={key} legend={t(`usual.${key}`)} least={120}>
@@ -87,7 +81,16 @@ export function PlanMealsForm({ pageData: { event, sittings, context } }: Props)
           </SelectField>
         </FieldGroup>
       ))}
-      <CategoryTicks />
+      <MoreFields label={t("morePlanFields")}>
+        <TextField
+          {...HEADS}
+          name="waveSize"
+          label={t("waveSize")}
+          hint={t("waveSizeHint")}
+          defaultValue={USUAL_WAVE}
+        />
+        <CategoryTicks />
+      </MoreFields>
     </TellingDialog>
   )
 }
@@ -108,6 +111,10 @@ export function SittingForm({ pageData: { event, sittings, context }, sitting }:
     }))
   const clock = (end: "from" | "to"): string =>
     sitting ? timeOf(fromMinutes(sitting[end]), zone) : USUAL_MEALS[1][end]
+  const hasOptions =
+    sitting &&
+    (sitting.audience !== "everybody" ||
+      Boolean(sitting.meetingId || sitting.categories.length || sitting.extra || sitting.extraPacked || sitting.note))
   return (
     <TellingDialog
       wide
@@ -133,9 +140,6 @@ export function SittingForm({ pageData: { event, sittings, context }, sitting }:
         <TimeField name="from" label={t("from")} endField="to" defaultValue={clock("from")} />
         <TimeField name="to" label={t("to")} defaultValue={clock("to")} />
         <TextField name="place" label={t("place")} maxLength={60} defaultValue={sitting?.place} />
-        <SelectField name="style" label={t("style")} defaultValue={sitting?.style}>
-          {optionsFor(MEAL_STYLES, (style) => t(`styles.${style}`))}
-        </SelectField>
         <TextField
           name="price"
           label={t("price")}
@@ -143,38 +147,45 @@ export function SittingForm({ pageData: { event, sittings, context }, sitting }:
           maxLength={20}
           defaultValue={sitting?.priceFen ? sitting.priceFen / 100 : ""}
         />
-        <SelectField name="audience" label={t("audience")} defaultValue={sitting?.audience}>
-          {optionsFor(AUDIENCES, (audience) => t(`audiences.${audience}`))}
+      </FieldGroup>
+      <MoreFields label={t("moreSittingFields")} defaultOpen={hasOptions}>
+        <FieldGroup least={160}>
+          <SelectField name="audience" label={t("audience")} defaultValue={sitting?.audience}>
+            {optionsFor(AUDIENCES, (audience) => t(`audiences.${audience}`))}
+          </SelectField>
+          <SelectField name="style" label={t("style")} defaultValue={sitting?.style}>
+            {optionsFor(MEAL_STYLES, (style) => t(`styles.${style}`))}
+          </SelectField>
+        </FieldGroup>
+        <SelectField
+          name="meetingId"
+          label={t("meeting")}
+          hint={t("meetingHint")}
+          defaultValue={sitting?.meetingId ?? ""}
+        >
+          <option value="">{t("noMeeting")}</option>
+          {namedOptions(meetings)}
         </SelectField>
-      </FieldGroup>
-      <SelectField
-        name="meetingId"
-        label={t("meeting")}
-        hint={t("meetingHint")}
-        defaultValue={sitting?.meetingId ?? ""}
-      >
-        <option value="">{t("noMeeting")}</option>
-        {namedOptions(meetings)}
-      </SelectField>
-      <CategoryTicks ticked={sitting?.categories} />
-      <FieldGroup least={200}>
-        <TextField
-          {...HEADS}
-          name="extra"
-          label={t("extra")}
-          hint={t("extraHint")}
-          defaultValue={sitting?.extra ?? 0}
-        />
-        <TextField {...HEADS} name="extraPacked" label={t("extraPacked")} defaultValue={sitting?.extraPacked ?? 0} />
-        <TextField
-          {...HEADS}
-          name="waveSize"
-          label={t("waveSize")}
-          hint={t("waveSizeHint")}
-          defaultValue={sitting?.waveSize ?? USUAL_WAVE}
-        />
-      </FieldGroup>
-      <TextAreaField name="note" label={t("note")} rows={2} maxLength={500} defaultValue={sitting?.note} />
+        <CategoryTicks ticked={sitting?.categories} />
+        <FieldGroup least={200}>
+          <TextField
+            {...HEADS}
+            name="extra"
+            label={t("extra")}
+            hint={t("extraHint")}
+            defaultValue={sitting?.extra ?? 0}
+          />
+          <TextField {...HEADS} name="extraPacked" label={t("extraPacked")} defaultValue={sitting?.extraPacked ?? 0} />
+          <TextField
+            {...HEADS}
+            name="waveSize"
+            label={t("waveSize")}
+            hint={t("waveSizeHint")}
+            defaultValue={sitting?.waveSize ?? USUAL_WAVE}
+          />
+        </FieldGroup>
+        <TextAreaField name="note" label={t("note")} rows={2} maxLength={500} defaultValue={sitting?.note} />
+      </MoreFields>
     </TellingDialog>
   )
 }

@@ -5,6 +5,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayField } from "@/components/ui/when-field"
 import { classesOf, classText, type ReplyWords } from "@/lib/deputies/replies/rules/words"
 import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
@@ -114,18 +115,22 @@ export function ReplyDialog({ handling, sharing, missing, earlier, contact, clas
           <div className={PAIR}>
             <DayField name="promisedBy" label={t("promise.due")} defaultValue={promise?.promisedBy} />
             {line("signedBy")}
-            {line("number")}
-            {line("contact")}
           </div>
-          {sharing.map(({ id, item, number }) => (
-            <TextField
-              key={id}
-              name={`numbers.${id}`}
-              label={t("merged.number", { item })}
-              defaultValue={number}
-              maxLength={REPLY_LIMITS.line}
-            />
-          ))}
+          <MoreFields label={t("reply.moreFields")} defaultOpen={Boolean(reply?.number) || sharing.length > 0}>
+            <div className={PAIR}>
+              {line("number")}
+              {line("contact")}
+            </div>
+            {sharing.map(({ id, item, number }) => (
+              <TextField
+                key={id}
+                name={`numbers.${id}`}
+                label={t("merged.number", { item })}
+                defaultValue={number}
+                maxLength={REPLY_LIMITS.line}
+              />
+            ))}
+          </MoreFields>
         </>
       )}
       {missing.length > 0 ? (

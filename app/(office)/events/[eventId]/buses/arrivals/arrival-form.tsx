@@ -3,6 +3,7 @@ import { Picker } from "@/components/core/directory/picker"
 import { TellingDialog } from "@/components/core/notices/telling"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { DayAndTimeField } from "@/components/ui/when-field"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -62,25 +63,29 @@ export function ArrivalForm({
           defaultValue={given?.station}
         />
         <TextField name="service" label={t("arrivals.service")} maxLength={20} defaultValue={given?.service} />
-        <TextField
-          name="along"
-          label={t("arrivals.alongCount")}
-          type="number"
-          min={0}
-          max={30}
-          defaultValue={given?.along ?? 0}
-        />
-        <TextField
-          name="destination"
-          label={t("arrivals.destination")}
-          hint={t("arrivals.destinationHint")}
-          list={PLACES}
-          maxLength={40}
-          defaultValue={given?.destination}
-        />
       </FieldGroup>
       <CheckField name="fetched" label={t("arrivals.fetched")} defaultChecked={given?.fetched ?? true} />
       <CheckField name="atNight" label={t("arrivals.atNight")} />
+      <MoreFields label={t("arrivals.moreFields")} defaultOpen={Boolean(given?.along || given?.destination)}>
+        <FieldGroup least={200}>
+          <TextField
+            name="along"
+            label={t("arrivals.alongCount")}
+            type="number"
+            min={0}
+            max={30}
+            defaultValue={given?.along ?? 0}
+          />
+          <TextField
+            name="destination"
+            label={t("arrivals.destination")}
+            hint={t("arrivals.destinationHint")}
+            list={PLACES}
+            maxLength={40}
+            defaultValue={given?.destination}
+          />
+        </FieldGroup>
+      </MoreFields>
     </TellingDialog>
   )
 }

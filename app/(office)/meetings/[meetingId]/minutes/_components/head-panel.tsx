@@ -3,6 +3,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { MoreFields } from "@/components/ui/more-fields"
 import { Panel } from "@/components/ui/panel"
 import type { MinutesPageData } from "@/lib/follow-up/minutes/queries/minutes"
 import { HEAD_FIELDS, LONGEST, type MinutesHead, NAME_LISTS } from "@/lib/follow-up/minutes/schema/minutes"
@@ -34,10 +35,12 @@ export function HeadDialog({ pageData: { written, meeting } }: { pageData: Minut
       </FieldGroup>
       <TextAreaField {...field("title")} rows={2} maxLength={LONGEST.title} />
       <TextAreaField {...field("opening")} maxLength={LONGEST.opening} />
-      {NAME_LISTS.map((list) => (
-        <TextAreaField key={list} {...field(list)} rows={2} maxLength={LONGEST.list} />
-      ))}
-      <TextField {...field("copiesTo")} maxLength={LONGEST.copiesTo} />
+      <MoreFields label={t("head.moreFields")}>
+        {NAME_LISTS.map((list) => (
+          <TextAreaField key={list} {...field(list)} rows={2} maxLength={LONGEST.list} />
+        ))}
+        <TextField {...field("copiesTo")} maxLength={LONGEST.copiesTo} />
+      </MoreFields>
     </FormDialog>
   )
 }
