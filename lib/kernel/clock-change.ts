@@ -1,8 +1,9 @@
-import { type Interval, toMinutes } from "./interval"
+import { DAY } from "./day-minutes"
+import { fromMinutes, type Interval, toMinutes } from "./interval"
 import { accept, type Outcome, refuse } from "./outcome"
 import { dayAfter } from "./when/days"
 import { instantsAt, wallClock } from "./zone-offset"
-import { parseWallTime, timeOf, type Zone } from "./zoned"
+import { dayOf, parseWallTime, timeOf, type Zone } from "./zoned"
 
 /** `next`: the first time after those that the clocks skip. */
 export type LocalTimeRefusal =
@@ -54,3 +55,12 @@ export function resolveLocalSpan({ day, from, to, endDay }: FormSpan, zone: Zone
 /** In a form without a field for the last day, an end before the start is on the next day. */
 export const impliedEndDay = ({ day, from, to }: Omit<FormSpan, "endDay">): string =>
   day === "" || isEarlierTime(from, to) ? day : dayAfter(day, 1)
+
+/** The last day of a moved span in such a form. A span of a day or more ends on the day that keeps its length on the clock. */
+export function movedEndDay(form: Omit<FormSpan, "endDay">, before: Interval, zone: Zone): string {
+  const wall = (minute: number): number => wallClock(fromMinutes(minute), zone).getTime()
+  const length = wall(before.to) - wall(before.from)
+  const start = parseWallTime(form.day, form.from)
+  if (start === null || length < DAY * 60_000) return impliedEndDay(form)
+  return dayOf(new Date(start + length), "UTC")
+}

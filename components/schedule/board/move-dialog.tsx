@@ -9,7 +9,7 @@ import { CheckField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { formTime, impliedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
+import { formTime, movedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -53,7 +53,7 @@ export function MoveDialog({
   /** The revision when the dialog was opened. Somebody else may change the meeting in the meantime. */
   const [seen, setSeen] = useState(meeting.revision)
 
-  const endDay = impliedEndDay({ day, from, to })
+  const endDay = movedEndDay({ day, from, to }, placement, zone)
   const wanted = useMemo<Placement | null>(() => {
     const span = resolveLocalSpan({ day, from, to, endDay }, zone)
     if (!span.ok || span.value.to <= span.value.from) return null

@@ -9,7 +9,7 @@ import { leadDeadline } from "@/lib/core/events/rules/lead-time"
 import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
-import { resolveLocalTime } from "@/lib/kernel/clock-change"
+import { movedEndDay, resolveLocalTime } from "@/lib/kernel/clock-change"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { whole } from "@/lib/kernel/dice"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -118,4 +118,17 @@ test.each([
   const plan = { zone: "UTC", settings: conflictSettings(event, { severities: {}, ownDays: {} }) }
   const from = toMinutes(new Date(`${iso}T10:00Z`))
   expect(dayOff(from, from + 60, place, plan)?.reason).toBe(reason)
+})
+
+test.each([
+  [2, "2027-03-01", "09:00", "11:00", "2027-03-01"],
+  [2, "2027-03-01", "23:00", "01:00", "2027-03-02"],
+  [24, "2027-03-01", "09:00", "10:00", "2027-03-02"],
+  [27, "2027-03-01", "09:00", "12:00", "2027-03-02"],
+  [27, "2027-03-01", "22:00", "01:00", "2027-03-03"],
+  [39, "2027-10-30", "09:00", "00:00", "2027-11-01"],
+  [27, "", "09:00", "12:00", ""],
+])("a meeting of %i hours moved to %s, %s to %s, ends on %s", (hours, day, from, to, expected) => {
+  const start = Date.parse("2027-01-11T09:00Z") / 60_000
+  expect(movedEndDay({ day, from, to }, { from: start, to: start + hours * 60 }, "Europe/London")).toBe(expected)
 })
