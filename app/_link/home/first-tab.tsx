@@ -4,7 +4,7 @@ import { ChangeNotice } from "@/components/session/itinerary/change-notice"
 import { SlotRow } from "@/components/session/itinerary/day-list"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { leaveAt } from "@/components/session/itinerary/meeting-standing"
-import { LineCard, NowCard } from "@/components/session/itinerary/now-card"
+import { AbsenceCard, LineCard, NowCard } from "@/components/session/itinerary/now-card"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { type HomeLine, LineRow, NewsLine, ToDoLine, ToDoList } from "@/components/session/itinerary/person-lines"
 import { PLAIN_BUTTON } from "@/components/ui/link-fields"
@@ -22,7 +22,7 @@ import { groupChoices } from "@/lib/session/itineraries/rules/choices"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { cardsOfLink, currentCardsOf } from "@/lib/workflows/personal-page/queries"
-import { arrangeDay, isToDo, type Timed, toDoOf } from "@/lib/workflows/personal-page/rules"
+import { arrangeDay, findLeadingAbsence, isToDo, type Timed, toDoOf } from "@/lib/workflows/personal-page/rules"
 import type { TextSize } from "../text-size"
 import type { Home, OwnEvent } from "./data"
 import { CardList, pagesOfEvent } from "./own-tab"
@@ -102,37 +102,42 @@ async function toDoRows(
 }
 
 async function meetingCard({ event, entry }: Meeting, words: OwnWords, now: Date): Promise<ReactNode> {
-  const { link, delegate, part } = event
+  const { link, delegate, part, leave, stateOf, cameTo } = event
+  const { zone, settings, shortTitle } = part.event
+  const isSmall = isSmallMeeting(part.event)
+  const lines = event.lines.filter((line) => !isToDo(line))
+  const shared = { words, link, entry, now, zone, leave, stateOf, cameTo, lines, eventTitle: isSmall ? "" : shortTitle }
+  if (entry.away) {
+    const request = leaveAt(leave, entry)
+    const period = request && !request.scope.meetingId && !isSmall ? askedFor(words, request, part) : ""
+    return <AbsenceCard {...shared} period={period} />
+  }
   const [views, kinds] = await Promise.all([
     seatViews(delegate, link, { ...part, entries: [entry] }),
     part.version && publishedKinds(delegate, part.version.id),
   ])
-  const { zone, settings, shortTitle } = part.event
   return (
     <NowCard
-      {...{ words, link, entry, now, zone }}
-      {...{ leave: event.leave, stateOf: event.stateOf, cameTo: event.cameTo }}
-      lines={event.lines.filter((line) => !isToDo(line))}
-      eventTitle={isSmallMeeting(part.event) ? "" : shortTitle}
+      {...shared}
       arriveEarlyMinutes={beginsTogether(kinds?.get(entry.meetingId) ?? "") ? settings.arriveEarlyMinutes : 0}
       view={views.get(entry.meetingId)}
     />
   )
 }
 
-/** The requests for leave from meetings to come, except those that stand on the card of `next` or in the rows of `rest`. A refusal is among the things to do. */
+/** The requests for leave from meetings to come, except those that stand on the cards of `carded` or in the rows of `rest`. A refusal is among the things to do. */
 function leaveRows(
   events: readonly OwnEvent[],
-  next: Item | null | undefined,
+  carded: readonly (Item | undefined)[],
   rest: readonly Item[],
   words: OwnWords,
 ): ReactNode[] {
   const listed = rest.flatMap((item) => ("entry" in item ? item.entry.meetingId : []))
-  const onCard = next && "entry" in next ? leaveAt(next.event.leave, next.entry) : undefined
+  const onCards = carded.map((item) => (item && "entry" in item ? leaveAt(item.event.leave, item.entry) : undefined))
   return events.flatMap(({ link, leave, ahead, part }) =>
     leave
       .filter(({ decision }) => decision !== "REFUSED")
-      .filter((request) => request !== onCard && !listed.includes(request.scope.meetingId ?? ""))
+      .filter((request) => !onCards.includes(request) && !listed.includes(request.scope.meetingId ?? ""))
       .filter(({ scope }) =>
         ahead.some(
           ({ meetingId, startsAt, bar }) => !bar && scopeCovers(scope, { meetingId, startsAt: new Date(startsAt) }),
@@ -166,8 +171,10 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
   const { t, locale } = words
   const lines = [...events.flatMap((event) => event.lines), ...home.lines, ...(await unitMeetings(standing, zone, now))]
   const items = itemsOf(home, lines)
-  const { next, rest } = arrangeDay(items)
-  const ofToday = [next, ...rest].find((item) => item && "entry" in item)
+  const { next, rest: others } = arrangeDay(items)
+  const absence = findLeadingAbsence(items)
+  const rest = others.filter((item) => item !== absence)
+  const ofToday = [next, ...others].find((item) => item && "entry" in item)
   // A ride or a shift that comes first does not hide the meeting of its day.
   const day = next && "line" in next && !ofToday ? next.line.day : null
   const following = arrangeDay(
@@ -178,16 +185,20 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
   const hasMeeting = events.some(({ ahead }) => ahead.length > 0)
   const cards = standing ? await (hasMeeting ? currentCardsOf : cardsOfLink)(standing, { locale, now }) : []
   const main = meeting && "event" in meeting ? meeting.event : (events.find(({ current }) => current) ?? events.at(-1))
-  const [toDo, card, contact] = await Promise.all([
+  // A small meeting's contact answers for that meeting alone, and a standing link serves much else.
+  const ringsOffice = standing && main && isSmallMeeting(main.part.event) && !(next && "entry" in next)
+  const [toDo, absenceCard, card, contact] = await Promise.all([
     toDoRows(home, cards, words, size),
-    carded && "entry" in carded ? meetingCard(carded, words, now) : null,
-    contactFor(main?.delegate.participationId ?? null, standing?.personId ?? null),
+    absence && "entry" in absence ? meetingCard(absence, words, now) : null,
+    carded && carded !== absence && "entry" in carded ? meetingCard(carded, words, now) : null,
+    contactFor(main && !ringsOffice ? main.delegate.participationId : null, standing?.personId ?? null),
   ])
   const stays = (main?.lines ?? []).filter(({ section }) => section === "stay")
-  const requests = leaveRows(events, carded, rest, words)
+  const requests = leaveRows(events, [absence, carded], rest, words)
   const pages = hasMeeting ? [] : await Promise.all(events.map((event) => pagesOfEvent(home, event, words)))
   return (
     <>
+      {absenceCard}
       <ToDoList words={words} {...toDo} />
       {next && "line" in next ? <LineCard {...{ words, now }} line={next.line} /> : null}
       {card}

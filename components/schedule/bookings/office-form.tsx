@@ -47,6 +47,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
   const [profile, setProfile] = useState<OfficeProfile>(pick(settings, ["language", "country", "zone", "organisation"]))
   const [fields, setFields] = useState({
     name: settings.name,
+    contactPhone: settings.contactPhone,
     dayFrom: clockText(settings.dayFrom),
     dayTo: clockText(settings.dayTo),
     bookAhead: String(settings.bookAhead),
@@ -78,10 +79,10 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
       onSubmit={(event) => {
         event.preventDefault()
         if (!right) return
-        const { name } = fields
+        const { name, contactPhone } = fields
         const chosen: Record<string, SeverityChoice> = {}
         for (const [kind, severity] of Object.entries(severities)) if (severity !== "") chosen[kind] = severity
-        const kept = { ...profile, ...privacy, eraseMonths, auditMonths }
+        const kept = { ...profile, ...privacy, contactPhone, eraseMonths, auditMonths }
         const hours = { dayFrom, dayTo, bookAhead: ahead }
         void run({ ...settings, name, ...hours, ownDays, severities: chosen, kindNames, selfApproval, ...kept })
       }}
@@ -95,7 +96,13 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
               value={fields.name}
               maxLength={60}
               onChange={set("name")}
-              className="sm:col-span-2"
+            />
+            <TextField
+              label={t("office.contactPhone")}
+              hint={t("office.contactPhoneHint")}
+              value={fields.contactPhone}
+              maxLength={30}
+              onChange={set("contactPhone")}
             />
             <ProfileFields value={profile} onChange={setProfile} />
             <TextField

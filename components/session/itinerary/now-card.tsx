@@ -25,6 +25,10 @@ function whenWords({ t, locale }: OwnWords, from: Date, now: Date, zone: string)
   return `${dayOf(from, zone) === dayAfter(today, 1) ? `${t("tomorrow")} ` : ""}${dayLabel(from, zone, locale)}`
 }
 
+function MeetingLines({ lines, entry }: OwnMeeting) {
+  return lines.filter((line) => line.meetingId === entry.meetingId).map(({ text }) => <small key={text}>{text}</small>)
+}
+
 type Props = OwnMeeting & {
   /** "" where the meeting is the whole event. */
   eventTitle: string
@@ -35,7 +39,8 @@ type Props = OwnMeeting & {
 
 /** The current or next meeting: time, place and entrance, the seat, the bus to it, and the code for the door. */
 export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Props) {
-  const { words, link, entry, now, zone, stateOf, cameTo, leave, lines } = meeting
+  const { words, link, entry, now, zone, stateOf, cameTo, leave } = meeting
+  if (entry.away) return <AbsenceCard {...meeting} eventTitle={eventTitle} period="" />
   const { t, changes } = words
   const { meetingId, seat } = entry
   const from = new Date(entry.startsAt)
@@ -45,16 +50,16 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
   const seated = timeOf(new Date(from.getTime() - arriveEarlyMinutes * 60_000), zone)
   const floor = isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor
   const door = view?.way.door ? t("door", { door: view.way.door }) : ""
-  const asksNoEntry = isOn || entry.away || arriveEarlyMinutes === 0 || namesArrival(entry.note)
+  const asksNoEntry = isOn || arriveEarlyMinutes === 0 || namesArrival(entry.note)
   const arrive = asksNoEntry ? "" : t("arrive", { time: seated })
   const notes = [eventTitle, arrive, entry.address, entry.dress, entry.note].filter(Boolean)
   return (
     <section className="link-next">
       <div className="flex justify-between gap-2">
         <small>
-          {t(entry.away ? "needNotCome" : stage)} · {whenWords(words, from, now, zone)}
+          {t(stage)} · {whenWords(words, from, now, zone)}
         </small>
-        {!link || entry.away || cameTo.has(meetingId) || leaveAt(leave, entry) ? null : (
+        {!link || cameTo.has(meetingId) || leaveAt(leave, entry) ? null : (
           <a
             href={`/p/${link}?leave=${encodeURIComponent(`meeting:${meetingId}`)}`}
             aria-label={t("leave.askOf", { title: entry.title })}
@@ -69,13 +74,9 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
       </h2>
       <p>{[`${placeOf(entry)} ${floor}`.trim(), door].filter(Boolean).join(" · ")}</p>
       {seat ? <p className="font-bold text-[1.7em] text-seal">{seatWords(seat, changes)}</p> : null}
-      {lines
-        .filter((line) => line.meetingId === meetingId)
-        .map(({ text }) => (
-          <small key={text}>{text}</small>
-        ))}
+      <MeetingLines {...meeting} />
       <MeetingStanding {...meeting} />
-      {!link || entry.bar || entry.away ? null : (
+      {!link ? null : (
         <div className="no-print mt-2 flex gap-2">
           <a href={`/p/${link}/check-in`} className={MAIN_BUTTON}>
             {t("checkIn.open")}
@@ -88,6 +89,22 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
         </div>
       )}
       {notes.length > 0 ? <small className="mt-2">{notes.join(" · ")}</small> : null}
+    </section>
+  )
+}
+
+/** Says that the person is excused. `period`: what the leave covers, or "" if that is only this meeting. */
+export function AbsenceCard({ eventTitle, period, ...meeting }: OwnMeeting & { eventTitle: string; period: string }) {
+  const { words, entry, zone } = meeting
+  const { t, locale } = words
+  const from = new Date(entry.startsAt)
+  const covered = period || `${dayLabel(from, zone, locale)} ${timeOf(from, zone)} ${entry.title}`
+  return (
+    <section className="link-next">
+      <h2>{entry.away && !entry.bar ? t(`away.${entry.away}`) : t("needNotCome")}</h2>
+      <p>{[eventTitle, covered].filter(Boolean).join(" · ")}</p>
+      <MeetingLines {...meeting} />
+      <MeetingStanding {...meeting} />
     </section>
   )
 }

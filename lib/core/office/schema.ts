@@ -31,6 +31,8 @@ export const profileInput = z.object({
 export const officeSettings = profileInput.extend({
   /** Name of the office, the heading of the weekly list: 县人大常委会办公室 */
   name: z.string().trim().max(60).default(""),
+  /** The number to ring about anything outside an event. */
+  contactPhone: z.string().trim().max(30).default(""),
   /** Working hours in minutes after local midnight. Proposed times lie within them. */
   dayFrom: minuteOfDay.default(8 * 60),
   dayTo: minuteOfDay.default(18 * 60),

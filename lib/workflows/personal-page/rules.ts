@@ -32,3 +32,11 @@ export function arrangeDay<Item extends Timed>(items: readonly Item[]): { next: 
   const next = first("pressing") ?? first("usual") ?? first("excused")
   return { next, rest: sorted.filter((item) => item !== next && item.isToday) }
 }
+
+/** The meeting that would come first if the person were not excused from it. What is pressing still goes before it. */
+export function findLeadingAbsence<Item extends Timed>(items: readonly Item[]): Item | undefined {
+  const { next } = arrangeDay(items)
+  const excused = arrangeDay(items.filter(({ claim }) => claim === "excused")).next
+  if (!next || !excused || next.claim === "pressing") return undefined
+  return next === excused || excused.at < next.at ? excused : undefined
+}

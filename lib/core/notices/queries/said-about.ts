@@ -1,16 +1,34 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 
-/** SQL condition: one of these changes befell a meeting of the person since the answer `said`, in a version `upTo` that number. */
-const changedSince = (codes: readonly string[], upTo: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (
-  SELECT FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
-  WHERE own."participationId" = said."participationId" AND later.number <= ${upTo}
-    AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
-    AND (${Prisma.raw(codes.map((code) => `own.changes @> '[{"code": "${code}"}]'`).join(" OR "))}))`
+/** A stored `change` of time or room, from and to. Each code has only its own fields. */
+const BEFORE = Prisma.sql`coalesce(change->>'before', (change->>'beforeStartsAt') || (change->>'beforeEndsAt'))`
+const AFTER = Prisma.sql`coalesce(change->>'room', (change->>'startsAt') || (change->>'endsAt'))`
 
-/** SQL condition: `said` promises to come to a small meeting at a time that has been replaced, in a version `upTo` that number. */
+/**
+ * SQL condition: the time or room (`codes`) of one of the person's meetings differs from what `said` answered, both now and in version
+ * `upTo`. The first change since the answer holds the answered value and the last the present one, so no whole itinerary is read.
+ * A single move needs no comparison, which keeps large lists fast.
+ */
+function differsFromAnswered(codes: readonly string[], upTo: Prisma.Sql): Prisma.Sql {
+  const moves = Prisma.sql`
+    SELECT own.changes, later.number, later.number <= ${upTo} AS included
+    FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
+    WHERE own."participationId" = said."participationId"
+      AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
+      AND (${Prisma.raw(codes.map((code) => `own.changes @> '[{"code": "${code}"}]'`).join(" OR "))})`
+  const values = Prisma.sql`(array_agg(${AFTER} ORDER BY number))`
+  return Prisma.sql`(SELECT CASE WHEN bool_or(included) IS NOT TRUE THEN false WHEN count(*) = 1 THEN true ELSE EXISTS (
+    SELECT FROM (${moves}) moved, jsonb_array_elements(changes) change
+    WHERE change->>'code' IN (${Prisma.raw(codes.map((code) => `'${code}'`).join())})
+    GROUP BY change->>'meetingId', change->>'code'
+    HAVING (array_agg(${BEFORE} ORDER BY number))[1] NOT IN (${values}[count(*)], ${values}[count(*) FILTER (WHERE included)])
+  ) END FROM (${moves}) counted)`
+}
+
+/** SQL condition: `said` promises to come to a small meeting at a time that is neither its present one nor that of version `upTo`. */
 export const isForOldTime = (eventId: Prisma.Sql, upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
   Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
-  THEN ${changedSince(["time_changed"], upTo)} ELSE false END`
+  THEN ${differsFromAnswered(["time_changed"], upTo)} ELSE false END`
 
 const IS_FOR_OLD_TIME = isForOldTime(
   Prisma.sql`n."eventId"`,
@@ -27,8 +45,8 @@ export const saidAbout = Prisma.sql`said."participationId" = r."participationId"
   ELSE said."noticeId" = n.id END`
 
 /**
- * SQL condition: the time or the room of one of the person's meetings has changed since the answer `said`, in a version `upTo` that
- * number. Answers of earlier releases that somebody else entered name no version.
+ * SQL condition: the time or the room of one of the person's meetings is not what `said` answered, now or in version
+ * `upTo`. Answers of earlier releases that somebody else entered name no version.
  */
 export const beforeMove = (upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
-  changedSince(["time_changed", "room_changed"], upTo)
+  differsFromAnswered(["time_changed", "room_changed"], upTo)

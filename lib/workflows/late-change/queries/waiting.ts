@@ -101,6 +101,7 @@ async function seatsToReturn(
       {
         code: "seat_to_return",
         id: who,
+        goesFirst: true,
         due: new Date(first.startsAt ?? 0),
         kind: t("kind"),
         sentence: t("sentence", { name }),
@@ -124,6 +125,7 @@ async function itemsOf(event: CurrentEvent, lapsed: readonly Lapsed[], input: Wa
       code: "comes_after_all",
       id: String(changeId),
       due: event.due,
+      goesFirst: true,
       kind: t(stands ? "mandate.kind" : "kind"),
       sentence: t(stands ? "mandate.sentence" : "sentence", { name }),
       detail: t("detail"),

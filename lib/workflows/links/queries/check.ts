@@ -60,6 +60,7 @@ async function isNumberShown(tx: Tx, { id, phone }: CheckedHolder): Promise<bool
     WITH place AS (SELECT id, "eventId" FROM "Participation" WHERE "personId" = ${id})
     SELECT 1 FROM (
       SELECT settings->>'contactPhone' FROM "Event"
+      UNION ALL SELECT settings->>'contactPhone' FROM "OfficeSettings"
       UNION ALL SELECT ${phone}::text FROM "User" WHERE "personId" = ${id}
       UNION ALL SELECT phone FROM "ContingencyPlan" JOIN place USING ("eventId")
       UNION ALL SELECT "driverPhone" FROM "Bus" JOIN place USING ("eventId")

@@ -5,8 +5,9 @@ type Contact = { readonly role: "liaison" | "contact"; readonly name: string; re
 
 /**
  * Whom to ring: the liaison of the person's delegation or unit, else the event's contact, else one of its organisers. Outside an event
- * it is the dispatcher for a driver or `about` cars, whoever made the roster `about` duty, else the contact of the newest event that
- * names one, else an account of the office. Where no dispatcher is named, the administrators dispatch.
+ * it is the dispatcher for a driver or `about` cars, whoever made the roster `about` duty, else the office's own number. An office that
+ * has entered none gets the contact of its newest unarchived event, never that of a small meeting or a visit, else one of its accounts.
+ * Where no dispatcher is named, the administrators dispatch.
  */
 export async function contactFor(
   participationId: string | null,
@@ -34,9 +35,10 @@ export async function contactFor(
           AND (${about}::text = 'cars' OR EXISTS (SELECT FROM "Driver" WHERE "personId" = ${personId}::text))
       UNION ALL SELECT 4, 'contact', name, phone FROM staff WHERE ${about}::text = 'duty' AND id = (
         SELECT "actorId" FROM "AuditEntry" WHERE "eventId" = ${OFFICE_ID}::text AND action = 'duty.arrange' ORDER BY id DESC LIMIT 1)
-      UNION ALL (SELECT 5, 'contact', settings->>'contactName', settings->>'contactPhone' FROM "Event"
-        WHERE settings->>'contactPhone' <> '' ORDER BY shared DESC, "createdAt" DESC LIMIT 1)
-      UNION ALL SELECT 6, 'contact', name, phone FROM staff WHERE role IN ('ORGANISER', 'ADMINISTRATOR')) known
+      UNION ALL SELECT 5, 'contact', settings->>'name', settings->>'contactPhone' FROM "OfficeSettings"
+      UNION ALL (SELECT 6, 'contact', settings->>'contactName', settings->>'contactPhone' FROM "Event"
+        WHERE kind = 'event' AND "archivedAt" IS NULL AND settings->>'contactPhone' <> '' ORDER BY shared DESC, "createdAt" DESC LIMIT 1)
+      UNION ALL SELECT 7, 'contact', name, phone FROM staff WHERE role IN ('ORGANISER', 'ADMINISTRATOR')) known
     WHERE phone <> '' ORDER BY turn, name LIMIT 1`
   return contact ? { ...contact, name: contact.name ?? "" } : null
 }

@@ -27,7 +27,7 @@ import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
-import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -250,5 +250,17 @@ test("a meeting from which somebody is excused is not called their next one", as
   const { id } = await db().presence.findFirstOrThrow({ where: { participation: { personId: rider.personId } } })
   accepted(await decidePresence(admin, id, { decision: "APPROVED", note: "" }, NOW))
   expect.soft(await home()).not.toContain("下一场")
-  expect(await home()).toMatch(/无需参加.*公路座谈会.*请假已批准/s)
+  expect(await home()).toMatch(/您已请假.*公路座谈会.*请假已批准/s)
+})
+
+test("a standing link gives a small meeting's contact only while that meeting is next", async () => {
+  const { home, rider } = await riderTo("县政府", "2027-03-26")
+  await db().$executeRaw`UPDATE "Event" SET settings = settings || '{"contactPhone": "8456"}' WHERE kind = 'meeting'`
+  expect(await home()).toMatch(/下一场.*8456/s)
+  const { eventId } = await db().participation.findFirstOrThrow({
+    where: { personId: rider.personId, event: { kind: "meeting" } },
+  })
+  const { id: meetingId, revision } = await db().meeting.findFirstOrThrow({ where: { eventId } })
+  accepted(await callOffMeeting(admin, { meetingId, revision }, NOW))
+  expect(await home()).not.toMatch(/有事请拨.*8456/s)
 })

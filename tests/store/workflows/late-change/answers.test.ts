@@ -181,7 +181,7 @@ it("lists somebody who comes after all for the organiser, and their page no long
     (await waitingFor(session.organiser, later(11))).filter(({ code }) => code === "comes_after_all")
   expect(await waits()).toEqual([])
   await db().presence.updateMany({ where: { participationId: idOf("赵四") }, data: { endedAt: later(11) } })
-  expect(await waits()).toMatchObject([{ id: changeId, sentence: "赵四请假后改为出席" }])
+  expect(await waits()).toMatchObject([{ id: changeId, sentence: "赵四请假后改为出席", goesFirst: true }])
   expect((await pageOf(idOf("赵四"))).news).not.toContain("您的请假已登记：全程")
   const cancel = (cancelledAt: Date | null) =>
     db().meeting.updateMany({ where: { eventId: session.eventId }, data: { cancelledAt } })
@@ -258,6 +258,14 @@ it("drafts a notice of change when a sent paper is outdated, and reports the pap
   expect(await behind()).toBe(0)
   await undo(changeId)
   expect(await drafts()).toMatchObject([{ changes: expect.stringMatching(/由.*15:00.*改为.*14:30/) }])
+})
+
+it("leaves no task for cards that nobody has moved when a published leave is undone", async () => {
+  const count = () => db().task.count({ where: { eventId, oneOff: true } })
+  const { changeId } = await carryOut(leave("赵四"))
+  expect(await count()).toBe(1)
+  await undo(changeId)
+  expect(await count()).toBe(0)
 })
 
 it("raises a task to put the cards back, and shows the checker the way back", async () => {

@@ -89,7 +89,7 @@ test("a seat that was taken and given back by hand is named until it has been se
   await published(leave)
   expect(await leave.today()).toEqual([])
   await leave.withdraw()
-  const line = { code: "seat_to_return", sentence: "王伟改为出席，已发布的座次中没有其座位" }
+  const line = { code: "seat_to_return", goesFirst: true, sentence: "王伟改为出席，已发布的座次中没有其座位" }
   expect(await leave.today()).toMatchObject([{ ...line, href: `/events/${eventId}/seating/${opening}` }])
   await move(null, "0/0/1")
   expect(await leave.today()).toMatchObject([{ ...line, href: `/events/${eventId}/publish`, button: "送审" }])

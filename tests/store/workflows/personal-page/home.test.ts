@@ -188,6 +188,32 @@ test("the notice of a session says when, where and whom to ring, and one meeting
     ])
 })
 
+test.each([
+  ["LEAVE", "event", "您已请假"],
+  ["SUBSTITUTE", "event", "您已委托他人出席"],
+  ["LEAVE", "meeting", "您已请假"],
+] as const)("an approved %s for the %s is the first heading of the home", async (answer, scope, heading) => {
+  const participationId = busy.people.王伟
+  const meetingId = scope === "meeting" ? busy.opening : null
+  const { id } = await db().presence.create({
+    data: {
+      participationId,
+      meetingId,
+      answer,
+      decision: "APPROVED",
+      saidAt: MORNING,
+      saidById: participationId,
+      saidByName: "王伟",
+    },
+  })
+  const html = await htmlAt(await addressOf(participationId))
+  await db().presence.delete({ where: { id } })
+  const headings = [...html.matchAll(/<h2[^>]*>([^<]*)/g)].map(([, text]) => text)
+  expect(headings[0]).toBe(heading)
+  expect(headings.join()).not.toContain("第一次全体会议")
+  expect(headings.join().includes("代表团审议")).toBe(scope === "meeting")
+})
+
 test("leave for a later time stays on the home, and a day of approved leave has no meals", async () => {
   const address = await addressOf(busy.people.王伟)
   await send(linkIn(await htmlAt(address)), "leave", { scope: "afternoon:2027-01-13", reason: "复查" })

@@ -7,6 +7,7 @@ import { offersFor } from "@/lib/core/directory/queries/offers"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { putMember } from "@/lib/core/events/store/members"
 import { inboxOf } from "@/lib/core/notices/queries/inbox"
+import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { receiptRows, receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { unansweredCount } from "@/lib/core/notices/queries/requests"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
@@ -27,6 +28,7 @@ import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { toldIfCalledOff } from "@/lib/workflows/publishing/queries/addressees"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -513,4 +515,43 @@ it("leaves the seat of somebody on leave empty once the notice is out, and tells
   expect(await change("留座乙")).toMatchObject([{ urgent: false, words: { body } }])
   const lines = (await change("留座甲", "reseat")).flatMap(({ words }) => words.lines.map(({ text }) => text))
   expect(lines).toContainEqual(expect.stringMatching(/^座位 .* → /))
+})
+
+it("an answer holds whenever the time that it answered is the present time", async () => {
+  const day = "2027-06-15"
+  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, form(day, "闻一舟、岑晓岚"), NOW))
+  valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  const receipt = async (name: string, noticeId: string | null = null) =>
+    (await receiptRows(db(), eventId, noticeId, false)).find((row) => row.name === name)
+  const attend = async (name: string) =>
+    valueIn(await enterAnswer(clerk, (await receipt(name)).recipientId, answerFields.parse({ answer: "ATTEND" }), NOW))
+  await attend("闻一舟")
+  valueIn(await corrected(meetingId, { day: "2027-06-16" }))
+  await attend("岑晓岚")
+  const { noticeId } = await receipt("闻一舟")
+  const steps: [object, string, boolean, string][] = [
+    [{}, "unanswered", false, "attends"],
+    [{ day: "2027-06-17" }, "unanswered", false, "unanswered"],
+    [{ day }, "attends", false, "unanswered"],
+    [{ roomId: otherRoomId }, "attends", true, "unanswered"],
+    [{ roomId }, "attends", false, "unanswered"],
+  ]
+  for (const [change, standing, isBeforeMove, ofWrongDay] of steps) {
+    valueIn(await corrected(meetingId, change))
+    expect(await receipt("闻一舟"), JSON.stringify(change)).toMatchObject({ standing, isBeforeMove })
+    expect((await receipt("岑晓岚")).standing).toBe(ofWrongDay)
+  }
+  expect((await receipt("闻一舟", noticeId)).standing, "the notice of the wrong day asks no longer").toBe("attends")
+  expect((await noticeBoard(clerk, eventId)).notices[0].answered).toBe(1)
+})
+
+it("a meeting's contact serves its own people, and everybody else rings the office", async () => {
+  const { eventId } = valueIn(await holdMeeting(clerk, form("2027-06-22", "祁望舒", { contactPhone: "8456" }), NOW))
+  const { id } = await db().participation.findFirstOrThrow({ where: { eventId } })
+  expect(await contactFor(null, null)).toBeNull()
+  await db().$executeRaw`UPDATE "OfficeSettings" SET settings = settings || '{"contactPhone": "8000"}'`
+  expect([await contactFor(null, null), await contactFor(id, null)]).toMatchObject([
+    { phone: "8000" },
+    { phone: "8456" },
+  ])
 })
