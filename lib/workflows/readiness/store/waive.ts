@@ -15,7 +15,7 @@ import { findingStream, type JudgedFinding } from "../queries/stream"
 export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
 
 /** The finding with this key, with those of the other groups if it is the conflict of a slot. */
-async function findWithSlot(event: EventHead, findingKey: string, tx: Tx): Promise<JudgedFinding[]> {
+async function findWithSlot(event: EventHead, findingKey: string, tx: Tx): Promise<readonly JudgedFinding[]> {
   const { findings } = await findingStream(event, tx)
   return (
     findings
