@@ -78,7 +78,7 @@ function toSignIn(request: NextRequest): NextResponse {
  */
 export const config = {
   matcher: [
-    "/((?!_next/|api/|own/|check-in$|s/|n/|screen/|p/[^/]+(?:/check-in|/tasks|/day|/unit|/bulletins|/follow-up|/materials(?:/[^/]+){0,2}|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
+    "/((?!_next/|api/|own/|check-in$|s/|n/|screen/|p/[^/]+(?:/check-in|/seen|/tasks|/day|/unit|/bulletins|/follow-up|/materials(?:/[^/]+){0,2}|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
     "/((?!_next/).*%.*)",
   ],
 }

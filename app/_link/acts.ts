@@ -67,6 +67,7 @@ export const ACTS = {
   // A draft that saves itself while it is typed invites nobody and hands nothing in.
   "/suggestions/[itemId]": (fields: URLSearchParams) => !fields.has("step") && isOnly(fields, "then", "type"),
   "/n/[recipientId]/read": "open",
+  "/seen": "open",
   // It shows what a file says, and writes nothing.
   "/unit": "open",
   // The button of a mail program that ends mails (RFC 8058) can answer no question.

@@ -31,7 +31,7 @@ function decisionOf(path: keyof typeof ACTS, { form = "" }: Params): Decision {
 /** Null for a link that does not work. */
 async function visitorOf({ link, token = "" }: Params): Promise<Visitor | null> {
   if (link !== undefined) {
-    const actor = await delegateByToken(link, { polled: true, forTasks: true })
+    const actor = await delegateByToken(link, { forTasks: true })
     const holder = actor && (await checkedHolder({ participationId: actor.participationId }))
     return actor && holder && { actor, holder, home: `/p/${link}` }
   }

@@ -4,7 +4,7 @@ import { feedByToken } from "@/lib/core/accounts/store/feed-links"
 import { clock } from "@/lib/platform/clock"
 import { programmeFeed } from "@/lib/session/itineraries/queries/feeds/programme"
 import { ownDays } from "@/lib/session/itineraries/rules/own-days"
-import { CalendarLinks } from "./calendar-links"
+import { calendarLinks } from "./calendar-links"
 import { NoPage } from "./column"
 import { htmlPage } from "./document"
 import { ownWords } from "./words"
@@ -25,7 +25,7 @@ export async function programmePage(token: string): Promise<Response> {
     <div className="flex flex-col gap-3 px-4">
       <h1 className="m-0 break-words font-bold text-[1.3em]">{title}</h1>
       <p className="m-0 text-ink-2">{t("programme.zone", { zone: zone.replaceAll("_", " ") })}</p>
-      <CalendarLinks home={`/feeds/${token}`} words={words} />
+      {await calendarLinks(`/feeds/${token}/calendar.ics`, words)}
       <DayList {...READ_ONLY} {...{ words, zone, now }} days={ownDays(entries, zone, now).days} views={new Map()} />
     </div>,
   )

@@ -129,7 +129,29 @@ function restoreDrafts() {
   document.dispatchEvent(new Event("forms-ready"))
 }
 
+/** How long a page must be in view before it counts as read. Mail scanners and previews only fetch it. */
+const LOOKED_MS = 3000
+const askedAt = Date.now() - Math.round(performance.now())
+let seenReport, seenTimer
+
+/** Reports once that somebody has read the page. A copy from a cache may lack the latest news, and does not count. */
+function reportSeen() {
+  const seen = document.querySelector("html:not([data-kept]) [data-seen]")?.dataset.seen
+  if (!seen || !navigator.onLine || performance.getEntriesByType("navigation")[0]?.type === "back_forward") return
+  const body = `${seen}&age=${Math.max(0, Date.now() - askedAt)}`
+  seenReport ??= fetch(`${page}/seen`, { method: "POST", body, keepalive: true }).catch(() => (seenReport = null))
+}
+
+function watchReading() {
+  clearTimeout(seenTimer)
+  if (!document.hidden) seenTimer = setTimeout(reportSeen, LOOKED_MS)
+}
+
+document.addEventListener("visibilitychange", watchReading)
+document.addEventListener("click", reportSeen)
+
 function begin() {
+  watchReading()
   restoreDrafts()
   for (const tab of document.querySelectorAll(".link-tabs a:not(:first-child)"))
     if (!tab.search && location.pathname.startsWith(tab.pathname)) tab.setAttribute("aria-current", "page")
@@ -162,6 +184,8 @@ async function post(form, button) {
   // Not form.action, which a field of that name would hide.
   const address = form.getAttribute("action") ?? location.href
   const headers = { Accept: "application/json" }
+  // 已知悉 puts away what has been reported as read.
+  if (seenReport) await Promise.race([seenReport, new Promise((done) => setTimeout(done, PATIENCE / 3))])
   const response = await fetch(address, { method: "POST", headers, body, signal: waiting.signal })
   // The page explains a link that has been withdrawn.
   if (response.status === 404) return { location: page }

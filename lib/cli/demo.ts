@@ -32,6 +32,7 @@ export async function run(argv: string[], development?: Launch["extra"]): Promis
     prepare: async (databaseUrl, stopped) => {
       stopped.throwIfAborted()
       process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)
+      // The demo is tried on this machine, so its texts and slips link to it.
       process.env.HUIWU_URL = address
       // Neither keeps two processors busy, so they run side by side. When one fails, the other is ended.
       const over = new AbortController()

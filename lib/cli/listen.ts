@@ -3,6 +3,7 @@ import { request as httpRequest } from "node:http"
 import { request as httpsRequest } from "node:https"
 import { networkInterfaces } from "node:os"
 import { createSecureContext } from "node:tls"
+import { isLoopback } from "@/lib/kernel/link-address"
 import { bilingual, englishDetail } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 
@@ -12,7 +13,6 @@ export type Place = { readonly port: number; readonly host: string | undefined; 
 export type Tls = { readonly key: string; readonly cert: string }
 
 const LOOPBACK = "127.0.0.1"
-const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|\[?::1\]?)$/i.test(host)
 
 /**
  * The address to listen on when none is given: this machine only, unless people are told to come by another address (HUIWU_URL).

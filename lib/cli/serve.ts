@@ -73,7 +73,8 @@ export function serve(input: Serve): ChildProcess {
     DATABASE_OWNER_URL: undefined,
     NEXTAUTH_SECRET: sessionSecret(input.data),
     NEXTAUTH_URL: address,
-    HUIWU_URL: address,
+    // The server must be able to tell a configured address from the default, which no phone can reach.
+    HUIWU_URL: process.env.HUIWU_URL || process.env.NEXTAUTH_URL ? address : undefined,
     HUIWU_ROOT: productRoot(),
     HUIWU_DATA: input.data,
     HUIWU_LAUNCHER_PID: String(process.pid),

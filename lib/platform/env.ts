@@ -8,7 +8,7 @@ const shape = z.object({
   DATABASE_URL: z.string().regex(/^postgres(ql)?:\/\/\S+$/),
   /** Signs sessions. When not set, it is generated once and kept in the data directory. */
   NEXTAUTH_SECRET: z.string().min(32),
-  /** The public address, e.g. http://10.0.0.8:3000. Links in notices and printouts start with it. */
+  /** The address that the office opens, e.g. http://10.0.0.8:3000. */
   HUIWU_URL: address,
   /** smtp://user:password@host:25 or smtps://…. Without it no e-mail is sent; everything else works. */
   SMTP_URL: z

@@ -56,7 +56,7 @@ function worded({ noun, sentence, brief, path, needsStandingLink, ...line }: Nou
   return { ...line, day, zone, href, text: text(sentence), brief: brief && text(brief).split("\n") }
 }
 
-/** One event of a home. Notes that its personal link was opened. `nouns`: whose lines are wanted, if not all. */
+/** One event of a home. `nouns`: whose lines are wanted, if not all. */
 export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: string[]): Promise<OwnEvent | null> {
   const delegate = await delegateByToken(link)
   if (!delegate) return null

@@ -2,7 +2,6 @@ import { OwnHead } from "@/components/session/itinerary/own-head"
 import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
 import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
-import { noteHomeSeen } from "@/lib/core/notices/store/by-hand"
 import { isDeputy } from "@/lib/deputies/deputy-record/queries/deputies"
 import { clock } from "@/lib/platform/clock"
 import { holderAt } from "@/lib/workflows/personal-page/store"
@@ -42,11 +41,7 @@ export async function ownPage(address: string, search: URLSearchParams): Promise
   if (!holder.standing && holder.places.length === 0) return seeOther(`${address}/tasks`)
   const [words, size] = await Promise.all([ownWords(), currentTextSize()])
   const { t, locale } = words
-  if (tab === "home")
-    await noteHomeSeen(
-      holder.places.map(({ participationId }) => participationId),
-      now,
-    )
+  const seen = new URLSearchParams(eventId ? { tab, event: eventId } : { tab })
   const home = await homeOf(holder, locale, now)
   const papers = papersOf(home)
   const contents = {
@@ -72,7 +67,7 @@ export async function ownPage(address: string, search: URLSearchParams): Promise
     !home.standing && (tab === "home" || tab === "schedule") && !home.events.some(({ part }) => isVisit(part.event))
   return htmlPage(
     { title: `${t(tab === "home" ? "title" : `tabs.${tab}`)} · ${about}`, home: address },
-    <div className="flex flex-col gap-3 px-4 pt-3">
+    <div className="flex flex-col gap-3 px-4 pt-3" data-seen={`${seen}`}>
       <OwnHead {...{ words, address, name, size, now }} zone={home.zone} />
       <ResultNote {...resultIn(search, words)} />
       {content}

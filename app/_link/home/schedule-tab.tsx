@@ -13,7 +13,7 @@ import { inboxOf, planReceipt } from "@/lib/core/notices/queries/inbox"
 import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { membersOfLink } from "@/lib/session/unit-receipts/queries/units"
-import { CalendarLinks } from "../calendar-links"
+import { calendarLinks } from "../calendar-links"
 import { Section } from "../parts"
 import type { Home, OwnEvent } from "./data"
 import { CardList, pagesOfEvent, papersOf } from "./own-tab"
@@ -115,7 +115,7 @@ export async function scheduleTab(home: Home, words: OwnWords, isOfOneEvent: boo
       {parts.length === 0 && !lines.some(({ day }) => day) ? <p className="m-0">{t("nothingNext")}</p> : null}
       <DayList {...{ words, zone, now, lines }} />
       {parts}
-      <CalendarLinks home={home.home} words={words} />
+      {await calendarLinks(`${home.home}/calendar.ics`, words)}
       {standing ? await otherEvents(standing, home, words) : null}
     </>
   )

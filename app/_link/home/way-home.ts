@@ -10,7 +10,7 @@ export const homeCookie = (address: string): string => lastingCookie(HOME_COOKIE
 
 /** The home at `standing`, or its page of an earlier event. Null unless it opens the same person's place as the personal link. */
 async function sameAt(standing: string, address: string, search: URLSearchParams, now: Date): Promise<string | null> {
-  const delegate = await delegateByToken(address.slice("/p/".length), { polled: true })
+  const delegate = await delegateByToken(address.slice("/p/".length))
   if (!delegate) return null
   const { eventId: event, participationId } = delegate
   const opens = async (eventId?: string): Promise<boolean> =>

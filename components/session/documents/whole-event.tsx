@@ -8,15 +8,14 @@ import { SheetPicture } from "./sheet-picture"
 type Props = {
   eventId: string
   version: string
-  address: string
   small: boolean
   offersAgenda: boolean
   offersBadges: boolean
   children: ReactNode
 }
 
-/** Documents of the whole event: the schedule, the agenda, and slips with the QR code of the personal link (below `address`). */
-export async function WholeEvent({ eventId, version, address, small, offersAgenda, offersBadges, children }: Props) {
+/** Documents of the whole event: the schedule, the agenda, and slips. */
+export async function WholeEvent({ eventId, version, small, offersAgenda, offersBadges, children }: Props) {
   const t = await getTranslations("documents")
   const link = (kind: string, what: string, format: string, more: Record<string, string> = {}) => ({
     what,
@@ -29,7 +28,6 @@ export async function WholeEvent({ eventId, version, address, small, offersAgend
   const schedule = t("desk.schedule")
   const agenda = t("agenda.name")
   const slips = t("desk.slips")
-  const local = ["localhost", "127.0.0.1", "[::1]"].includes(new URL(address).hostname)
   return (
     <Panel title={t(small ? "desk.others" : "desk.whole")} padded>
       <div className="flex flex-wrap gap-x-8 gap-y-2">
@@ -63,7 +61,6 @@ export async function WholeEvent({ eventId, version, address, small, offersAgend
         ) : null}
         {children}
       </div>
-      {local ? <p className="mt-2 mb-0 text-[14px] text-ink-2">{t("desk.localAddress", { address })}</p> : null}
     </Panel>
   )
 }

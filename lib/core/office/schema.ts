@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { NO_LINKS, parseLinkAddress } from "@/lib/kernel/link-address"
 import { LOCALES } from "@/lib/kernel/locale"
 import { DEFAULT_PROFILE, ORGANISATION_KINDS } from "@/lib/kernel/office-profile"
 import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
@@ -68,6 +69,12 @@ export const officeSettings = profileInput.extend({
   maskPhones: z.boolean().default(true),
   /** Whether an unknown phone is asked for four digits before it acts by a link (docs/design/links.md). A new installation begins with it. */
   asksDigits: z.boolean().default(false),
+  /** The origin at which phones reach the server, `NO_LINKS`, or "" while unanswered. Read it with `loadLinkAddress`. */
+  linkAddress: z
+    .string()
+    .max(200)
+    .refine((text) => text === "" || text === NO_LINKS || parseLinkAddress(text) === text)
+    .default(""),
   /** Months after which entries of the audit log are removed, six at least; 0 = never. */
   auditMonths: months,
   /** Months after their last event when people are erased; 0 = never. */

@@ -1,7 +1,9 @@
-import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { delegateByToken, noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { type LinkedPlace, personalLinksOf } from "@/lib/core/directory/store/standing-addresses"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { noteHomeSeen } from "@/lib/core/notices/store/by-hand"
+import { db } from "@/lib/platform/db"
 import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
 import { currentEventIds } from "./queries"
 
@@ -17,11 +19,11 @@ export type Holder = {
   readonly isPlaceholder?: boolean
 }
 
-/** Null for an address that opens nothing. `eventId`: a standing link's place in this event alone. No personal link is noted as opened. */
+/** Null for an address that opens nothing. `eventId`: a standing link's place in this event alone. */
 export async function holderAt(home: string, now: Date, eventId?: string): Promise<Holder | null> {
   const token = home.slice("/p/".length)
   if (home.startsWith("/p/")) {
-    const delegate = await delegateByToken(token, { polled: true, forTasks: true })
+    const delegate = await delegateByToken(token, { forTasks: true })
     if (!delegate) return null
     const { name, participationId } = delegate
     const own = [{ link: token, eventId: delegate.eventId, participationId }]
@@ -43,4 +45,29 @@ export async function holderAt(home: string, now: Date, eventId?: string): Promi
   const withTasks = { event: { archivedAt: null }, ownedTasks: { some: STILL_TO_DO } }
   const taskPlaces = others.length > 0 ? await personalLinksOf(standing, others, withTasks) : []
   return { home, name, standing, places, taskPlaces }
+}
+
+/** `viewer`: the account that is signed in on that browser. `isHome`: the page was the first tab, which says the waiting messages. */
+type Reading = {
+  readonly viewer: { readonly personId: string | null } | null
+  readonly shownAt: Date
+  readonly isHome?: boolean
+}
+
+/** Records that the holder of these places has read their page. Returns false, and writes nothing, if a colleague is looking at it. */
+export async function recordReading(
+  places: readonly Pick<LinkedPlace, "link" | "participationId">[],
+  { viewer, shownAt, isHome }: Reading,
+): Promise<boolean> {
+  const ids = places.map(({ participationId }) => participationId)
+  if (viewer) {
+    const { personId } = viewer
+    if (!personId || (await db().participation.count({ where: { id: { in: ids }, personId } })) === 0) return false
+  }
+  await noteLinksOpened(
+    places.map(({ link }) => link),
+    shownAt,
+  )
+  if (isHome) await noteHomeSeen(ids, shownAt)
+  return true
 }

@@ -23,7 +23,7 @@ async function firstPage(child: ChildProcess, url: string): Promise<void> {
 /** Starts a command of the product or of Next and waits for the first whole page. */
 async function start(args: string[], port: number, page: string, cwd: string): Promise<Started> {
   const began = performance.now()
-  const env = { ...process.env, NODE_ENV: "production", DATABASE_URL: undefined, HUIWU_URL: undefined }
+  const env = { ...process.env, NODE_ENV: "production", DATABASE_URL: undefined, HUIWU_URL: `http://localhost:${port}` }
   const child = spawn(process.execPath, args, {
     cwd,
     env: env as unknown as NodeJS.ProcessEnv,

@@ -51,7 +51,7 @@ const VIEWS = [
   ...["customs", "limits", "rules", "end"].map((topic) => `${EVENT}/settings?topic=${topic}`),
   "/rooms/settings?topic=areas",
   ...["view=week", "view=room"].map((view) => `/rooms?${view}`),
-  ...["ownDays", "kindNames", "privacy", "severities"].map((topic) => `/rooms/settings?topic=${topic}`),
+  ...["ownDays", "kindNames", "privacy", "severities", "phones"].map((topic) => `/rooms/settings?topic=${topic}`),
 ]
 
 const ADDRESSES = [...pageRoutes().filter((route) => !ELSEWHERE[route]), ...VIEWS]

@@ -179,7 +179,7 @@ describe("ids of any shape find nothing", () => {
   const STRANGE = ["x", "'", "%", "../..", "𠮷�", "null", "-1", "a".repeat(5_000)]
   const named = routes.filter(({ name }) => ROUTES[name]?.params && ROUTES[name]?.stranger !== null)
 
-  it.each(each(named.filter(({ path }) => !path.endsWith("/look"))))("%s", async (name, route) => {
+  it.each(each(named.filter(({ path }) => !/\/(?:look|seen)$/.test(path))))("%s", async (name, route) => {
     await signIn()
     const own: Record<string, string> = name.includes("[link]") ? { link: tokenOfLink(LINK.id) } : {}
     for (const key of Object.keys(ROUTES[name]?.params ?? {}))

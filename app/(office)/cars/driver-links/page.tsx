@@ -1,14 +1,15 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import QRCode from "qrcode"
+import { noLinksNote } from "@/app/(office)/no-links-note"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { driversToLink } from "@/lib/cars/car-accounts/queries/links"
 import { opensNoun } from "@/lib/core/directory/queries/standing-links"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { requireActor } from "@/lib/platform/auth"
-import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { AccountFrame } from "../_components/account-parts"
@@ -22,7 +23,8 @@ async function LinkCard({ actor, personId, name }: { actor: Actor; personId: str
   const [link] = await standingLinksFor(actor, { personId })
   const opens = link && opensNoun(link, "car-accounts")
   const t = await getTranslations("carAccounts.links")
-  const address = link?.path && opens ? `${baseUrl()}${link.path}/driver` : null
+  const origin = await loadLinkAddress()
+  const address = origin && link?.path && opens ? `${origin}${link.path}/driver` : null
   const code =
     address && `data:image/svg+xml,${encodeURIComponent(await QRCode.toString(address, { type: "svg", margin: 2 }))}`
   const action = link ? (
@@ -60,6 +62,8 @@ async function LinkCard({ actor, personId, name }: { actor: Actor; personId: str
         </div>
       ) : link && !opens ? (
         <Callout tone="amber">{t("closed")}</Callout>
+      ) : link?.path ? (
+        await noLinksNote()
       ) : (
         <p className="m-0 text-ink-2">{link ? t("hidden") : t("none")}</p>
       )}

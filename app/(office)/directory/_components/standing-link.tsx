@@ -6,9 +6,9 @@ import { EndedLinksReport } from "@/components/workflows/links/ended-links"
 import { LinkCheckNote, ReplaceAllLinks } from "@/components/workflows/links/holder-tools"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
-import { baseUrl } from "@/lib/platform/base-url"
 import { linkCheckFor } from "@/lib/workflows/links/queries/helped"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { issueStandingLinkAction, revokeStandingLinkAction } from "../actions"
@@ -19,6 +19,7 @@ export async function StandingLinkPanel({ actor, holder }: { actor: Actor; holde
   if (!mayRunDirectory(actor)) return null
   const t = await getTranslations("directory.link")
   const locale = await getLocale()
+  const origin = await loadLinkAddress()
   const links = await standingLinksFor(actor, holder)
   return (
     <Panel padded title={t("title")}>
@@ -28,12 +29,17 @@ export async function StandingLinkPanel({ actor, holder }: { actor: Actor; holde
           {links.map(({ id, path, nouns, outsiders }) =>
             path ? (
               <div key={id} className="flex flex-col gap-2">
-                <TextField
-                  readOnly
-                  label={t("address")}
-                  hint={t(nouns ? "limited" : "reach")}
-                  value={baseUrl() + path}
-                />
+                {origin ? (
+                  <TextField
+                    readOnly
+                    label={t("address")}
+                    hint={t(nouns ? "limited" : "reach")}
+                    value={origin + path}
+                  />
+                ) : null}
+                <a href={path} target="_blank" rel="noreferrer" className="self-start py-1 text-blue underline">
+                  {t("preview")}
+                </a>
                 {outsiders.length > 0 ? (
                   <Callout tone="amber">{t("outsiders", { names: listed(outsiders, locale) })}</Callout>
                 ) : null}

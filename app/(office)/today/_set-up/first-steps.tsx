@@ -54,7 +54,7 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
     getTranslations("channels"),
     currentLocale(),
   ])
-  const { name, people, units, rooms, bodies, order, colleagues } = steps
+  const { name, people, units, rooms, bodies, order, colleagues, phones } = steps
   const doneIf = (isDone: boolean): string | undefined => (isDone ? start("states.done") : undefined)
   const link = (href: string, label: string, about: string): ReactNode => (
     <Link href={href} aria-label={`${label} · ${about}`} className="inline-block py-1 text-blue">
@@ -130,6 +130,13 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
               : t("channels.none")
           }
           action={link("/admin/channels", t("channels.open"), t("channels.title"))}
+        />
+        <Step
+          mark="·"
+          done={doneIf(phones.isAnswered)}
+          title={t("phones.title")}
+          summary={phones.address ? t("phones.on", { address: phones.address }) : t("phones.none")}
+          action={link("/rooms/settings?topic=phones", t("phones.open"), t("phones.title"))}
         />
       </ol>
     </Panel>

@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { noLinksNote } from "@/app/(office)/no-links-note"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
@@ -83,6 +84,7 @@ export async function MatterPage({ actor, matter, search, now }: Props): Promise
             </ul>
           </Panel>
         ) : null}
+        {lines.length > 0 ? await noLinksNote() : null}
         {units.length > 0 ? (
           <Panel title={t("byUnit")}>
             <ul className="m-0 list-none p-0">

@@ -22,7 +22,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
 })
 
 export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
-  const leader = await delegateByToken((await params).link, { polled: true })
+  const leader = await delegateByToken((await params).link)
   if (!leader) return offlineGone()
   const [mark, view] = (await isOnVisit(leader)) ? [markRollCall, rollCallView] : [markBoarding, leaderView]
   return offlineSync(request, {

@@ -1,6 +1,6 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { disposition } from "@/lib/kernel/download-name"
-import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
@@ -10,16 +10,17 @@ import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
   const { link } = await params
-  const delegate = await delegateByToken(link, { polled: true })
+  const delegate = await delegateByToken(link)
   const part = delegate && (await ownPart(delegate))
   if (!delegate || !part) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "delegate")
+  const origin = await loadLinkAddress()
   const text = calendarOf({
     alarmMinutes: part.event.settings.notices.alarmMinutes,
     participationId: delegate.participationId,
     entries: part.entries,
     publishedAt: part.version?.publishedAt ?? new Date(0),
-    url: `${baseUrl()}/p/${link}`,
+    url: origin ? `${origin}/p/${link}` : undefined,
     words: {
       calendarName: t("calendarName", { name: part.name, event: part.event.shortTitle }),
       ...entryWords(delegate.language),

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react"
+import { calendarLinks } from "@/app/_link/calendar-links"
 import { crashPage, gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
 import { LINK } from "@/app/_link/parts"
@@ -14,7 +15,6 @@ import { withOfficePlans } from "@/lib/day/incidents/queries/office-plans"
 import { contingencyRows } from "@/lib/day/incidents/rules"
 import { meetingsWithSheets } from "@/lib/day/run-sheet/queries/sheets"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
@@ -63,9 +63,7 @@ async function dayPage(link: string, search: URLSearchParams): Promise<Response>
       ) : null}
       <Part id="duty" title={wordsFor(locale, "duty")("mine")}>
         <OwnDuty pageData={pageData} link={link} words={words} />
-        <a href={`webcal://${new URL(baseUrl()).host}/p/${link}/duty.ics`} className={LINK}>
-          {words.t("subscribe")}
-        </a>
+        {await calendarLinks(`/p/${link}/duty.ics`, words)}
       </Part>
       <Part id="incidents" title={t("title")}>
         {pageData.incidents.map(({ id, title, place }) => (

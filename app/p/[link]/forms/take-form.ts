@@ -1,8 +1,11 @@
-import { answerForm, typedIn } from "@/app/_link/answer-form"
+import { answerForm, isByScript, typedIn } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { leavePage } from "@/app/_link/home/leave-page"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { signedInUser } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { recordReading } from "@/lib/workflows/personal-page/store"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
 /**
@@ -16,10 +19,15 @@ export async function takeForm(
   fields: () => Promise<unknown>,
 ): Promise<Response> {
   const take = FORMS.get(form)
-  const delegate =
-    take &&
-    (await delegateByToken(link, { polled: PAGE_OF_FORM[form] === "/unit", forTasks: PAGE_OF_FORM[form] === "/tasks" }))
+  const delegate = take && (await delegateByToken(link, { forTasks: PAGE_OF_FORM[form] === "/tasks" }))
   if (!take || !delegate) return gonePage()
+  // A unit's page shows nothing of the liaison's own. Without the script, 已知悉 is the only sign that the home was read.
+  if (PAGE_OF_FORM[form] !== "/unit")
+    await recordReading([{ link, participationId: delegate.participationId }], {
+      viewer: await signedInUser(),
+      shownAt: clock.now(),
+      isHome: form === "acknowledge" && !isByScript(request),
+    })
   const given = await fields()
   const outcome = await followingAbsences(take)(delegate, given)
   const next = (done: string): string => `/p/${link}${page}said=${done}`

@@ -1,7 +1,7 @@
+import { calendarLinks } from "@/app/_link/calendar-links"
 import { checkedRoute } from "@/app/_link/checked-route"
 import { crashPage, gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
-import { LINK } from "@/app/_link/parts"
 import { ownWords, resultIn } from "@/app/_link/words"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
@@ -11,7 +11,6 @@ import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
@@ -68,9 +67,8 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
       ...resultIn(search, words, TASK_FILE_LIMITS),
     },
     <>
-      <a href={`webcal://${new URL(baseUrl()).host}/p/${link}/tasks.ics`} className={LINK}>
-        {words.t("subscribe")}
-      </a>
+      {await calendarLinks(`/p/${link}/tasks.ics`, words)}
+      <span hidden data-seen="tab=tasks" />
       {years.length > 0 ? (
         <p className="m-0 text-[0.9em] text-amber">
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}

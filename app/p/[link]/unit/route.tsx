@@ -8,7 +8,7 @@ import { receiptPage } from "./receipt-page"
 /** The page has none of the liaison's own notices and changes, so opening it does not count as having seen those. */
 async function readerOf({ params }: LinkContext): Promise<UnitReader | null> {
   const { link } = await params
-  const actor = await delegateByToken(link, { polled: true })
+  const actor = await delegateByToken(link)
   if (!actor || !(actor.actsForUnit || actor.isPlaceholder)) return null
   const home = `/p/${link}`
   return { actor, eventId: actor.eventId, home, page: `${home}/unit`, forms: `${home}/forms/` }

@@ -1,7 +1,6 @@
 import type { DelegateActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { readerLocale } from "@/lib/kernel/office-profile"
-import { clock } from "@/lib/platform/clock"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { readTogether } from "@/lib/platform/read-together"
 import { OWN_ROLES } from "../queries/own-roles"
@@ -19,8 +18,6 @@ export type LinkedDelegate = DelegateActor & {
 
 type LinkRow = Omit<LinkedDelegate, "kind" | "language"> & {
   language: string
-  lastOpenedAt: Date | null
-  hasNews: boolean
   tasksOnly: boolean
   nth: number
 }
@@ -30,9 +27,7 @@ const OPENED_AGAIN_AFTER_MS = 60 * 60_000
 const linkRow = readTogether<string, LinkRow>(
   (tx, hashes) => tx.$queryRaw`
     ${PREPARED} SELECT ask.nth::int, link.id AS "linkId", link."participationId", link."seenVersion", link.language,
-      link."lastOpenedAt", place."eventId", place."tasksOnly", person."isPlaceholder", person.name, EXISTS (
-        SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
-        WHERE r."participationId" = place.id AND n."createdAt" > link."lastOpenedAt") AS "hasNews",
+      place."eventId", place."tasksOnly", person."isPlaceholder", person.name,
       ${OWN_ROLES.duty} AS "keepsDuty", ${OWN_ROLES.unit} AS "actsForUnit"
     FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth) JOIN "PersonalLink" link ON link."tokenHash" = ask.hash
     JOIN "Participation" place ON place.id = link."participationId"
@@ -42,21 +37,14 @@ const linkRow = readTogether<string, LinkRow>(
 
 /**
  * The delegate who belongs to a personal link; null for unknown and revoked tokens alike, and while the event is
- * archived. Looked up by hash, so that response times reveal nothing about similar tokens. Notes that the link was
- * opened, unless it is `polled` by a calendar program. The link of somebody who only owns tasks works only `forTasks`.
+ * archived. Looked up by hash, so that response times reveal nothing about similar tokens. Writes nothing.
+ * The link of somebody who only owns tasks works only `forTasks`.
  */
-export async function delegateByToken(
-  token: string,
-  { polled = false, forTasks = false } = {},
-): Promise<LinkedDelegate | null> {
+export async function delegateByToken(token: string, { forTasks = false } = {}): Promise<LinkedDelegate | null> {
   if (!looksLikeLinkToken(token)) return null
   const row = await linkRow(db(), linkTokenHash(token))
   if (!row || (row.tasksOnly && !forTasks)) return null
-  const { nth: _, lastOpenedAt, hasNews, language, tasksOnly, isPlaceholder, ...delegate } = row
-  const now = clock.now()
-  // The office waits to hear who has seen a notice. Other visits are noted now and then.
-  const due = !lastOpenedAt || hasNews || now.getTime() - lastOpenedAt.getTime() > OPENED_AGAIN_AFTER_MS
-  if (due && !polled) await db().personalLink.updateMany({ where: { id: row.linkId }, data: { lastOpenedAt: now } })
+  const { nth: _, language, tasksOnly, isPlaceholder, ...delegate } = row
   return {
     kind: "delegate",
     ...delegate,
@@ -65,6 +53,15 @@ export async function delegateByToken(
     language: readerLocale(language),
   }
 }
+
+/** Records that the holder read a page of these links as it stood at `shownAt`: at once after a new notice, otherwise once an hour. */
+export const noteLinksOpened = (tokens: readonly string[], shownAt: Date): Promise<number> =>
+  db().$executeRaw`
+    ${PREPARED} UPDATE "PersonalLink" link SET "lastOpenedAt" = greatest("lastOpenedAt", ${shownAt})
+    WHERE "tokenHash" = ANY(${tokens.map((token) => linkTokenHash(token))})
+      AND ("lastOpenedAt" IS NULL OR "lastOpenedAt" < ${new Date(shownAt.getTime() - OPENED_AGAIN_AFTER_MS)} OR EXISTS (
+        SELECT FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId"
+        WHERE r."participationId" = link."participationId" AND n."createdAt" > link."lastOpenedAt"))`
 
 /** 知道了: stores that the delegate has seen the changes up to this published version. Never goes back. */
 export async function acknowledgeVersion(delegate: DelegateActor, version: number, tx: Tx = db()): Promise<void> {

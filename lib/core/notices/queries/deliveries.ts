@@ -3,6 +3,7 @@ import { openChannels, storedChannels } from "@/lib/core/channels/queries"
 import { causeAndWords, smsSegments } from "@/lib/core/channels/rules"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
@@ -10,12 +11,11 @@ import type { SendingChannel } from "@/lib/kernel/channels"
 import { SENDING_CHANNELS } from "@/lib/kernel/channels"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { pick } from "@/lib/kernel/pick"
-import { baseUrl } from "@/lib/platform/base-url"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
 import { noticeRound } from "../rules/mail-key"
-import { ownPageMark } from "../rules/own-page"
+import { ownPageMark, withOwnPage } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
 import { mailPayload } from "../schema"
 export const DELIVERY_STATES = ["waiting", "accepted", "delivered", "read", "passed", "failed"] as const
@@ -30,7 +30,8 @@ const ROUNDS = 30
 /** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
 export async function roundSummary(tx: Tx, round: string, name = "") {
   const { sign = "", price = 0 } = (await openChannels(tx)).get("sms") ?? {}
-  const address = `${baseUrl()}/s/${"*".repeat(43)}`
+  const origin = await loadLinkAddress(tx)
+  const address = origin && `${origin}/s/${"*".repeat(43)}`
   const rows = (
     await tx.outboxMessage.findMany({
       where: { round },
@@ -39,13 +40,13 @@ export async function roundSummary(tx: Tx, round: string, name = "") {
     })
   ).map((row) => {
     const { text, short, pageOf = "", name: to } = mailPayload.parse(row.payload)
-    const shown = (words: string | null = null) => words?.replaceAll(ownPageMark(pageOf), address) ?? ""
+    const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {
       ...row,
       channel: z.enum(SENDING_CHANNELS).parse(row.channel),
       name: to,
-      text: shown(row.channel === "mail" ? text : short),
-      segments: smsSegments(shown(short).length, sign),
+      text: row.channel === "mail" ? withOwnPage(text, pageOf, address) : shortShown,
+      segments: smsSegments(shortShown.length, sign),
     }
   })
   const segmentsOf = (some: typeof rows): number => some.reduce((sum, row) => sum + row.segments, 0)

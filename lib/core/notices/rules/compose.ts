@@ -20,6 +20,8 @@ export type MailInput = {
   /** The deadline as text; null when no answer is wanted. */
   answerBy: string | null
   wantsAnswer: boolean
+  /** Whom to answer or ask. Given where phones cannot reach the server, and then takes the place of the link. */
+  replyTo?: string
 }
 
 /** Removes line breaks, so that nothing can be injected into a header. */
@@ -52,7 +54,7 @@ export function composeMail(input: MailInput, t: Translator<"notices">): MailPay
     t("mail.greeting", { name: input.name }),
     input.body,
     input.lines.map((line) => `· ${line}`).join("\n"),
-    input.pageOf ? linkLine(input.kind, ownPageMark(input.pageOf), t) : "",
+    input.pageOf && !input.replyTo ? linkLine(input.kind, ownPageMark(input.pageOf), t) : "",
     answerLine(input, t),
     // The notice of a small meeting is signed in its text.
     input.body.endsWith(`\n${input.office}`) ? "" : input.office,
@@ -68,6 +70,8 @@ export function composeMail(input: MailInput, t: Translator<"notices">): MailPay
 }
 
 function answerLine(input: MailInput, t: Translator<"notices">): string {
-  if (!input.wantsAnswer) return ""
-  return input.answerBy ? t("mail.answerBy", { time: input.answerBy }) : t("mail.answer")
+  const { replyTo: contact, answerBy: time } = input
+  if (!input.wantsAnswer) return contact ? t("noLink.ask", { contact }) : ""
+  if (contact) return time ? t("noLink.answerBy", { contact, time }) : t("noLink.answer", { contact })
+  return time ? t("mail.answerBy", { time }) : t("mail.answer")
 }

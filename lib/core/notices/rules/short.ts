@@ -16,6 +16,8 @@ type Field = keyof typeof FIELDS
 const FIELD = /\[([^[\]]{1,20})\]/g
 /** Characters of details; the link leads to the rest. */
 const MOST = 120
+/** Without a link the text says all that a long SMS, of 500 characters, has room for. */
+const MOST_WITHOUT_LINK = 360
 
 const fieldNamed = (name: string) =>
   (Object.keys(FIELDS) as Field[]).find((field) => field === name || FIELDS[field] === name)
@@ -49,9 +51,10 @@ export function shortLines(
 }
 
 /** As many whole lines as fit, and how many are left. A first line that is too long is cut. */
-export function shortDetail(lines: readonly string[], t: Translator<"notices">): string {
+export function shortDetail(lines: readonly string[], t: Translator<"notices">, hasLink = true): string {
+  const most = hasLink ? MOST : MOST_WITHOUT_LINK
   const [first = "", ...rest] = lines.map((line) => singleGaps(line).replaceAll("\n", " "))
-  let text = first.length > MOST ? `${[...first].slice(0, MOST).join("")}…` : first
-  while (rest[0] !== undefined && text.length + rest[0].length < MOST) text += `\n${rest.shift()}`
+  let text = first.length > most ? `${[...first].slice(0, most).join("")}…` : first
+  while (rest[0] !== undefined && text.length + rest[0].length < most) text += `\n${rest.shift()}`
   return rest.length > 0 ? t("short.more", { text, count: rest.length }) : text
 }

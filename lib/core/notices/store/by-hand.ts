@@ -45,11 +45,12 @@ export const LIST_FAILED = Prisma.sql`
   ON CONFLICT (key) DO UPDATE SET failure = excluded.failure, how = nullif("HandMessage".how, 'sent'),
     "toldAt" = CASE WHEN "HandMessage".how <> 'sent' THEN "HandMessage"."toldAt" END`
 
-/** These people have their home before them, which shows their notices and says the other messages. No other page of theirs does. */
+/** These people have read their home as it stood at `now`. It shows their notices and says the other messages. No other page of theirs does. */
 export const noteHomeSeen = (participationIds: readonly string[], now: Date): Promise<number> =>
   db().$executeRaw`
     ${PREPARED} UPDATE "HandMessage" m SET "toldAt" = ${now}, how = 'page'
-    WHERE "participationId" = ANY(${participationIds}) AND "toldAt" IS NULL AND (kind = 'notice' OR ${isNews(now)})`
+    WHERE "participationId" = ANY(${participationIds}) AND "toldAt" IS NULL AND "createdAt" <= ${now}
+      AND (kind = 'notice' OR ${isNews(now)})`
 
 /** 已知悉 for the messages that the home has shown. One that came since then stays. */
 export const putNewsAway = (participationId: string): Promise<unknown> =>

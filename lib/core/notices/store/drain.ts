@@ -2,6 +2,7 @@ import { addMinutes, max } from "date-fns"
 import { linkPathsNow } from "@/lib/core/accounts/store/link-rows"
 import { deadAmong } from "@/lib/core/directory/queries/deaths"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { limitsOf } from "@/lib/kernel/channel-limits"
 import type { SendingChannel } from "@/lib/kernel/channels"
@@ -9,7 +10,6 @@ import { channelSettings } from "@/lib/kernel/channels"
 import { pick } from "@/lib/kernel/pick"
 import { nextTry } from "@/lib/kernel/retry"
 import { storable } from "@/lib/kernel/storable"
-import { baseUrl } from "@/lib/platform/base-url"
 import type { Mail, MailTransport, SendFailure } from "@/lib/platform/channels/sender"
 import { failureOf } from "@/lib/platform/channels/sender"
 import { db, transaction } from "@/lib/platform/db"
@@ -60,9 +60,12 @@ export async function drainOutbox(
     const taken = clock()
     const batch = await takeMessages(channel, most, limits, taken)
     const payloads = batch.map(({ payload }) => mailPayload.safeParse(payload).data)
-    const paths = await linkPathsNow(payloads.flatMap((payload) => payload?.pageOf ?? []))
+    const readers = payloads.flatMap((payload) => payload?.pageOf ?? [])
+    const address = readers.length > 0 ? await loadLinkAddress() : null
+    const linkTo = (path: string | undefined): string | undefined => (address && path ? address + path : undefined)
+    const paths = await linkPathsNow(address ? readers : [])
     const standing = paths.size > 0 ? await transaction((tx) => standingAddresses(tx, [...paths.keys()], taken)) : paths
-    const dead = await deadAmong(payloads.flatMap((payload) => payload?.pageOf ?? []))
+    const dead = await deadAmong(readers)
     for (const [index, row] of batch.entries()) {
       if (clock() >= addMinutes(taken, LOCK_MINUTES - SPARE_MINUTES)) {
         await putBack(batch.slice(index), clock())
@@ -82,7 +85,8 @@ export async function drainOutbox(
       }
       const messageId = messageIdFor(row.id, channel === "mail" ? settings.sign : "")
       const pageOf = payload?.pageOf ?? ""
-      const mail = payload && mailOf(channel, messageId, payload, paths.get(pageOf), standing.get(pageOf))
+      const mail =
+        payload && mailOf(channel, messageId, payload, linkTo(paths.get(pageOf)), linkTo(standing.get(pageOf)))
       const inDoubt = row.unsureAt && clock().getTime() - row.unsureAt.getTime() >= limits.knowsRepeats * 60_000
       const result =
         mail && !inDoubt && !hold
@@ -114,17 +118,16 @@ function mailOf(
   channel: SendingChannel,
   messageId: string,
   payload: MailPayload,
-  path: string | undefined,
-  standingPath: string | undefined,
+  eventPage: string | undefined,
+  standingPage: string | undefined,
 ): Mail | null {
   const { to, phone, pageOf = "", text, short } = payload
-  const eventPage = path && baseUrl() + path
-  const page = standingPath ? baseUrl() + standingPath : eventPage
+  const page = standingPage ?? eventPage
   const shared = {
     ...pick(payload, ["subject", "values", "calendar"]),
     kind: payload.shortKind,
     page,
-    ...(standingPath && { eventPage }),
+    ...(standingPage && { eventPage }),
     messageId,
   }
   if (channel === "mail")

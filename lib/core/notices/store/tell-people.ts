@@ -4,6 +4,7 @@ import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { ShortKind } from "@/lib/core/events/schema/notices"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -150,6 +151,8 @@ export async function tellPeople(
   )
   const languageOfPerson = await delegateLanguages(tx, eventId)
   const { name: office } = await officeSettingsOf(tx)
+  const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
+  const hasLinks = reached.length > 0 && (await loadLinkAddress(tx)) !== null
   const wording = perLanguage((locale) => wordsFor(locale, "notices"))
   const quiet = { zone, ...pick(settings.limits, ["quietFrom", "quietTo"]) }
   const round = {
@@ -164,6 +167,8 @@ export async function tellPeople(
     const { short: { kind = "other", gist, at, where } = {}, essentials = [], personal, ...common } = words(locale, id)
     const content = { ...common, ...personal }
     const lines = [...essentials, ...content.lines]
+    const replyTo = hasLinks ? undefined : contact || office || t("noLink.staff")
+    const link = replyTo ? t("noLink.short", { kind, contact: replyTo }) : ownPageMark(id)
     const mail = composeMail(
       {
         answerBy: null,
@@ -177,6 +182,7 @@ export async function tellPeople(
         to: email,
         name,
         pageOf: id,
+        replyTo,
       },
       t,
     )
@@ -184,7 +190,7 @@ export async function tellPeople(
       name,
       event: shortTitle,
       title: content.title,
-      detail: shortDetail(shortLines(content, gist), t),
+      detail: shortDetail(shortLines(content, gist), t, hasLinks),
       // An approved SMS template is Chinese, whatever language its reader has chosen.
       ...(at && { date: shortDay(at, zone, officeLocale()), time: timeOf(at, zone) }),
       ...(where && { place: where }),
@@ -195,7 +201,7 @@ export async function tellPeople(
       quiet,
       values,
       shortKind: kind,
-      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link: ownPageMark(id) }),
+      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link }),
     }
     const [channel, ...fallback] = [...route.slice(turn % route.length), ...route.slice(0, turn % route.length)]
     return {
@@ -222,7 +228,6 @@ export async function tellPeople(
     )
   }
   const toCall = people.filter(({ route }) => !hasOpenChannel(open, route))
-  const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
   const signature = [contact && wording(officeLocale())("meeting.contact", { contact }), office].filter(Boolean)
   const byHand = ({ id }: { id: string }): NewHandMessage => ({
     key: keyOf?.(id) ?? `${key}:${id}`,

@@ -6,13 +6,13 @@ import { mayTakeFiles } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { aside } from "@/lib/platform/aside"
-import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Linked, linkSheets, linksDocument } from "../rules/links"
 import type { LinksInput } from "../schema/links"
@@ -32,13 +32,15 @@ export async function handOutLinks(
   const receipts = access && (await receiptsFor(actor, eventId, notice || null))
   if (!access || !receipts) return refuse({ code: "no_such_event" })
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
+  const origin = await loadLinkAddress()
+  if (!origin) return refuse({ code: "no_link_address" })
   const dead = await deadAmong(receipts.map((row) => row.participationId))
   const wanted = receipts.filter((row) => (who === "all" || row.reach === "none") && !dead.has(row.participationId))
   const ids = wanted.map((row) => row.participationId)
   const links = await linkTokensFor(actor, eventId, ids)
   if (!links.ok) return links
   if (wanted.length === 0) return refuse({ code: "nobody_left" })
-  const addresses = new Map(links.value.map((link) => [link.participationId, `${baseUrl()}${link.path}`]))
+  const addresses = new Map(links.value.map((link) => [link.participationId, `${origin}${link.path}`]))
   // A slip opens somebody's own page, so it must not go to a namesake.
   const names = namesBeside(await participantsOf(eventId), ({ groupName }) => groupName, assemblyOf(access.event))
   const people = wanted.map(

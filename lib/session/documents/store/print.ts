@@ -5,13 +5,13 @@ import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { aside } from "@/lib/platform/aside"
 import { db } from "@/lib/platform/db"
-import { env } from "@/lib/platform/env"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
 import { type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
@@ -43,6 +43,7 @@ export type PrintRefusal =
   | { readonly code: "needs_hidden" }
   | { readonly code: "not_published" }
   | { readonly code: "nobody_left" }
+  | { readonly code: "no_link_address" }
   | { readonly code: "no_such_format" }
   | { readonly code: "candidates_out_of_office"; readonly names: string }
   | { readonly code: "not_allowed" }
@@ -265,7 +266,9 @@ async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentInput): Pr
 
 /** The QR codes of the personal links. People who have left since the version was frozen have none. */
 async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome<Map<string, string>, PrintRefusal>> {
-  const wanted = plan.people.map((person) => person.id)
+  const address = await loadLinkAddress()
+  // Without an address no link is issued, but slips still need the right to issue them.
+  const wanted = address ? plan.people.map((person) => person.id) : []
   const still = await db().participation.findMany({
     where: { eventId: plan.event.id, id: { in: wanted } },
     select: { id: true },
@@ -278,6 +281,6 @@ async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome
   if (!links.ok) return links
   const codes = new Map<string, string>()
   for (const { participationId, path } of links.value)
-    codes.set(participationId, await QRCode.toString(`${env().HUIWU_URL}${path}`, { type: "svg", margin: 0 }))
+    codes.set(participationId, await QRCode.toString(`${address}${path}`, { type: "svg", margin: 0 }))
   return accept(codes)
 }

@@ -22,8 +22,8 @@ export type CalendarInput = {
   entries: readonly ItineraryEntry[]
   publishedAt: Date
   words: CalendarWords
-  /** The address of the person's own page. */
-  url: string
+  /** The address of the person's own page, if phones can reach it. */
+  url?: string
   alarmMinutes?: number
 }
 

@@ -3,10 +3,10 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { recordHandOutOnce } from "@/lib/core/audit/store"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { baseUrl } from "@/lib/platform/base-url"
 import { transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
@@ -49,9 +49,10 @@ export async function ownTextOf(
   const lines = [...matter.open, ...linesOf(matter.rest.filter(({ awaitsName }) => awaitsName))]
   const line = lines.find((open) => open.participationId === participationId)
   if (!line) return refuse({ code: "line_gone" })
-  const path = await pathFor(actor, line, now)
+  const address = await loadLinkAddress()
+  const path = address && (await pathFor(actor, line, now))
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }
-  return accept(personText(own, path && baseUrl() + path, wordsFor(officeLocale(), "byHand")))
+  return accept(personText(own, path && `${address}${path}`, wordsFor(officeLocale(), "byHand")))
 }
 
 /** Records that the actor is shown the numbers of these people, once an hour. */

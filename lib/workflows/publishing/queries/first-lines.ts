@@ -1,5 +1,6 @@
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { isNounOff } from "@/lib/core/office/schema/areas"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Tx } from "@/lib/platform/db"
@@ -30,7 +31,10 @@ type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], 
 /** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
   const { tx, event, plan, now } = reading
-  const ownPart = ownPartLines(plan, now, assemblyOf(event))
+  // Without a link there is no page that says the rest.
+  const hasLinks = (await loadLinkAddress(tx)) !== null
+  const most = hasLinks ? FIRST : Number.POSITIVE_INFINITY
+  const ownPart = ownPartLines(plan, now, assemblyOf(event), hasLinks)
   const wording = perLanguage((locale) => ({
     locale,
     t: wordsFor(locale, "notices"),
@@ -43,10 +47,10 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
     ...ownPart(id, entries, wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
       (arrangements.get(id) ?? [])
-        .slice(0, FIRST)
+        .slice(0, most)
         .map(({ key, sentence }) => ({ text: lineOf({ sentence, news: "given" }, locale), about: key })),
     ),
-    ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > FIRST)
+    ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > most)
       ? [{ text: wording(locale).t("published.further") }]
       : []),
   ]

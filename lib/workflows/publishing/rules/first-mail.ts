@@ -78,6 +78,7 @@ function scheduleLines(
   zone: string,
   now: Date,
   { locale, t, changes }: Wording,
+  hasLinks: boolean,
 ): FirstLine[] {
   const coming = entries
     .filter(({ cancelled, removed, away, endsAt }) => !cancelled && !removed && !away && new Date(endsAt) > now)
@@ -85,7 +86,7 @@ function scheduleLines(
   const chosen = new Set(
     [...coming.filter(({ open }) => !open), ...coming.filter(({ open }) => open)].slice(0, MAX_SESSIONS),
   )
-  const shown = coming.filter((entry) => chosen.has(entry))
+  const shown = coming.filter((entry) => !hasLinks || chosen.has(entry))
   const sessions = shown.map(
     ({ meetingId, startsAt, title, room, seat, open }): FirstLine => ({
       text: [
@@ -133,6 +134,7 @@ export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
   assembly: Assembly,
+  hasLinks = true,
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => FirstLine[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
@@ -196,7 +198,7 @@ export function ownPartLines(
     return [
       ...names.map((name) => ({ text: t("published.standsFor", { name }) })),
       ...(ASSEMBLIES[assembly].mailsSchedule
-        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes })
+        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes }, hasLinks)
         : seatLine
           ? [{ text: seatLine, about: `seat ${seated.meetingId}` }]
           : []),

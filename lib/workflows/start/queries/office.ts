@@ -3,6 +3,7 @@ import { bodyLines } from "@/lib/core/directory/queries/body-pages"
 import { unitsFor } from "@/lib/core/directory/queries/units"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
@@ -21,11 +22,12 @@ export type FirstSteps = {
   /** The other accounts that can sign in. */
   colleagues: number
   channels: ChannelKind[]
+  phones: { isAnswered: boolean; address: string | null }
 }
 
 /** How far a new office is set up. Null once the steps are put away, and for all but its administrators. */
 export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | null> {
-  const { name, settingUp } = await officeSettingsOf()
+  const { name, settingUp, linkAddress } = await officeSettingsOf()
   if (!settingUp || !mayEditOffice(actor) || !mayCreateEvent(actor)) return null
   const [people, units, bodies, rooms, accounts, channels] = await Promise.all([
     joinablePersons(db(), actor).then((where) => db().person.count({ where })),
@@ -46,5 +48,6 @@ export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | 
     order: await leaderOrderFor(actor, now),
     colleagues: accounts - 1,
     channels: [...channels.keys()],
+    phones: { isAnswered: linkAddress !== "", address: await loadLinkAddress() },
   }
 }

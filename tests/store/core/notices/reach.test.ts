@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from "vitest"
-import { acknowledgeVersion, delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { acknowledgeVersion, delegateByToken, noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { reachedIn, receiptsFor, receiptTallies } from "@/lib/core/notices/queries/receipts"
@@ -61,7 +61,7 @@ it("nobody counts as reached because a version was published, or a mail is waiti
 it("a mail that left, a page that was opened, and an answer by telephone count, each as what it is", async () => {
   await send(true)
   const [link] = accepted(await linkTokensFor(session.organiser, session.eventId, [session.people.王伟 ?? ""]))
-  expect(await delegateByToken(link?.path.slice(3) ?? "")).not.toBeNull()
+  await noteLinksOpened([link.path.slice(3)], new Date())
   const rows = (await receiptsFor(session.organiser, session.eventId, null)) ?? []
   const copy = rows.find(({ name }) => name === "赵四")?.recipientId ?? ""
   accepted(await enterAnswer(session.second, copy, answerFields.parse({ answer: "ATTEND" }), NOW))
@@ -137,6 +137,7 @@ it("已知悉 is for those who pressed it or answered, and not for those who onl
     const [link] = accepted(await linkTokensFor(session.organiser, session.eventId, [session.people[name] ?? ""]))
     const delegate = await delegateByToken(link?.path.slice(3) ?? "")
     if (!delegate) throw new Error("no link")
+    await noteLinksOpened([link.path.slice(3)], new Date())
     if (name === "王伟") await markRead(delegate, await copyOf(name), NOW)
     else await Promise.all([acknowledgeVersion(delegate, 1), markPublishedRead(delegate, 1, NOW)])
   }

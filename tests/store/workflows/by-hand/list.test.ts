@@ -1,6 +1,5 @@
 import { addDays, addMinutes } from "date-fns"
 import { beforeAll, expect, it, vi } from "vitest"
-import { homeAnswer } from "@/app/_link/home/kept-page"
 import { saveChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel } from "@/lib/core/channels/store"
 import { OFFICE_ID } from "@/lib/core/events/schema"
@@ -33,6 +32,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { readHome } from "@/tests/support/read-home"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -83,9 +83,9 @@ async function called(day: string, names: string) {
 async function openLinkIn(text: string) {
   const fixed = vi.spyOn(clock, "now").mockReturnValue(now())
   const address = text.match(/\/[sp]\/\S+/)[0]
-  const page = await homeAnswer(address.split("?")[0], new Request(`http://localhost${address}`))
+  const page = await readHome(address)
   fixed.mockRestore()
-  return page.text()
+  return page
 }
 const tick = (input: object, actor = clerk) => tickLines(actor, tickInput.parse(input), now())
 

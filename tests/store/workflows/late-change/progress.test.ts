@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { noteLinksOpened } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { db } from "@/lib/platform/db"
 import { applyMoves } from "@/lib/seating/store/move"
@@ -41,16 +41,17 @@ test("each line names who has to act, until the last one is done", async () => {
   const print = async () =>
     accepted(await printChange(organiser, { eventId, changeId }, { now: later(7), locale: "zh-CN" }))
   const links = accepted(await linkTokensFor(organiser, eventId, ["李龚", "张三", "周海燕"].map(idOf)))
-  const look = async (polled = false) => {
-    for (const { path } of links) await delegateByToken(path.slice("/p/".length), { polled })
-  }
+  const look = () =>
+    noteLinksOpened(
+      links.map(({ path }) => path.slice("/p/".length)),
+      new Date(),
+    )
   await look()
   await print()
   const rest = [{ step: "papers" }, { step: "answer", by: "周海燕" }]
   expect(await open()).toMatchObject([{ step: "toCheck", checkers: [checker.name] }, { step: "toPublish" }, ...rest])
   // By the server's clock, which also notes who opens their page.
   accepted(await confirmUrgent(checker, versionId, new Date()))
-  await look(true)
   expect(await open()).toMatchObject([{ step: "told", unseen: { count: 3 } }, ...rest])
   await look()
   await print()

@@ -16,6 +16,7 @@ import { db, transaction } from "@/lib/platform/db"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { freshDatabase } from "@/tests/support/database"
 import { publishUnchecked } from "@/tests/support/large-event"
+import { readHome } from "@/tests/support/read-home"
 import { statementsOf } from "@/tests/support/statements"
 import { makeUser } from "@/tests/support/users"
 import { busySession } from "../late-change/busy-session"
@@ -97,8 +98,10 @@ test("the home says what to do, what is next, the rest of today and whom to ring
   const files = [OWN_PAGE_FILES.styles, OWN_PAGE_FILES.script].map((file) => readFileSync(`public${file}`).length)
   expect(Buffer.byteLength(html) + files[0] + files[1]).toBeLessThanOrEqual(60_000)
   const own = { participationId: busy.id, standingLinkId: { not: null } }
-  expect(await db().personalLink.findMany({ where: own })).toMatchObject([{ lastOpenedAt: MORNING }])
+  expect(await db().personalLink.findMany({ where: own })).toMatchObject([{ lastOpenedAt: null }])
   expect(await statementsOf(() => open(home))).toHaveLength(1)
+  await readHome(home)
+  expect(await db().personalLink.findMany({ where: own })).toMatchObject([{ lastOpenedAt: MORNING }])
 })
 
 test("the day before a meeting, a home with two events costs at most twice the statements of a slip's link", async () => {

@@ -9,6 +9,7 @@ import { Tabs } from "@/components/ui/tabs"
 import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { mayEditOffice } from "@/lib/core/office/policy"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { provisionalYears } from "@/lib/core/office/rules/working-day"
 import { OPTIONAL_AREAS } from "@/lib/core/office/schema/areas"
@@ -21,12 +22,13 @@ import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { BackupKeyReminder } from "../../../backup-key-reminder"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
 import { chooseAreasAction } from "./actions"
+import { LinkAddressForm } from "./link-address-form"
 import { SharingPanel } from "./sharing-panel"
 
 /** The notice of the next year usually appears in its last two months. */
 const DAYS_AHEAD = 70
 
-const TOPICS = ["office", "areas", "sharing", "ownDays", "kindNames", "privacy", "severities"] as const
+const TOPICS = ["office", "areas", "sharing", "ownDays", "kindNames", "privacy", "severities", "phones"] as const
 
 export async function generateMetadata() {
   return { title: (await getTranslations("shell"))("nav.officeSettings") }
@@ -60,6 +62,8 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
       <Provisional years={provisionalYears(today, dayAfter(today, DAYS_AHEAD), settings.ownDays)} className="mb-3" />
       {topic === "sharing" ? (
         <SharingPanel actor={actor} />
+      ) : topic === "phones" ? (
+        <LinkAddressForm settings={settings} current={await loadLinkAddress()} />
       ) : topic === "areas" ? (
         <AreasForm
           on={OPTIONAL_AREAS.filter((area) => !settings.areasOff.includes(area))}

@@ -23,6 +23,7 @@ import { tallyReach } from "@/lib/core/notices/rules/reach"
 import { reminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -96,7 +97,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const base = `/events/${eventId}/notices`
   const ofNotice = noticeId ? `?notice=${noticeId}` : ""
   const linksPath = `/api/events/${eventId}/documents/links?notice=${noticeId ?? ""}`
-  const links = mayIssueLinks(actor, access.membership) ? linksPath : null
+  const links = mayIssueLinks(actor, access.membership) && (await loadLinkAddress()) ? linksPath : null
   return (
     <>
       <PageHead

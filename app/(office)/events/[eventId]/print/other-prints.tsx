@@ -8,6 +8,7 @@ import { Panel } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { UserActor } from "@/lib/kernel/actor"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 
@@ -47,7 +48,7 @@ export async function OtherPrints({ actor, eventId, offersLinks }: Props): Promi
   return (
     <Panel title={t("desk.otherPrints")} padded>
       <div className="mb-3 flex flex-wrap gap-2 empty:hidden">
-        {offersLinks ? (
+        {offersLinks && (await loadLinkAddress()) ? (
           <FileLink size="sm" href={`/api/events/${eventId}/documents/links?who=all`}>
             {t("desk.linkSlips")}
           </FileLink>

@@ -14,7 +14,6 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
-import { env } from "@/lib/platform/env"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
 import { CateringRow } from "./catering-row"
@@ -125,7 +124,6 @@ export default async function PrintPage({ params, searchParams }: Props) {
           <WholeEvent
             eventId={eventId}
             version={whole}
-            address={env().HUIWU_URL}
             small={small}
             offersAgenda={pageData.offersAgenda}
             offersBadges={pageData.offersBadges}

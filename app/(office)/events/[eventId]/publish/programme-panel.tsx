@@ -3,6 +3,7 @@ import { createFeedAction, revokeFeedAction } from "@/app/(office)/feeds/actions
 import { FeedLinks } from "@/components/core/feeds/feed-links"
 import { Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { baseUrl } from "@/lib/platform/base-url"
 
@@ -15,7 +16,7 @@ export async function ProgrammePanel({ actor, eventId }: { actor: Actor; eventId
   if (!links) return null
   return (
     <Panel title={t("feeds.open.PROGRAMME")}>
-      <FeedLinks subject={subject} links={links} origin={baseUrl()} actions={ACTIONS} />
+      <FeedLinks subject={subject} links={links} origin={(await loadLinkAddress()) ?? baseUrl()} actions={ACTIONS} />
     </Panel>
   )
 }

@@ -9,9 +9,9 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { opensNoun } from "@/lib/core/directory/queries/standing-links"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
-import { baseUrl } from "@/lib/platform/base-url"
 import { countWords, freeTeamName } from "@/lib/veterans/rules/calls"
 import type { Round, Team } from "@/lib/veterans/schema/round"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
@@ -74,7 +74,9 @@ async function TeamLink({ actor, team: { id, name, leader } }: { actor: Actor; t
   const leads = link && opensNoun(link, "veterans")
   if (!leads || !link.path)
     return <Aside>{t(!link ? "team.noLink" : leads ? "team.hasLink" : "team.foreignLink")}</Aside>
-  const address = `${baseUrl()}${link.path}/teams/${id}`
+  const origin = await loadLinkAddress()
+  if (!origin) return <Aside>{(await getTranslations("refusals"))("no_link_address")}</Aside>
+  const address = `${origin}${link.path}/teams/${id}`
   const outsiders = listed(link.outsiders, await getLocale())
   return (
     <>

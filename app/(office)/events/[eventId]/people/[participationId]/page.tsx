@@ -11,6 +11,7 @@ import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { rosterPersonFor } from "@/lib/core/people/queries/roster"
 import { categoryLabel } from "@/lib/core/people/rules/categories"
@@ -90,6 +91,7 @@ export default async function PersonPage({ params }: { params: Params }) {
       ) : null}
       {mayEdit ? (
         <PersonalLink
+          origin={await loadLinkAddress()}
           eventId={eventId}
           participationId={person.id}
           personId={person.personId}

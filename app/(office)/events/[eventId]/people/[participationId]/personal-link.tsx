@@ -13,18 +13,25 @@ import { LinkCheckNote, ReplaceAllLinks } from "@/components/workflows/links/hol
 import type { LinkCheckState } from "@/lib/workflows/links/schema"
 import { revokeLinkAction, showLinkAction } from "./actions"
 
-type Props = { eventId: string; participationId: string; personId: string; name: string; check: LinkCheckState | null }
+type Props = {
+  eventId: string
+  participationId: string
+  personId: string
+  name: string
+  check: LinkCheckState | null
+  origin: string | null
+}
 
 /** 专属链接: shows the link, replaces all the person's addresses, or closes this event to them. */
-export function PersonalLink({ eventId, participationId, personId, name, check }: Props) {
+export function PersonalLink({ eventId, participationId, personId, name, check, origin }: Props) {
   const t = useTranslations("people")
-  const [address, setAddress] = useState("")
+  const [path, setPath] = useState("")
   const [isAsking, setAsking] = useState(false)
-  const showing = useAction(showLinkAction, { onDone: ({ path }) => setAddress(`${window.location.origin}${path}`) })
+  const showing = useAction(showLinkAction, { onDone: (link) => setPath(link.path) })
   const revoke = useAction(revokeLinkAction, {
     done: ({ revoked }) => t("link.revoked", { count: revoked }),
     onDone: () => {
-      setAddress("")
+      setPath("")
       setAsking(false)
     },
   })
@@ -33,21 +40,26 @@ export function PersonalLink({ eventId, participationId, personId, name, check }
     <Panel className="mt-4" padded title={t("link.title")} aside={t("link.lead")}>
       <EndedLinksReport>
         <div className="flex flex-col gap-3">
-          {address ? (
+          {path && origin ? (
             <TextField
               label={t("link.address", { name })}
               hint={t("link.hint")}
               readOnly
-              value={address}
+              value={origin + path}
               onFocus={(event) => event.target.select()}
             />
+          ) : null}
+          {path ? (
+            <a href={path} target="_blank" rel="noreferrer" className="self-start py-1 text-blue underline">
+              {t("link.preview")}
+            </a>
           ) : null}
           <LinkCheckNote check={check} unlock={unlockHolderAction} />
           <div className="flex flex-wrap gap-2">
             <Button busy={showing.busy} onClick={() => showing.run(input)}>
               {t("link.show")}
             </Button>
-            <ReplaceAllLinks personId={personId} action={replaceAllLinksAction} onDone={() => setAddress("")} />
+            <ReplaceAllLinks personId={personId} action={replaceAllLinksAction} onDone={() => setPath("")} />
             <Button tone="danger" onClick={() => setAsking(true)}>
               {t("link.revoke")}
             </Button>

@@ -6,7 +6,7 @@ export const GET = route(
   {},
   async (request: Request, { params }: { params: Promise<{ link: string; meetingId: string }> }) => {
     const { link, meetingId } = await params
-    const delegate = await delegateByToken(link, { polled: true })
+    const delegate = await delegateByToken(link)
     const news =
       delegate &&
       (await liveNews(delegate, { eventId: delegate.eventId, meetingId }, new URL(request.url).searchParams))

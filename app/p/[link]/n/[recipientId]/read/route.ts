@@ -1,7 +1,9 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { markRead } from "@/lib/core/notices/store/read"
+import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
+import { recordReading } from "@/lib/workflows/personal-page/store"
 
 type Params = { link: string; recipientId: string }
 
@@ -15,7 +17,9 @@ export const POST = route(
     const { link, recipientId } = await params
     const delegate = await delegateByToken(link)
     if (!delegate) return new Response(null, { status: 404 })
-    await markRead(delegate, recipientId, clock.now())
+    const reading = { viewer: await signedInUser(), shownAt: clock.now() }
+    if (await recordReading([{ link, participationId: delegate.participationId }], reading))
+      await markRead(delegate, recipientId, reading.shownAt)
     const Location = `/p/${encodeURIComponent(link)}/n/${encodeURIComponent(recipientId)}`
     return new Response(null, { status: 303, headers: { Location } })
   },

@@ -1,0 +1,28 @@
+import { subMilliseconds } from "date-fns"
+import { signedInUser } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { holderAt, recordReading } from "@/lib/workflows/personal-page/store"
+
+export const SEEN_LIMITS = { writes: true, bytes: 1_000 } as const
+
+/**
+ * Takes the script's report that somebody has looked at a page of the link at `address`. `age` is the page's age in milliseconds:
+ * a message that has come since then was not on it.
+ */
+export async function takeSeen(address: string, request: Request): Promise<Response> {
+  const now = clock.now()
+  const fields = new URLSearchParams(await request.text())
+  const age = fields.get("age") ?? ""
+  const eventId = fields.get("event") ?? undefined
+  if (!/^\d{1,11}$/.test(age) || !/^[\w-]{0,64}$/.test(eventId ?? "")) return new Response(null, { status: 400 })
+  const holder = await holderAt(address, now, eventId)
+  const tab = fields.get("tab")
+  if (holder)
+    await recordReading(tab === "tasks" ? [...holder.places, ...holder.taskPlaces] : holder.places, {
+      viewer: await signedInUser(),
+      shownAt: subMilliseconds(now, Number(age)),
+      isHome: tab === "home",
+    })
+  // The page has no use for the result, not even if its link was revoked meanwhile.
+  return new Response(null, { status: 204 })
+}
