@@ -179,8 +179,9 @@ it("the home says a cancelled trip, in the place of the older news of it, and no
   const [{ round, open }] = (await untoldFor(admin, now())).matters
   const { personId, participationId } = open[0]
   const trips = async () => (await untoldFor(admin, now(), OFFICE_ID)).people
+  await db().officeSettings.updateMany({ data: { settings: { name: "县人大常委会办公室", contactPhone: "8123456" } } })
   const text = accepted(await ownTextOf(admin, { round, participationId }, now()))
-  expect(text).toContain("联系人：康永敏")
+  expect(text).toContain("联系人：县人大常委会办公室 8123456")
   expect([await openLinkIn(text), await trips()]).toEqual([expect.stringContaining("用车已取消"), 0])
   for (const line of ["九点上车", "改为十点上车"]) {
     const words = () => ({ title: "用车", body: "", lines: [line], about: ["ride"] })
