@@ -40,12 +40,20 @@ async function regroupedBy(tx: Tx, { people }: EventWrites, event: EventHead): P
   return [{ code, data: { count: ids.length, seated: seated.length } }]
 }
 
-/** Names the new people without a sex in an event that has hotels, where they could not share a room. */
+/** Names the new people without a sex where they could not share a room: the event has hotels, or lasts overnight and records the others' sex. */
 async function missingSex(tx: Tx, { people }: EventWrites, eventId: string): Promise<FileNote[]> {
   const names = people.flatMap(({ listed, personId, values, placeholder }) =>
     placeholder || listed || personId || values.sex ? [] : values.name,
   )
-  const lodges = names.length > 0 && (await tx.hotel.count({ where: { eventId } })) > 0
+  if (names.length === 0) return []
+  const { startsOn, endsOn } = await tx.event.findUniqueOrThrow({
+    where: { id: eventId },
+    select: { startsOn: true, endsOn: true },
+  })
+  const othersHaveSex =
+    people.some(({ values }) => values.sex) ||
+    (await tx.participation.count({ where: { eventId, person: { sex: { not: null } } } })) > 0
+  const lodges = (endsOn > startsOn && othersHaveSex) || (await tx.hotel.count({ where: { eventId } })) > 0
   return lodges ? listing("people_without_sex", names) : []
 }
 

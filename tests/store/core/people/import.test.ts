@@ -283,11 +283,15 @@ describe("what was entered by hand since the last import", () => {
   })
 })
 
-it("names new people without a sex once the event has a hotel", async () => {
+it.each([
+  ["the event has a hotel", (eventId) => db().hotel.create({ data: { eventId, name: "云溪宾馆" } })],
+  ["it lasts overnight", (id) => db().event.update({ where: { id }, data: { endsOn: "2027-01-14" } })],
+])("names new people without a sex once %s", async (_, change) => {
   const file = { name: "列席.csv", bytes: Buffer.from("姓名,性别\n欧阳松,男\n司马青,\n") }
   const input = { eventId: await makeEvent({ user: organiser }), file, answers: {} }
+  await db().event.update({ where: { id: input.eventId }, data: { startsOn: "2027-01-13", endsOn: "2027-01-13" } })
   expect((await previewImport(organiser, input)).value.notes).toEqual([])
-  await db().hotel.create({ data: { eventId: input.eventId, name: "云溪宾馆" } })
+  await change(input.eventId)
   expect((await previewImport(organiser, input)).value.notes).toMatchObject([
     { code: "people_without_sex", data: { names: { list: ["司马青"] } } },
   ])

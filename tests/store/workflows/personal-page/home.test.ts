@@ -193,7 +193,7 @@ test("the notice of a session says when, where and whom to ring, and one meeting
 
 test.each([
   ["LEAVE", "event", "您已请假"],
-  ["SUBSTITUTE", "event", "您已委托他人出席"],
+  ["SUBSTITUTE", "event", "您已委托出席"],
   ["LEAVE", "meeting", "您已请假"],
 ] as const)("an approved %s for the %s is the first heading of the home", async (answer, scope, heading) => {
   const participationId = busy.people.王伟

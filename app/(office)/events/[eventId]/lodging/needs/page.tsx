@@ -38,6 +38,8 @@ export default async function NeedsPage(props: LodgingPageProps) {
         groupOf(person).includes(query) ||
         kept.needs.get(person.id)?.some(({ text }) => text.includes(query)),
   )
+  const lacksSex = ({ id, sex }: (typeof people)[number]): boolean => !sex && Boolean(situation.lodgers.get(id)?.lack)
+  people.sort((a, b) => Number(lacksSex(b)) - Number(lacksSex(a)))
   const { skip, take, total, page, pages } = pageOf(people.length, directoryView.parse({ page: asked.page }).page)
   const opened = mayEdit ? lodging.participants.find(({ id }) => id === asked.person) : undefined
   const along = lodging.needs.reduce((sum, { participationId }) => sum + (receipts.get(participationId)?.along ?? 0), 0)
