@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { affectedTests } from "@/tests/support/select/affected"
-import { allTests, isInCi, testsAskedFor } from "@/tests/support/select/asked"
+import { allTests, isSelectable, testsAskedFor } from "@/tests/support/select/asked"
 import { LISTED, SUITES } from "@/tests/support/select/suites"
 import { areaOf, nounOf, projectOf } from "@/tests/support/select/test-files"
 
@@ -63,7 +63,7 @@ test("a change of any one rule of meals runs their own tests, and at most 45 fil
   const texts = new Map(files.map((file) => [file, readFileSync(file, "utf8")]))
   const rules = files.filter((file) => file.startsWith("lib/logistics/meals/rules/"))
   expect(rules.length).toBeGreaterThan(2)
-  const tests = affectedTests(rules, files, (file) => texts.get(file)).filter(isInCi)
+  const tests = affectedTests(rules, files, (file) => texts.get(file)).filter(isSelectable)
   expect(tests).toEqual(expect.arrayContaining(testsAskedFor(["meals"]).store))
   expect(tests.filter((file) => file.startsWith("tests/store/")).length).toBeLessThanOrEqual(45)
   expect(tests.filter((file) => file.startsWith("tests/journeys/")).length).toBeLessThanOrEqual(10)

@@ -29,7 +29,8 @@ export const allTests = (): string[] =>
     .map((file) => `tests/${file.replaceAll("\\", "/")}`)
     .filter(isTest)
 
-export const isInCi = (file: string): boolean => CI_SUITES.includes(suiteOf(file))
+/** Whether a change or the name of a noun can select this file. */
+export const isSelectable = (file: string): boolean => [...CI_SUITES, "areas"].includes(suiteOf(file))
 
 function testsOfSuites(asked: readonly string[]): Asked {
   const names = asked.flatMap((name) => (name === "all" ? CI_SUITES : [name]))
@@ -49,13 +50,14 @@ export function describeLeftOut(run: readonly string[]): string[] {
 
 /**
  * The test files that the words after `npm test --` ask for: the quick suite, `--suite NAME …`, `--changed [REV]`, or those of some areas or
- * nouns. Their journeys need a build, so they run only with `--journeys`. Drills run only as suites.
+ * nouns. Their journeys need a build, so they run only with `--journeys`. Drills other than `areas` run only as suites.
  */
 export function testsAskedFor(argv: readonly string[]): Asked {
   if (argv.length === 0) return testsOfSuites(["quick"])
   if (argv[0] === "--suite") return testsOfSuites(argv.slice(1))
-  if (argv[0] === "--changed" && argv.length <= 2) return byProject(changedSince(argv[1] ?? "HEAD").filter(isInCi))
-  const all = allTests().filter(isInCi)
+  if (argv[0] === "--changed" && argv.length <= 2)
+    return byProject(changedSince(argv[1] ?? "HEAD").filter(isSelectable))
+  const all = allTests().filter(isSelectable)
   const nouns = [...new Set([...all.map(areaOf), ...all.map(nounOf)])].filter(Boolean).sort()
   const named = argv.filter((word) => word !== "--journeys")
   const unknown = named.filter((word) => !nouns.includes(word))
