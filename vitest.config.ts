@@ -48,6 +48,7 @@ const FIRST = [
   "store/releases/stored",
   "store/session/documents/sweep",
   "store/workflows/late-change/walk",
+  "store/workflows/by-hand/week",
   "store/core/people/faults-import",
   "store/workflows/publishing/faults-publish",
   "store/app/actions",

@@ -25,6 +25,7 @@ const PARTS = [
   { name: "files", times: 10_000, built: false },
   { name: "restore", times: 200, built: false },
   { name: "rounds", times: 1, built: true },
+  { name: "week", times: 50, built: false },
   { name: "sweeps", times: 1, built: false },
   { name: "compatibility", times: 1, built: false },
   { name: "days", times: 1, built: false },

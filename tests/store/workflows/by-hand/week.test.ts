@@ -1,0 +1,75 @@
+import { afterAll, beforeAll, expect, it, vi } from "vitest"
+import { clock } from "@/lib/platform/clock"
+import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
+import { freshDatabase } from "@/tests/support/database"
+import { forgetDatabase } from "@/tests/support/forget-database"
+import { KINDS } from "./week/cast"
+import { makeOffice, type Office } from "./week/office"
+import { Oracle } from "./week/oracle"
+import { EVERY_STEP, shorten, stepsOf } from "./week/seeds"
+import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
+
+freshDatabase()
+
+const SEEDS = (process.env.HUIWU_WEEK_SEEDS ?? "1,2,3").split(",").map(Number)
+/** How often a failing week is replayed to shorten it. */
+const REPLAYS = Number(process.env.HUIWU_WEEK_REPLAYS ?? 12)
+
+let office: Office
+let kept: KeptRows
+beforeAll(async () => {
+  vi.spyOn(clock, "now").mockReturnValue(FIRST_MORNING)
+  office = await makeOffice()
+  kept = await keepRows()
+})
+afterAll(() => void vi.restoreAllMocks())
+
+async function startWeek(): Promise<Week> {
+  await kept.restore()
+  forgetDatabase()
+  const week = new Week(office, new Oracle())
+  await week.look()
+  return week
+}
+
+/** Takes steps until a rule is broken or a step throws. Steps with nothing to do are left out of the result. */
+async function live(steps: readonly Step[]) {
+  const week = await startWeek()
+  const faults: { rule: string; detail: string }[] = week.oracle.faults
+  const taken: Step[] = []
+  const log: string[] = []
+  for (const step of steps) {
+    if (faults.length > 0) break
+    const what = await week.take(step).catch((error: Error) => {
+      faults.push({ rule: error.message, detail: error.stack })
+      return "failed"
+    })
+    if (what === null) continue
+    taken.push(step)
+    log.push(`${taken.length}. ${step[0]} (${what})`)
+  }
+  return { faults, taken, log }
+}
+
+it("can take every step, understands sentences of every kind, and finds no fault on the way", async () => {
+  const week = await startWeek()
+  const taken = new Set<string>()
+  for (const step of EVERY_STEP) if ((await week.take(step)) !== null) taken.add(step[0])
+  expect(taken).toEqual(new Set(STEP_NAMES))
+  expect([...week.oracle.kindsRead]).toEqual(expect.arrayContaining([...KINDS]))
+  expect([...new Set(week.oracle.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]).toEqual([])
+})
+
+it.each(SEEDS)("notices are true, complete and needed all week (seed %i)", async (seed) => {
+  let result = await live(stepsOf(seed))
+  const [first] = result.faults
+  const failsAlike = async (steps: readonly Step[]): Promise<boolean> => {
+    const replay = await live(steps)
+    const isAlike = replay.faults.some(({ rule }) => rule === first.rule)
+    if (isAlike) result = replay
+    return isAlike
+  }
+  if (first) await shorten(result.taken, failsAlike, REPLAYS)
+  const faults = [...new Set(result.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]
+  expect(faults.length, [`HUIWU_WEEK_SEEDS=${seed}`, ...result.log, ...faults.slice(0, 6), ""].join("\n")).toBe(0)
+})

@@ -1,0 +1,86 @@
+// The people and things of the week. Every name and time identifies its subject, so a text can be read whatever its wording.
+
+export const ZONE = "Asia/Shanghai"
+export const DAYS = ["2027-01-12", "2027-01-13", "2027-01-14"]
+export const DELEGATIONS = ["城关镇代表团", "南坪镇代表团"]
+export const DEPUTIES = ["赵建国", "钱秀英", "孙志强", "李海燕", "周文博", "吴丽华", "郑国庆", "王守业", "冯雪梅"]
+export const STAFF = ["陈晓东", "褚月娥", "卫长青"]
+export const PEOPLE = [...DEPUTIES, ...STAFF]
+export const WITH_MAIL = ["孙志强", "吴丽华", "冯雪梅", "卫长青"]
+/** Most changes hit these three. */
+export const UNLUCKY = DEPUTIES.slice(0, 3)
+
+export const HALL = "大礼堂"
+export const ROOMS = ["牡丹厅", "芙蓉厅", "海棠厅", "玉兰厅"]
+export const CANTEENS = ["稻香园", "百味轩"]
+export const BUSES = ["青松号", "翠柏号"]
+export const BEDROOMS = Array.from({ length: 12 }, (_, n) => `${801 + n}`)
+
+export const PLENARIES = ["开幕大会", "闭幕大会"]
+export const DEBATES = ["农业审议", "教育审议"]
+export const SMALL_MEETING = "水利座谈"
+export const MEETINGS = [...PLENARIES, ...DEBATES, SMALL_MEETING]
+export const MEALS = ["午餐", "晚餐"]
+export const SHIFTS = ["first shift", "second shift"]
+export const TASK = "调试音响"
+
+/**
+ * When each thing begins at first. Things move by whole half hours, so the minutes past the half hour identify them. Ends, and the
+ * clock itself, use minutes that are not in this table.
+ */
+export const STARTS: Readonly<Record<string, string>> = {
+  开幕大会: "09:00",
+  "bus to 开幕大会": "08:32",
+  "bus from 开幕大会": "09:53",
+  闭幕大会: "09:05",
+  "bus to 闭幕大会": "08:37",
+  "bus from 闭幕大会": "09:58",
+  农业审议: "14:10",
+  教育审议: "14:06",
+  水利座谈: "16:13",
+  午餐: "12:14",
+  晚餐: "18:16",
+  "first shift": "20:18",
+  "second shift": "20:19",
+  调试音响: "17:22",
+  car: "15:25",
+}
+export const MEETING_MINUTES = 51
+export const BUS_RUN = { before: 28, after: 2, minutes: 10 }
+
+export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "task", "car"] as const
+export type Kind = (typeof KINDS)[number]
+
+/** A key is one of `STARTS`, "bed", or "seat at <meeting>". */
+export function kindOf(key: string): Kind {
+  if (MEETINGS.includes(key)) return "meeting"
+  if (MEALS.includes(key)) return "meal"
+  if (SHIFTS.includes(key)) return "shift"
+  return key === TASK ? "task" : (key.split(" ")[0] as Kind)
+}
+
+/** `day`: of January, as "13". `time`: as "09:30". `place`: a room, a seat, a bus or a number plate. */
+export type Values = { readonly day?: string; readonly time?: string; readonly place?: string }
+/** `from` and `until`: when it begins and is over, in milliseconds. */
+export type Fact = Values & { readonly from: number; readonly until: number }
+export type Facts = Record<string, Fact>
+
+export type Truth = {
+  readonly now: number
+  /** What holds for each person, by name and key. */
+  readonly people: Record<string, Facts>
+  /** The meetings, buses and meals themselves, whoever goes. */
+  readonly common: Facts
+  /** Who is on leave from the session. */
+  readonly onLeave: readonly string[]
+  /** Whose leave, or its withdrawal, is not in the published plan yet. */
+  readonly unpublished: readonly string[]
+}
+
+/** A text and who gets it. `covers`: those for whom a group's text claims to say everything. */
+export type Message = {
+  readonly way: "private" | "group" | "mail"
+  readonly text: string
+  readonly readers: readonly string[]
+  readonly covers?: readonly string[]
+}

@@ -1,0 +1,223 @@
+// Keeps what each person believes, from the texts that they were given, and holds the three rules against it.
+
+import {
+  type Facts,
+  type Kind,
+  kindOf,
+  MEETINGS,
+  type Message,
+  PEOPLE,
+  SMALL_MEETING,
+  type Truth,
+  type Values,
+  WITH_MAIL,
+} from "./cast"
+import { isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
+
+/**
+ * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
+ * does not know where they are expected. `needless`: a text waits although nothing in it differs from what its reader heard.
+ */
+export type Fault = { readonly rule: "untrue" | "untold" | "needless"; readonly detail: string }
+type Belief = Values & { readonly isLost?: boolean }
+
+const FIELDS = ["day", "time", "place"] as const
+const UNHEARD: readonly Belief[] = [{ isLost: true }]
+const IN_HANDBOOK: readonly Kind[] = ["meeting", "bed", "bus", "meal"]
+
+const isOfSession = (key: string): boolean =>
+  [...IN_HANDBOOK, "seat"].includes(kindOf(key)) && !key.endsWith(SMALL_MEETING)
+const agrees = (stated: Values, known: Values): boolean =>
+  FIELDS.every((field) => !stated[field] || stated[field] === known[field])
+const show = (belief: Belief | undefined): string =>
+  !belief || belief.isLost
+    ? "nothing"
+    : FIELDS.map((field) => belief[field])
+        .filter(Boolean)
+        .join(" ")
+const startOf = ({ day, time }: Values): number => Date.parse(`2027-01-${day?.padStart(2, "0")}T${time}+08:00`)
+
+class Person {
+  hasFirstNotice = false
+  /** Several beliefs for one key: a text was copied and may or may not have been heard. */
+  readonly beliefs = new Map<string, readonly Belief[]>()
+  /** What may be told again after leave, even if it is as it was. */
+  readonly repeatable = new Set<string>()
+
+  constructor(readonly name: string) {}
+
+  believed(key: string): readonly Belief[] {
+    return this.beliefs.get(key) ?? UNHEARD
+  }
+
+  update(key: string, news: Belief): void {
+    this.beliefs.set(
+      key,
+      this.believed(key).map((belief) => ({ ...belief, ...news })),
+    )
+  }
+
+  /** Nobody has to know their seat. */
+  wrongBeliefs(key: string, facts: Facts): Belief[] {
+    const fact = facts[key]
+    return this.believed(key).filter((belief) =>
+      belief.isLost ? fact && kindOf(key) !== "seat" : !fact || !agrees(fact, belief),
+    )
+  }
+
+  /** What a text says to this person. In a group they skip other people's names, meetings and buses. */
+  read({ way, text }: Message, { people }: Truth): Statement[] {
+    const facts = people[this.name]
+    const rides = Object.keys(facts).filter((key) => kindOf(key) === "bus")
+    const isOwn = ({ key, names, values }: Statement): boolean => {
+      if (names.length > 0) return names.includes(this.name)
+      return kindOf(key) === "bus" && values.place ? values.place === facts[key]?.place : key in facts
+    }
+    return readText(text)
+      .flatMap((statement) => (statement.key === "bus" ? rides.map((key) => ({ ...statement, key })) : [statement]))
+      .filter((statement) => way !== "group" || isOwn(statement) || (statement.isLoss && statement.names.length === 0))
+  }
+
+  hear(message: Message, truth: Truth): void {
+    if (
+      !this.hasFirstNotice &&
+      isFirstNotice(message.text) &&
+      (message.covers ?? message.readers).includes(this.name)
+    ) {
+      this.hasFirstNotice = true
+      const keys = new Set([...this.beliefs.keys(), ...Object.keys(truth.people[this.name])])
+      for (const key of [...keys].filter((own) => isOfSession(own) && kindOf(own) !== "seat")) {
+        const fact = truth.people[this.name][key]
+        this.update(key, { ...fact, isLost: !fact })
+      }
+    }
+    // Losses come first, because a change may be worded as a loss and a gain.
+    for (const { key, sentence, values, isLoss } of this.read(message, truth).sort((a, b) => +b.isLoss - +a.isLoss)) {
+      // Seats and rides go with their meeting, and all of the session goes with leave.
+      const isGone = (known: string): boolean => (key === "leave" ? isOfSession(known) : known.endsWith(key))
+      if (isLoss || key === "leave")
+        for (const known of [...this.beliefs.keys()].filter(isGone)) this.update(known, { isLost: true })
+      else if (!isFirstNotice(sentence) || key in truth.people[this.name])
+        this.update(key, { ...values, isLost: false })
+    }
+  }
+}
+
+/** Whether the office may or may not count this fact as the person's: leave is not yet published, or their meetings are over. */
+function isUndecided(name: string, key: string, { people, unpublished, now }: Truth): boolean {
+  const hasMeeting = MEETINGS.some((title) => isOfSession(title) && people[name][title]?.until > now)
+  return (isOfSession(key) && unpublished.includes(name)) || (kindOf(key) === "meal" && !hasMeeting)
+}
+
+function isTrueFor(name: string, { key, values, old, isLoss }: Statement, truth: Truth): boolean {
+  if (key === "leave") return truth.onLeave.includes(name)
+  const fact = truth.people[name][key]
+  const common = truth.common[key]
+  if ((fact ?? common)?.from <= truth.now) return true
+  if (isLoss) return !fact || isUndecided(name, key, truth) || (kindOf(key) !== "meeting" && !agrees(old, fact))
+  if (fact) return agrees(values, fact)
+  // Everybody's first notice says when the session opens, also to those who do not attend.
+  const mayBeNamed = kindOf(key) === "meeting" || isUndecided(name, key, truth)
+  return mayBeNamed && common !== undefined && agrees(values, { ...common, place: common.place ?? values.place })
+}
+
+export class Oracle {
+  readonly faults: Fault[] = []
+  /** The kinds of which a sentence was understood. */
+  readonly kindsRead = new Set<Kind>()
+  private readonly people = new Map(PEOPLE.map((name) => [name, new Person(name)]))
+
+  /** `truth`: as it was when the text was worded. */
+  hear(message: Message, truth: Truth): void {
+    for (const person of message.readers.map((name) => this.people.get(name))) {
+      person.hear(message, truth)
+      for (const { key } of person.read(message, truth)) person.repeatable.delete(key)
+    }
+  }
+
+  /** A private text was copied, and nobody knows whether it was sent. */
+  mayHear(message: Message, truth: Truth): void {
+    this.checkSentences(message, truth)
+    const person = this.people.get(message.readers[0])
+    const { hasFirstNotice } = person
+    const before = new Map(person.beliefs)
+    person.hear(message, truth)
+    person.hasFirstNotice = hasFirstNotice
+    for (const [key, after] of person.beliefs) {
+      const possible = [...(before.get(key) ?? UNHEARD), ...after]
+      person.beliefs.set(key, [...new Map(possible.map((belief) => [JSON.stringify(belief), belief])).values()])
+    }
+  }
+
+  receiveMail(mails: readonly Message[], truth: Truth): void {
+    for (const mail of mails) {
+      this.checkSentences(mail, truth)
+      this.checkNeed(mail, truth)
+      this.hear(mail, truth)
+    }
+  }
+
+  /** Whoever withdraws their own leave counts on their meetings, rides and meals again, as they last heard of them. */
+  withdrawLeave(name: string, { common }: Truth): void {
+    const person = this.people.get(name)
+    for (const key of person.beliefs.keys())
+      if (isOfSession(key) && key in common) person.update(key, { isLost: false })
+  }
+
+  /** Mail is read only when it is sent, so something may wait for those with mail unless the outbox is empty. */
+  check(truth: Truth, waiting: readonly Message[], isOutboxEmpty: boolean): void {
+    for (const name of [...truth.onLeave, ...truth.unpublished]) {
+      const { beliefs, repeatable } = this.people.get(name)
+      for (const key of [...beliefs.keys()].filter(isOfSession)) repeatable.add(key)
+    }
+    for (const message of waiting) {
+      this.checkSentences(message, truth)
+      if (message.way === "private") this.checkNeed(message, truth)
+    }
+    for (const name of PEOPLE)
+      if (!waiting.some(({ readers }) => readers.includes(name)) && (isOutboxEmpty || !WITH_MAIL.includes(name)))
+        this.checkBeliefs(this.people.get(name), truth)
+  }
+
+  private checkSentences(message: Message, truth: Truth): void {
+    for (const name of message.readers) {
+      const person = this.people.get(name)
+      for (const statement of person.read(message, truth)) {
+        const { key, sentence, old } = statement
+        this.kindsRead.add(kindOf(key))
+        const complain = (why: string): void =>
+          void this.faults.push({ rule: "untrue", detail: `${name} reads (${message.way}) "${sentence}", but ${why}` })
+        if (!isTrueFor(name, statement, truth)) complain(`for them ${key} is ${show(truth.people[name][key])}`)
+        else if (message.way !== "group" && !person.believed(key).some((belief) => agrees(old, belief)))
+          complain(`has heard ${[...new Set(person.believed(key).map(show))].join(" or ")} of ${key}`)
+      }
+    }
+  }
+
+  private checkNeed(message: Message, truth: Truth): void {
+    const { way, text, readers } = message
+    const person = this.people.get(readers[0])
+    if (needsNoNews(text) || (isFirstNotice(text) && !person.hasFirstNotice)) return
+    const isNews = ({ key }: Statement): boolean =>
+      person.repeatable.has(key) ||
+      isUndecided(person.name, key, truth) ||
+      person.wrongBeliefs(key, truth.people[person.name]).length > 0
+    if (!person.read(message, truth).some(isNews))
+      this.faults.push({
+        rule: "needless",
+        detail: `${person.name} learns nothing from (${way}) ${JSON.stringify(text)}`,
+      })
+  }
+
+  private checkBeliefs(person: Person, truth: Truth): void {
+    const { name, beliefs } = person
+    const facts = truth.people[name]
+    for (const key of new Set([...Object.keys(facts), ...beliefs.keys()])) {
+      if (isUndecided(name, key, truth) || (isOfSession(key) && truth.onLeave.includes(name))) continue
+      const start = (facts[key] ?? truth.common[key.replace("seat at ", "")])?.from
+      const wrong = person.wrongBeliefs(key, facts).find((belief) => !((start ?? startOf(belief)) <= truth.now))
+      const detail = `nothing waits for ${name}, who believes ${show(wrong)} of ${key}, which is ${show(facts[key])}`
+      if (wrong) this.faults.push({ rule: "untold", detail })
+    }
+  }
+}

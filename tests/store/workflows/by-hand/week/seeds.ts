@@ -1,0 +1,91 @@
+import { pickerOf, randomOf } from "@/tests/support/random"
+import { STEP_NAMES, type Step, type StepName } from "./week"
+
+const TELLING: readonly StepName[] = [
+  "tick one",
+  "tick the group",
+  "copy without ticking",
+  "send the mail",
+  "tell everybody",
+]
+/** Steps that have something to do only after another. */
+const SEQUELS: Partial<Record<StepName, StepName[]>> = {
+  "move at the desk": ["undo"],
+  "close a seat": ["undo"],
+  "leave at the desk": ["undo", "withdraw leave"],
+  "leave by phone": ["withdraw leave", "publish"],
+  "move in the draft": ["publish"],
+  "cancel in the draft": ["publish"],
+}
+
+const TOUR: readonly StepName[] = [
+  "tick one",
+  "tick the group",
+  "copy without ticking",
+  "tell everybody",
+  "move at the desk",
+  "undo",
+  "move and publish",
+  "move the small meeting",
+  "change a bed",
+  "change a bus",
+  "change a departure",
+  "change a meal",
+  "change a shift",
+  "change the task",
+  "change the car ride",
+  "send the mail",
+  "close a seat",
+  "close a seat",
+  "leave at the desk",
+  "pass hours",
+  "withdraw leave",
+  "move in the draft",
+  "cancel in the draft",
+  "leave by phone",
+  "publish",
+  "pass a night",
+  "change and change back",
+  "copy, change, tick",
+  "tell everybody",
+]
+/** Every step, in an order in which each has something to do. */
+export const EVERY_STEP: readonly Step[] = TOUR.map((name, n) => [name, n + 1])
+
+/** About thirty steps over seven days. Half of the weeks begin with everybody told, and all end so. */
+export function stepsOf(seed: number): Step[] {
+  const random = randomOf(seed)
+  const pick = pickerOf(random)
+  const others: StepName[] = [...TELLING, "undo", "publish", "withdraw leave", "pass a night", "pass hours"]
+  const changes = STEP_NAMES.filter((name) => !others.includes(name))
+  const frequent: StepName[] = ["move at the desk", "leave at the desk", "change and change back", "copy, change, tick"]
+  const names: StepName[] = seed % 2 === 0 ? ["tell everybody"] : []
+  for (const [day, count] of [2, 1, 1, 3, 3, 2, 1].entries()) {
+    if (day > 0) names.push("pass a night")
+    for (let n = 0; n < count; n++) {
+      const name = pick([...changes, ...frequent])
+      names.push(name)
+      if (random(2) === 0) names.push(pick(TELLING))
+      if (SEQUELS[name] && random(3) > 0) names.push(pick(SEQUELS[name]))
+      if (random(5) === 0) names.push("pass hours")
+    }
+  }
+  return [...names, "tell everybody" as const].map((name) => [name, random(1e6)])
+}
+
+/** Leaves out ever smaller runs of steps as long as the rest still fails, with at most `replays` tries. */
+export async function shorten(
+  steps: readonly Step[],
+  fails: (steps: readonly Step[]) => Promise<boolean>,
+  replays: number,
+): Promise<readonly Step[]> {
+  let shortest = steps
+  let left = replays
+  for (let size = steps.length - 1; size >= 1; size = Math.floor(size / 2))
+    // The last step is the one that failed, so it stays.
+    for (let end = shortest.length - 1; end > 0 && left > 0; end -= size, left--) {
+      const fewer = [...shortest.slice(0, Math.max(0, end - size)), ...shortest.slice(end)]
+      if (await fails(fewer)) shortest = fewer
+    }
+  return shortest
+}

@@ -1,0 +1,75 @@
+// What is true now, from the published plans and the tables. It uses none of the code that words notices.
+
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { at } from "../../publishing/session"
+import { DEPUTIES, type Fact, type Facts, PEOPLE, SHIFTS, SMALL_MEETING, TASK, type Truth, ZONE } from "./cast"
+import type { Office } from "./office"
+
+const MINUTE = 60_000
+const NAME = { select: { person: { select: { name: true } } } } as const
+
+function factAt(start: Date | string | number, end: typeof start, place?: string): Fact {
+  const from = new Date(start)
+  const day = `${Number(dayOf(from, ZONE).slice(8))}`
+  return { day, time: timeOf(from, ZONE), place, from: +from, until: +new Date(end) }
+}
+
+export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
+  const now = +clock.now()
+  const people = Object.fromEntries(PEOPLE.map((name): [string, Facts] => [name, {}]))
+  const common: Facts = {}
+  const places = await db().participation.findMany({ select: { id: true, ...NAME.select } })
+  const names = new Map(places.map(({ id, person }) => [id, person.name]))
+  const factsOf = (participationId: string | null): Facts => people[names.get(participationId)] ?? {}
+  const leaves = await db().presence.findMany({ where: { answer: "LEAVE", decision: "APPROVED", endedAt: null } })
+  const onLeave = leaves.map(({ participationId }) => names.get(participationId))
+  const unpublished = new Set<string>()
+  const runs = await db().busRun.findMany({ include: { bus: { include: { riders: true } } } })
+  const small = await db().meeting.findUniqueOrThrow({ where: { id: ids[SMALL_MEETING] } })
+
+  for (const id of [eventId, small.eventId]) {
+    const { meetings, rooms, seating } = (await latestPublished(db(), id)).snapshot
+    for (const meeting of meetings.filter(({ cancelled }) => !cancelled)) {
+      const { title, startsAt, endsAt } = meeting
+      common[title] = factAt(startsAt, endsAt, rooms.find((room) => room.id === meeting.roomId).name)
+      const { from, until } = common[title]
+      const away = (meeting.away ?? []).map(({ participationId }) => participationId)
+      if (id === eventId && from > now)
+        for (const who of [...meeting.attend, ...away])
+          if (away.includes(who) !== onLeave.includes(names.get(who))) unpublished.add(names.get(who))
+      const coming = [...meeting.attend, ...meeting.chair].filter((who) => !away.includes(who))
+      for (const who of coming) factsOf(who)[title] = common[title]
+      for (const seat of seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? [])
+        factsOf(seat.participationId)[`seat at ${title}`] = { place: `${seat.row}/${seat.label}`, from, until }
+      for (const { bus, before, after, minutes } of runs.filter(({ meetingId }) => meetingId === meeting.id))
+        for (const [leg, start] of Object.entries({ to: from - before * MINUTE, from: until + after * MINUTE })) {
+          const key = `bus ${leg} ${title}`
+          common[key] = factAt(start, start + minutes * MINUTE)
+          for (const { participationId } of bus.riders)
+            if (coming.includes(participationId)) factsOf(participationId)[key] = { ...common[key], place: bus.name }
+        }
+    }
+  }
+  for (const stay of await db().stay.findMany({ include: { room: true }, orderBy: { leavesOn: "asc" } })) {
+    const span = { from: +at(stay.leavesOn, "00:00"), until: +at(stay.leavesOn, "12:00") }
+    factsOf(stay.participationId).bed = { place: stay.room.number, ...span }
+  }
+  for (const { name, startsAt, endsAt, place } of await db().sitting.findMany()) {
+    common[name] = factAt(startsAt, endsAt, place)
+    for (const diner of DEPUTIES.filter((deputy) => !onLeave.includes(deputy))) people[diner][name] = common[name]
+  }
+  for (const { id, holderId, startsAt, endsAt } of await db().dutyShift.findMany())
+    factsOf(holderId)[SHIFTS.find((key) => ids[key] === id)] = factAt(startsAt, endsAt)
+  const { ownerId, dueAt } = await db().task.findFirstOrThrow({ where: { title: TASK } })
+  factsOf(ownerId)[TASK] = factAt(dueAt, dueAt)
+  const pickUps = await db().tripStop.findMany({
+    where: { kind: "PICK_UP", trip: { state: { not: "CANCELLED" } } },
+    include: { trip: { include: { vehicle: true } }, request: { include: { riders: NAME } } },
+  })
+  for (const { at: start, trip, request } of pickUps)
+    for (const { person } of request.riders) people[person.name].car = factAt(start, trip.endsAt, trip.vehicle.plate)
+  return { now, people, common, onLeave, unpublished: [...unpublished] }
+}

@@ -1,0 +1,140 @@
+// Lives through the steps of a week, and reports what happens to an observer.
+
+import { vi } from "vitest"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
+import { pickerOf, randomOf } from "@/tests/support/random"
+import { at } from "../../publishing/session"
+import { type Truth, UNLUCKY, ZONE } from "./cast"
+import { CHANGES, type Changed, EDITS, NothingToDo, type Scene, withdrawLeave } from "./changes"
+import { copyText, loadWaiting, runJobs, sendMail, tick, type Waiting } from "./notices"
+import type { Office } from "./office"
+import type { Oracle } from "./oracle"
+import { loadTruth } from "./truth"
+
+export const FIRST_MORNING: Date = at("2027-01-08", "09:29")
+
+const setClock = (instant: Date | number): void => void vi.mocked(clock.now).mockReturnValue(new Date(instant))
+const privateLines = ({ waiting }: Week): Waiting[] => waiting.filter(({ way }) => way === "private")
+const unluckyLines = (week: Week): Waiting[] => privateLines(week).filter(({ readers }) => UNLUCKY.includes(readers[0]))
+const groupTexts = ({ waiting }: Week): Waiting[] => waiting.filter(({ covers }) => covers?.length > 0)
+const headOf = ({ text }: Waiting): string => text.replaceAll("\n", "").slice(0, 24)
+
+const STEPS = {
+  ...CHANGES,
+  async "withdraw leave"(scene, week) {
+    const name = await withdrawLeave(scene)
+    week.oracle.withdrawLeave(name, week.truth)
+    return { what: name }
+  },
+  async "change and change back"(scene, week) {
+    const { what, back } = await scene.pick(Object.values(EDITS))(scene)
+    await week.look()
+    await back()
+    return { what }
+  },
+  "tick one": ({ pick }, week) => week.tell(pick([...privateLines(week), ...unluckyLines(week)])),
+  "tick the group": ({ pick }, week) => week.tell(pick(groupTexts(week))),
+  async "copy without ticking"({ pick }, week) {
+    return { what: headOf(await week.copy(pick(unluckyLines(week)))) }
+  },
+  async "copy, change, tick"(scene, week) {
+    const edit = scene.pick(Object.values(EDITS))
+    const before = new Set(week.waiting.map(({ text }) => text))
+    const { what, back } = await edit(scene)
+    await week.look()
+    const lines = privateLines(week).filter(({ text }) => !before.has(text))
+    if (lines.length === 0) return { what: `${what}, with nothing to copy` }
+    const { truth } = week
+    const copied = await week.copy(scene.pick(lines))
+    await back()
+    await week.look()
+    if (await tick(scene, copied)) week.oracle.hear(copied, truth)
+    return { what: `${what}, copy for ${copied.readers}, change back, tick` }
+  },
+  "send the mail": (_, week) => week.sendMail(),
+  async "tell everybody"(_, week) {
+    for (let left = 60; privateLines(week).length > 0; left--) {
+      if (left === 0) throw new Error("Ticking does not empty the list.")
+      await week.tell(groupTexts(week)[0] ?? privateLines(week)[0])
+      week.waiting = await loadWaiting(week.office)
+    }
+    return week.sendMail()
+  },
+  "pass hours": async ({ pick }, week) => week.waitUntil(+clock.now() + pick([1, 2, 4]) * 3_600_000),
+  "pass a night": async (_, week) => week.waitUntil(+at(dayAfter(dayOf(clock.now(), ZONE), 1), "07:29")),
+} satisfies Record<string, (scene: Scene, week: Week) => Promise<Changed>>
+
+export type StepName = keyof typeof STEPS
+export const STEP_NAMES = Object.keys(STEPS) as StepName[]
+/** Each step has its own seed, so that it makes the same choices when others are left out. */
+export type Step = readonly [name: StepName, seed: number]
+
+export class Week {
+  truth: Truth
+  waiting: Waiting[] = []
+  private readonly plan: Scene["plan"] = { hasDraft: false, undoable: [] }
+  private isOutboxEmpty = false
+
+  constructor(
+    readonly office: Office,
+    readonly oracle: Oracle,
+  ) {
+    setClock(+FIRST_MORNING + 100)
+  }
+
+  /** Reads what is true and what waits, and has the oracle judge it. */
+  async look(): Promise<void> {
+    await runJobs()
+    this.truth = await loadTruth(this.office)
+    this.waiting = await loadWaiting(this.office)
+    this.oracle.check(this.truth, this.waiting, this.isOutboxEmpty)
+    this.isOutboxEmpty = false
+    setClock(+clock.now() + 100)
+  }
+
+  /** Returns what the step did, or null if there was nothing for it to do. */
+  async take([name, seed]: Step): Promise<string | null> {
+    const picker = pickerOf(randomOf(seed))
+    const pick = <T>(choices: readonly T[]): T => {
+      if (choices.length === 0) throw new NothingToDo()
+      return picker(choices)
+    }
+    try {
+      const { what } = await STEPS[name]({ ...this.office, truth: this.truth, plan: this.plan, pick }, this)
+      await this.look()
+      return what
+    } catch (error) {
+      if (error instanceof NothingToDo) return null
+      throw error
+    }
+  }
+
+  async copy(line: Waiting): Promise<Waiting> {
+    const copied = await copyText(this.office, line)
+    this.oracle.mayHear(copied, this.truth)
+    return copied
+  }
+
+  /** A private text is copied first, so that the tick cannot stand for an older copy. */
+  async tell(line: Waiting): Promise<Changed> {
+    const message = line.way === "private" ? await this.copy(line) : line
+    if (!(await tick(this.office, message))) throw new Error(`A waiting text cannot be ticked: ${line.text}`)
+    this.oracle.hear(message, this.truth)
+    return { what: headOf(line) }
+  }
+
+  async sendMail(): Promise<Changed> {
+    const mails = await sendMail()
+    this.oracle.receiveMail(mails, this.truth)
+    this.isOutboxEmpty = true
+    return { what: `${mails.length} mails` }
+  }
+
+  waitUntil(instant: number): Changed {
+    setClock(instant)
+    this.plan.undoable = []
+    return { what: clock.now().toLocaleString("sv", { timeZone: ZONE }) }
+  }
+}
