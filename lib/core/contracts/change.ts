@@ -10,6 +10,7 @@ import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
+import type { Arrangement } from "./arrangement"
 
 /** A person as a change names them. */
 export type Named = { readonly id: string; readonly name: string }
@@ -105,8 +106,11 @@ export type Told = {
   readonly words: Worded
   /** Of several lines about the same thing, a person's page shows only the latest. */
   readonly about?: string
-  /** It says itself whom it concerns, as the new time of a named bus does. */
-  readonly forAll?: boolean
+  /** It takes back a line `about` the same. Somebody who has heard neither is told neither. */
+  readonly ends?: boolean
+  /** For a line about an arrangement: its noun, and what the person had heard. The message is then worded from the present facts. */
+  readonly part?: string
+  readonly heard?: Arrangement
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */

@@ -15,7 +15,7 @@ export const notices = {
     { kinds: [...PLACED, "cancelled", "roomLost"], tables: "Notice", namedBy: ["change_unseen", "receipt_outdated"] },
     { kinds: ["moved"], namedBy: ["notice_late"] },
     { kinds: ["died"], followedBy: "lib/core/notices/store/drain.ts" },
-    { kinds: ["died", "removed"], tables: "HandMessage", followedBy: "lib/core/notices/queries/by-hand.ts" },
+    { kinds: ["died", "removed"], tables: "HandMessage HeardFact", followedBy: "lib/core/notices/queries/by-hand.ts" },
     {
       kinds: ["absent", ...DETAILS, "mandateLost", "agendaChanged", ...DAYS, "seatLost", ...OF_FLEET],
       notConcerned: "What was sent stays as it was, and a change is told in a notice of its own.",

@@ -22,6 +22,8 @@ export const mailPayload = z.object({
   values: z.record(z.string(), z.string()).optional(),
   quiet: z.object({ zone: z.string(), quietFrom: z.number(), quietTo: z.number() }).optional(),
   calendar: mailedInvitation.optional(),
+  /** Set for a message that is worded anew before it leaves. `answerBy`: as in `handWords`. `wordedAt`: milliseconds since 1970. */
+  derived: z.object({ topic: z.string(), answerBy: z.string().nullable(), wordedAt: z.number() }).optional(),
   /** The letter whose PDF is attached when the mail leaves. */
   letterId: z.string().optional(),
 })

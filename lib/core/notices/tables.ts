@@ -38,6 +38,10 @@ export const noticeTables = {
         fallback round paused orderKey takenAt unsureAt providerId deliveredAt readAt`,
     },
   ),
+  HeardFact: localTable(
+    { participationId: once("Participation"), value: prose(), toldBy: account() },
+    { belongsTo: "office", internal: "id round part key createdAt copiedFor toldAt how" },
+  ),
   HandMessage: localTable(
     { participationId: once("Participation"), words: prose(), via: prose(), calls: account(), toldBy: account() },
     {

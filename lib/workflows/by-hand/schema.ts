@@ -1,22 +1,21 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import { HAND_WAYS, type HandMessage, type HandWords } from "@/lib/core/notices/schema/by-hand"
+import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
+import type { HeardRow } from "@/lib/core/notices/schema/heard"
+import type { NewsLine, NewsWords } from "@/lib/workflows/publishing/schema/news"
 
 /** One person on the list: their newest message about a subject, with those that it replaces. */
 export type HandLine = HandMessage & {
-  /** Of all these messages. */
-  readonly keys: readonly string[]
+  /** All these messages, oldest first. */
+  readonly messages: readonly HandMessage[]
   /** What the replaced ones said and the newest does not, oldest first. */
   readonly earlier: readonly string[]
-  /** Those of them that a text for a group has to say before it counts as telling this person. */
-  readonly owed: HandWords["lines"]
-  /** By sentence, the minute at which its matter is over, if it names one. */
-  readonly ends: ReadonlyMap<string, number | undefined>
-  /** What they have missed before it: nothing, a change, or the first notice and so all. */
-  readonly missed: "nothing" | "change" | "all"
+  /** For derived messages: what the person has yet to hear, and what they heard last. */
+  readonly news?: NewsWords
+  readonly heard: readonly HeardRow[]
 }
 
-/** All that one round has put on the list. */
+/** All that one round has put on the list, or all that is derived for one event. That is named by its newest round. */
 export type Matter = {
   readonly round: string
   readonly eventId: string
@@ -32,11 +31,11 @@ export type Matter = {
   readonly rest: readonly HandMessage[]
 }
 
-/** A text for several people, and those of them for whom it says all. `common`: the lines that all of them share. */
+/** A text for several people, and those of them for whom it says all. `leftFor`: the lines that somebody still has to hear after it. */
 export type SharedText = {
   readonly text: string
   readonly covers: readonly HandLine[]
-  readonly common: readonly string[]
+  readonly leftFor: (line: HandLine) => readonly Pick<NewsLine, "factId" | "text">[]
 }
 
 /** People of one unit or delegation, and who passes a message on to them. */
@@ -47,6 +46,8 @@ export type UnitOfMatter = SharedText & {
 
 const round = z.string().min(1).max(200)
 export const lineInput = z.object({ round, participationId: idInput })
+/** The text for a unit, or else for the group. */
+export const copyInput = z.object({ round, unit: z.string().min(1).max(500).optional() })
 export const callInput = lineInput.extend({ result: z.enum(["calling", "noAnswer"]) })
 /** Ticks one person, all of a unit, or with neither all for whom the group's text is enough. */
 export const tickInput = z

@@ -36,8 +36,7 @@ export async function MatterPage({ actor, matter, search, now }: Props): Promise
   const [t, shared, units] = await Promise.all([getTranslations("byHand"), groupTextOf(matter), unitsOf(matter)])
   await noteNumbersShown(actor, matter, lines.slice(0, SHOWN), now)
   const inGroup = new Set(shared?.covers)
-  const say = (line: HandLine): string =>
-    sayTo(line, wordsFor(officeLocale(), "byHand"), inGroup.has(line) ? shared?.common : undefined)
+  const say = (line: HandLine): string => (inGroup.has(line) ? "" : sayTo(line, wordsFor(officeLocale(), "byHand")))
   const more = (count: number): ReactNode =>
     count > SHOWN ? <li className={`${ROW} text-ink-2`}>{t("more", { count: count - SHOWN })}</li> : null
   const known = rest.filter(isKnown).length

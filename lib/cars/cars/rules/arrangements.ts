@@ -1,8 +1,8 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { daysLater, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import {
-  type Arrangement,
   type Arrangements,
   byPerson,
   type Difference,

@@ -1,6 +1,6 @@
 import type { Writing } from "@/lib/core/contracts/change"
+import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { endHandLines } from "@/lib/core/notices/store/hand-ends"
-import type { ToldWords } from "@/lib/core/notices/store/tell-people"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"

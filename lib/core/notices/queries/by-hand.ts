@@ -11,6 +11,9 @@ const WAITING_DAYS = 14
 
 const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zone`
 
+/** SQL condition: message `m` is worded when it is read. */
+export const IS_DERIVED = Prisma.sql`(m.words->'isDerived' IS NOT NULL)`
+
 /** SQL: when all that message `m` says is over. Null unless it names its end, or each of its lines does. */
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
   FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
@@ -78,7 +81,7 @@ export async function eventsOfMessages(tx: Tx, which: Prisma.Sql): Promise<strin
 
 /** How many people have a message, among those that `which` selects, that has lapsed untold. Callers check permissions. */
 export async function countLapsed(tx: Tx, which: Prisma.Sql, now: Date): Promise<number> {
-  const lapsed = Prisma.sql`known.how IS NULL AND ${LAPSES_AT} <= ${now} AND ${which}`
+  const lapsed = Prisma.sql`known.how IS NULL AND ${LAPSES_AT} <= ${now} AND (m.kind = 'notice' OR NOT ${IS_DERIVED}) AND ${which}`
   const [row] = await tx.$queryRaw<
     { count: number }[]
   >`SELECT count(DISTINCT person.id)::int AS count ${rowsWhere(lapsed)}`
@@ -94,8 +97,10 @@ type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: unkno
 export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promise<HandMessage[]> {
   const rows = await tx.$queryRaw<Row[]>`
     SELECT m.key, m.round, m.kind, m."participationId", m.words, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
-      CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan' ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
-      coalesce(n.kind = 'PUBLISHED' AND e.kind = 'meeting' OR paper.kind IS NOT NULL, false) AS "isWhole",
+      CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan'
+        WHEN ${IS_DERIVED} THEN CASE WHEN e.kind = 'office' OR m.kind = 'cars' THEN 'facts of ' || m.kind ELSE 'plan' END
+        ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
+      paper.kind IS NOT NULL AS "isWhole",
       coalesce(m.due, (SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = e.id AND "endsAt" > ${now})) AS due,
       e.id AS "eventId", e.zone, place."personId", person.name, person.unit, person."isPlaceholder" AS "awaitsName",
       CASE WHEN person."isPlaceholder" AND person.phone = '' THEN coalesce((SELECT liaison.phone FROM "Unit" own

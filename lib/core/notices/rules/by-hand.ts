@@ -20,10 +20,6 @@ export function withoutVoid(words: HandWords, ended: readonly (string | undefine
     : { ...words, lines }
 }
 
-/** A line about a meeting as a whole ("meeting 7") also voids those about its parts ("seat 7"). */
-const isVoidBy = (about: string | undefined, later: string | undefined): boolean =>
-  about !== undefined && about !== "" && (later === about || later === `meeting ${about.split(" ")[1]}`)
-
 /** What each of a person's messages about one subject, oldest first, still has to say. A line is void once a later one is about the same, or says the same. */
 export function stillToSay(messages: readonly HandWords[]): string[][] {
   const all = messages.map(({ title, body, lines }): HandWords["lines"] =>
@@ -32,7 +28,9 @@ export function stillToSay(messages: readonly HandWords[]): string[][] {
   return all.map((sentences, at) => {
     const later = all.slice(at + 1).flat()
     return sentences
-      .filter(({ text, about }) => !later.some((next) => next.text === text || isVoidBy(about, next.about)))
+      .filter(
+        ({ text, about }) => !later.some((next) => next.text === text || (Boolean(about) && next.about === about)),
+      )
       .map(({ text }) => text)
   })
 }

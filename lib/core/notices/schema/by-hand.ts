@@ -1,9 +1,5 @@
 import { z } from "zod"
 
-/** all: the line says itself whom it concerns, so a group reads it without names. own: it is never said by name in a group. */
-const audience = z.enum(["all", "own"])
-export type LineAudience = z.output<typeof audience>
-
 /** The `until` of what has been replaced or withdrawn. */
 export const WITHDRAWN = 0
 
@@ -20,7 +16,6 @@ export const handWords = z.object({
         text: z.string(),
         about: z.string().optional(),
         until: z.number().optional(),
-        audience: audience.optional(),
       }),
     )
     .default([]),
@@ -29,14 +24,10 @@ export const handWords = z.object({
   until: z.number().optional(),
   /** The lines only add what is the reader's own, such as a seat. The body alone tells them what they must know. */
   isFirst: z.boolean().default(false),
-  /** The present facts as a first notice would give them, for a reader who has missed the message before this change. `isCorrection`: they say themselves what they replace. */
-  afresh: z
-    .object({ title: z.string(), body: z.string(), lines: z.array(z.string()), isCorrection: z.boolean().optional() })
-    .optional(),
-  /** How a session's first notice begins, or would begin now: its body, its first lines, and a deadline for answers that is still to come. */
-  outset: z.object({ body: z.string(), lines: z.array(z.string()), answerBy: z.string().default("") }).optional(),
-  /** Title and text for the reader alone, where they differ from what a group is told. */
-  personal: z.object({ title: z.string(), body: z.string() }).optional(),
+  /** It has no text of its own, and is worded from what its reader heard last (`HeardFact`). */
+  isDerived: z.boolean().optional(),
+  /** The corrected text as a whole, for a reader who has missed the paper that this message corrects. */
+  fullText: z.string().optional(),
   /** Whom a unit is asked to name, for the list in a group: 县教育局负责同志2人. */
   wanted: z.string().optional(),
   /** Whom to ask, and the office's name. */

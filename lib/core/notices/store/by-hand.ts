@@ -37,9 +37,10 @@ export const listByHand = (tx: Tx, messages: readonly NewHandMessage[], now: Dat
  */
 export const LIST_FAILED = Prisma.sql`
   INSERT INTO "HandMessage" (key, round, kind, "participationId", words, failure, urgent, "createdAt")
-  SELECT "dedupeKey", round, kind, payload->>'pageOf', jsonb_build_object('title', payload->>'subject', 'lines', ARRAY(
+  SELECT "dedupeKey", round, kind, payload->>'pageOf', jsonb_build_object('title', payload->>'subject') || coalesce(
+    payload->'derived' || '{"isDerived": true}', jsonb_build_object('lines', ARRAY(
       SELECT jsonb_build_object('text', text) FROM unnest(string_to_array(payload->>'text', E'\n\n')) WITH ORDINALITY paragraph(text, nth)
-      WHERE nth > 1 AND position('{@' IN text) = 0 ORDER BY nth)),
+      WHERE nth > 1 AND position('{@' IN text) = 0 ORDER BY nth))),
     "lastError", "urgentBy" IS NOT NULL, "createdAt"
   FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND payload->'calendar' IS NULL
   ON CONFLICT (key) DO UPDATE SET failure = excluded.failure, how = nullif("HandMessage".how, 'sent'),
@@ -58,5 +59,8 @@ export const putNewsAway = (participationId: string): Promise<unknown> =>
     data: { how: "receipt" },
   })
 
-export const purgeHandMessages = async (now: Date): Promise<number> =>
-  (await db().handMessage.deleteMany({ where: { createdAt: { lt: subDays(now, HAND_DAYS) } } })).count
+export async function purgeHandMessages(now: Date): Promise<number> {
+  const where = { createdAt: { lt: subDays(now, HAND_DAYS) } }
+  await db().heardFact.deleteMany({ where })
+  return (await db().handMessage.deleteMany({ where })).count
+}

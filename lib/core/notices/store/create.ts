@@ -1,18 +1,18 @@
 import type { EventHead } from "@/lib/core/events/schema"
-import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
 import type { AsksAbout, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { perLanguage } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { loadNameRequests } from "../queries/name-requests"
 import { whoHasAnswered } from "../queries/receipts"
 import { noticeRound } from "../rules/mail-key"
-import { takeEarlierAlong } from "./outbox"
-import type { ToldWords } from "./tell-people"
-import { roundStart, tellPeople } from "./tell-people"
+import type { HeardValue } from "../schema/heard"
+import type { ToldWords } from "../schema/words"
+import { tellPeople } from "./tell-people"
 
 export type NoticeDraft = {
   event: EventHead
@@ -25,6 +25,10 @@ export type NoticeDraft = {
   words: (locale: Locale) => { title: string; body: string }
   wantsAnswer: boolean
   answerBy: Date | null
+  /** For a published version: who has news, with what they had heard. The others get a copy, but no message. */
+  news?: ReadonlyMap<string, { heard: readonly HeardValue[]; words: (locale: Locale) => ToldWords }>
+  /** The accounts that made the change, whose own people get no message. */
+  madeBy?: readonly string[]
   /** The letter whose PDF the mails carry. */
   letterId?: string
   now: Date
@@ -34,15 +38,8 @@ export type NoticeDraft = {
 export type NoticeCopy = {
   participationId: string
   changes: Prisma.InputJsonValue[]
-  lines: (locale: Locale) => readonly string[]
-  /** Title and text for this person, where those of the notice do not fit. */
-  words?: NoticeDraft["words"]
-  personal?: (locale: Locale) => ToldWords["personal"]
-  about?: ToldWords["about"]
-  audience?: ToldWords["audience"]
-  afresh?: ToldWords["afresh"]
-  outset?: ToldWords["outset"]
-  essentials?: (locale: Locale) => ToldWords["essentials"]
+  lines?: (locale: Locale) => readonly string[]
+  fullText?: ToldWords["fullText"]
   short?: (locale: Locale) => ToldWords["short"]
 }
 
@@ -77,33 +74,19 @@ export async function createNotice(
     ...draft.words(locale),
     answerBy: answerBy && dayAndTime(answerBy, event.zone, locale),
   }))
-  const waiting = wantsAnswer
-    ? await tx.participation.findMany({
-        where: { eventId: event.id, ...AWAITS_NAME },
-        select: { id: true, person: true },
-      })
-    : []
-  const askForNames = (locale: Locale, id: string, key: "askForNames" | "namesWanted"): string[] => {
-    const { unit, post = "" } = waiting.find((place) => place.id === id)?.person ?? {}
-    const count = waiting.filter(({ person }) => person.unit === unit).length
-    return unit ? [wordsFor(locale, "notices")(key, { unit, count, post: post || "none" })] : []
-  }
+  const { news } = draft
+  const nameRequests = wantsAnswer && !news ? await loadNameRequests(tx, event.id) : undefined
   const words = (locale: Locale, id: string): ToldWords => {
     const copy = byPerson.get(id)
-    const request = askForNames(locale, id, "askForNames")
+    const { request, wanted } = nameRequests?.(id, locale) ?? {}
     return {
       ...shared(locale),
-      ...copy?.words?.(locale),
       wantsAnswer: !answered(id),
-      lines: [...(copy?.lines(locale) ?? []), ...request],
-      personal: copy?.personal?.(locale),
-      wanted: askForNames(locale, id, "namesWanted")[0],
-      about: copy?.about,
-      audience: copy?.audience,
-      afresh: copy?.afresh && { ...copy.afresh, lines: [...copy.afresh.lines, ...request] },
-      outset: copy?.outset,
-      essentials: copy?.essentials?.(locale),
-      short: { ...(copy?.short?.(locale) ?? { kind: "notice" }), ...(request[0] ? { gist: request[0] } : {}) },
+      lines: [...(copy?.lines?.(locale) ?? []), ...(request ? [request] : [])],
+      wanted,
+      fullText: copy?.fullText,
+      short: { ...(copy?.short?.(locale) ?? { kind: "notice" }), ...(request ? { gist: request } : {}) },
+      ...news?.get(id)?.words(locale),
     }
   }
   // The group hears only of what goes to most people.
@@ -115,7 +98,9 @@ export async function createNotice(
     event,
     {
       key,
-      to: [...byPerson.keys()],
+      to: [...byPerson.keys()].filter((id) => news?.has(id) ?? true),
+      heard: news && ((id) => news.get(id)?.heard ?? []),
+      madeBy: draft.madeBy,
       words,
       urgentBy,
       letterId: draft.letterId,
@@ -123,7 +108,5 @@ export async function createNotice(
     },
     now,
   )
-  if (kind === "PUBLISHED")
-    await takeEarlierAlong(tx, event.id, key, roundStart(recipients, now, draft.urgent), urgentBy)
   return { noticeId: notice.id, recipients, mails }
 }

@@ -4,7 +4,6 @@ import { purgeLookups } from "@/lib/platform/channels/members"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
-import { noticeRound } from "../rules/mail-key"
 import type { MailPayload } from "../schema"
 
 export type OutgoingMail = {
@@ -38,25 +37,6 @@ export const enqueueWith = (messages: readonly OutgoingMail[], now: Date, after:
   messages.length === 0
     ? Prisma.empty
     : Prisma.sql`${insertRows("OutboxMessage", rowsOf(messages, now), after)} ON CONFLICT DO NOTHING`
-
-/**
- * Lets the changes of the plan that still wait for the people of a round leave when it does, and so before it. Else an older time could
- * arrive in the morning, after the urgent message that replaced it.
- */
-export async function takeEarlierAlong(
-  tx: Tx,
-  eventId: string,
-  round: string,
-  start: Date,
-  urgentBy: string | undefined,
-): Promise<void> {
-  // IS TRUE makes the database hash the round once, whatever it believes about its size.
-  await tx.$executeRaw`
-    UPDATE "OutboxMessage" SET "urgentBy" = coalesce("urgentBy", ${urgentBy ?? null}), "nextTryAt" = least("nextTryAt", ${start})
-    WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused AND round < ${round}
-      AND round = ANY(ARRAY(SELECT ${noticeRound("")}::text || id FROM "Notice" WHERE "eventId" = ${eventId} AND kind = 'PUBLISHED'))
-      AND (payload->>'pageOf' IN (SELECT payload->>'pageOf' FROM "OutboxMessage" WHERE round = ${round})) IS TRUE`
-}
 
 /** How long mails are kept, in days: what was sent until nobody asks about it, what failed until somebody has seen it. */
 const KEPT = { sent: 30, failed: 180 }

@@ -15,8 +15,8 @@ import type { ReceiptRow } from "../queries/receipts"
 import { receiptRows } from "../queries/receipts"
 import { reminderKey } from "../rules/mail-key"
 import { reminderWords } from "../rules/reminder"
+import type { ToldWords } from "../schema/words"
 import { eventForNotices, type NoticeRefusal } from "./open"
-import type { ToldWords } from "./tell-people"
 import { tellPeople } from "./tell-people"
 
 /** `mails`: added to the outbox now. `already`: reminded today. `byPhone`: without an address. */

@@ -20,7 +20,6 @@ import { UNDO_SECONDS } from "../rules/retry"
 import { unknownField } from "../rules/short"
 import type { noticeSettingsInput, steerRoundInput } from "../schema"
 import type { SentNotice } from "./create"
-import { takeEarlierAlong } from "./outbox"
 
 /**
  * Steers the messages of a round that have not left. `urgent` sends them now, in quiet hours too, in the actor's name. `undo` also
@@ -40,7 +39,6 @@ export const steerRound = (actor: Actor, { eventId, round, how }: z.output<typeo
     const { count } = await tx.outboxMessage.updateMany({ where: { ...all, sentAt: null, failedAt: null }, data })
     if (count === 0) return refuse({ code: "no_such_message" })
     if (!data.paused) await tx.outboxMessage.updateMany({ where: { ...all, paused: true }, data: { paused: false } })
-    if (how === "urgent") await takeEarlierAlong(tx, eventId, round, now, actor.name)
     if (how === "undo") {
       const left = await tx.outboxMessage.count({ where: { ...all, takenAt: { not: null } } })
       const gone = await tx.notice.deleteMany({

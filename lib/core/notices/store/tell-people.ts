@@ -1,52 +1,25 @@
-import { delegateLanguages } from "@/lib/core/accounts/store/language"
 import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
-import type { ShortKind } from "@/lib/core/events/schema/notices"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
-import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
-import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import type { MailInput } from "../rules/compose"
-import { composeMail } from "../rules/compose"
-import { ownPageMark } from "../rules/own-page"
+import { loadMailWriter, loadSignature, quietHoursOf } from "../queries/mail-writer"
 import { UNDO_SECONDS } from "../rules/retry"
-import { shortDetail, shortLines, shortText } from "../rules/short"
-import type { HandWords, LineAudience } from "../schema/by-hand"
+import type { HandWords } from "../schema/by-hand"
+import type { HeardValue } from "../schema/heard"
+import type { ToldWords } from "../schema/words"
 import { listByHand, type NewHandMessage } from "./by-hand"
+import { recordHeard } from "./heard"
 import type { OutgoingMail } from "./outbox"
 import { enqueue } from "./outbox"
 import { withdrawReplaced } from "./withdraw"
 
 /** From so many people on, messages wait for UNDO_SECONDS. */
 const MASS = 20
-
-/** What one person is told. `short`: the kind of its short text, with what only that kind has. */
-export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
-  Partial<Pick<MailInput, "answerBy" | "wantsAnswer">> & {
-    /** Lines before `lines` that only a mail has room for. */
-    essentials?: readonly string[]
-    /** What each of `lines` is about. On a home and the list 待通知, a later line about the same replaces it. One without is never said by name in a group. */
-    about?: readonly (string | undefined)[]
-    /** For each of `lines`, the minute since the epoch at which that is over. The line then leaves that list. */
-    until?: readonly (number | undefined)[]
-    /** The same for a message that stands or falls as a whole. */
-    whole?: Pick<HandWords, "about" | "until">
-    /** Who may read each of `essentials` and then each of `lines` in a group. */
-    audience?: readonly (LineAudience | undefined)[]
-    /** When it begins, which orders that list. Otherwise the event's next meeting does. */
-    due?: Date
-    afresh?: HandWords["afresh"]
-    personal?: HandWords["personal"]
-    wanted?: HandWords["wanted"]
-    outset?: HandWords["outset"]
-    short?: { kind: ShortKind; gist?: string; at?: Date; where?: string }
-  }
 
 type Telling = {
   /** Names the round, its noun first ("duty:…"). Nobody gets two messages for one key. */
@@ -55,6 +28,10 @@ type Telling = {
   /** Participation ids. */
   readonly to: readonly (string | null | undefined)[]
   readonly words: (locale: Locale, id: string) => ToldWords
+  /** For a change of facts: what each person had heard of them. The message is then worded anew when it is read or sent. */
+  readonly heard?: (id: string) => readonly HeardValue[]
+  /** The accounts that made the change. Their own people are not told of it. */
+  readonly madeBy?: readonly string[]
   /** Who answers for sending it in quiet hours. */
   readonly urgentBy?: string
   /** Begins with each person's second channel, or third …, because the first brought no answer. */
@@ -87,31 +64,24 @@ export function addAddressees(
     addressees[hasOpenChannel(open, route) ? "sent" : "toCall"].set(personId, name)
 }
 
-function handWordsOf(topic: string, signature: string[], content: ToldWords): Pick<NewHandMessage, "words" | "due"> {
-  const { title, body, essentials = [], lines, about, until, short, due, afresh, wantsAnswer, answerBy } = content
-  const all = [
-    ...essentials.map((text) => ({ text })),
-    ...lines.map((text, at) => ({ text, about: about?.[at], until: until?.[at] })),
-  ].map((line, at) => ({ ...line, audience: content.audience?.[at] }))
-  const isFirst = short?.kind === "plan"
-  return {
-    due: due ?? short?.at,
-    words: {
-      topic,
-      title,
-      body,
-      lines: all,
-      ...content.whole,
-      isFirst,
-      afresh,
-      outset: content.outset,
-      personal: content.personal,
-      wanted: content.wanted,
-      signature,
-      answerBy: wantsAnswer ? (answerBy ?? "") : null,
-    },
-  }
+/** A derived message keeps no text, and lapses when the last of its facts is over. */
+function storedText(
+  { body, essentials = [], lines, about, until = [] }: ToldWords,
+  isDerived: boolean,
+): Partial<HandWords> {
+  const last = Math.max(...until.map((minute) => minute ?? Infinity))
+  if (isDerived) return { isDerived, until: Number.isFinite(last) ? last : undefined }
+  const own = lines.map((text, at) => ({ text, about: about?.[at], until: until[at] }))
+  return { body, lines: [...essentials.map((text) => ({ text })), ...own] }
 }
+
+const handWordsOf = (content: ToldWords, isDerived: boolean): NewHandMessage["words"] => ({
+  ...pick(content, ["title", "fullText", "wanted"]),
+  ...storedText(content, isDerived),
+  ...content.whole,
+  isFirst: content.short?.kind === "plan",
+  answerBy: content.wantsAnswer ? (content.answerBy ?? "") : null,
+})
 
 /** A unit gets one message for all the places that it holds. */
 const oncePerUnit = <P extends { name: string; isPlaceholder: boolean }>(people: readonly P[]): P[] =>
@@ -132,78 +102,42 @@ export const roundStart = (people: number, now: Date, urgent = false): Date =>
 export async function tellPeople(
   tx: Tx,
   event: EventHead,
-  { key, keyOf, to, words, urgentBy, turn = 0, among = 0, toGroup, letterId }: Telling,
+  { key, keyOf, to, words, heard, madeBy, urgentBy, turn = 0, among = 0, toGroup, letterId }: Telling,
   now: Date,
 ): Promise<{ mails: number; reached: number; toCall: string[] }> {
-  const { id: eventId, shortTitle, zone, settings } = event
+  const { id: eventId, shortTitle } = event
   const { open, people: addressed } = await routedPeople(
     tx,
     eventId,
     to.flatMap((id) => id ?? []),
   )
-  const people = oncePerUnit(addressed)
+  const makers = madeBy
+    ? await tx.user.findMany({ where: { id: { in: [...madeBy] } }, select: { personId: true } })
+    : []
+  const people = oncePerUnit(addressed).filter(({ personId }) => !makers.some((user) => user.personId === personId))
   const reached = people.filter(({ route }) => route.length > 0)
   await makeMissingLinks(
     tx,
     eventId,
     reached.map(({ id }) => id),
   )
-  const languageOfPerson = await delegateLanguages(tx, eventId)
-  const { name: office } = await officeSettingsOf(tx)
-  const wording = perLanguage((locale) => wordsFor(locale, "notices"))
-  const quiet = { zone, ...pick(settings.limits, ["quietFrom", "quietTo"]) }
+  const writeMail = await loadMailWriter(tx, event, heard && now)
+  const quiet = quietHoursOf(event)
   const round = {
     kind: key.split(":")[0] ?? "",
     round: key,
     urgentBy,
     nextTryAt: roundStart(people.length + among, now, urgentBy !== undefined),
   }
-  const messageTo = ({ id, name, email, phone, route }: (typeof people)[number]): OutgoingMail => {
-    const locale = languageOfPerson(id)
-    const t = wording(locale)
-    const { short: { kind = "other", gist, at, where } = {}, essentials = [], personal, ...common } = words(locale, id)
-    const content = { ...common, ...personal }
-    const lines = [...essentials, ...content.lines]
-    const mail = composeMail(
-      {
-        answerBy: null,
-        wantsAnswer: false,
-        ...content,
-        lines,
-        eventId,
-        eventTitle: shortTitle,
-        office,
-        kind: round.kind,
-        to: email,
-        name,
-        pageOf: id,
-      },
-      t,
-    )
-    const values = {
-      name,
-      event: shortTitle,
-      title: content.title,
-      detail: shortDetail(shortLines(content, gist), t),
-      // An approved SMS template is Chinese, whatever language its reader has chosen.
-      ...(at && { date: shortDay(at, zone, officeLocale()), time: timeOf(at, zone) }),
-      ...(where && { place: where }),
-    }
-    const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
-    const forPhones = route.some((way) => way !== "mail") && {
-      phone,
-      quiet,
-      values,
-      shortKind: kind,
-      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link: ownPageMark(id) }),
-    }
+  const messageTo = (person: (typeof people)[number]): OutgoingMail => {
+    const { id, route } = person
     const [channel, ...fallback] = [...route.slice(turn % route.length), ...route.slice(0, turn % route.length)]
     return {
       ...round,
       channel,
       fallback,
       dedupeKey: keyOf?.(id) ?? `${key}:${id}`,
-      payload: { ...mail, ...forPhones, letterId },
+      payload: { ...writeMail(person, round.kind, (locale) => words(locale, id)), letterId },
     }
   }
   if (toGroup && open.has("robot")) {
@@ -222,20 +156,31 @@ export async function tellPeople(
     )
   }
   const toCall = people.filter(({ route }) => !hasOpenChannel(open, route))
-  const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
-  const signature = [contact && wording(officeLocale())("meeting.contact", { contact }), office].filter(Boolean)
-  const byHand = ({ id }: { id: string }): NewHandMessage => ({
-    key: keyOf?.(id) ?? `${key}:${id}`,
-    round: key,
-    kind: round.kind,
-    participationId: id,
-    urgent: urgentBy !== undefined,
-    ...handWordsOf(shortTitle, signature, words(officeLocale(), id)),
-  })
-  await withdrawReplaced(tx, { round: key, to: people.map(({ id }) => id) }, (id) => {
-    const { about = [], whole } = words(officeLocale(), id)
-    return [...about, whole?.about]
-  })
+  const signature = await loadSignature(tx, event)
+  const byHand = ({ id }: { id: string }): NewHandMessage => {
+    const content = words(officeLocale(), id)
+    return {
+      key: keyOf?.(id) ?? `${key}:${id}`,
+      round: key,
+      kind: round.kind,
+      participationId: id,
+      urgent: urgentBy !== undefined,
+      due: content.due ?? content.short?.at,
+      words: { ...handWordsOf(content, heard !== undefined), topic: shortTitle, signature },
+    }
+  }
+  if (heard)
+    await recordHeard(
+      tx,
+      key,
+      people.map(({ id }) => [id, heard(id)] as const),
+      now,
+    )
+  else
+    await withdrawReplaced(tx, { round: key, to: people.map(({ id }) => id) }, (id) => {
+      const { about = [], whole } = words(officeLocale(), id)
+      return [...about, whole?.about]
+    })
   await inChunks(toCall, byHand, (some) => listByHand(tx, some, now))
   const listener = listeners.get(tx)
   if (listener) addAddressees(listener, { open, people })

@@ -6,7 +6,9 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { type ToldWords, tellPeople } from "./tell-people"
+import type { HeardValue } from "../schema/heard"
+import type { ToldWords } from "../schema/words"
+import { tellPeople } from "./tell-people"
 
 type Message = {
   /** Begins the key of the round: "cars". */
@@ -15,6 +17,10 @@ type Message = {
   readonly topic: string
   readonly personIds: readonly string[]
   readonly words: (locale: Locale, personId: string) => ToldWords
+  /** For a change of facts: what each person had heard of them. */
+  readonly heard?: (personId: string) => readonly HeardValue[]
+  /** The accounts that made the change. Their own people are not told of it. */
+  readonly madeBy?: readonly string[]
   /** Who answers for sending it in quiet hours. */
   readonly urgentBy?: string
   /** Whoever is on this event's list, while it is kept, gets the address of their page there. */
@@ -28,7 +34,7 @@ type Message = {
  * and the guests of visits get none. Returns the names of those whom no channel reaches.
  */
 export async function tellPersons(tx: Tx, message: Message, now: Date): Promise<string[]> {
-  const { noun, topic, personIds, words, urgentBy, eventId } = message
+  const { noun, topic, personIds, words, heard, madeBy, urgentBy, eventId } = message
   if (personIds.length === 0) return []
   const persons = await tx.person.findMany({
     where: { id: { in: [...personIds] }, death: null, AND: NO_GUEST },
@@ -44,7 +50,9 @@ export async function tellPersons(tx: Tx, message: Message, now: Date): Promise<
     const personAt = new Map([...places].map(([personId, place]) => [place, personId]))
     const wordsAt = (locale: Locale, place: string): ToldWords => words(locale, personAt.get(place) as string)
     const head = { ...list.event, shortTitle: topic }
-    return (await tellPeople(tx, head, { key, to: [...personAt.keys()], words: wordsAt, urgentBy }, now)).toCall
+    const heardAt = heard && ((place: string) => heard(personAt.get(place) as string))
+    const telling = { key, to: [...personAt.keys()], words: wordsAt, heard: heardAt, madeBy, urgentBy }
+    return (await tellPeople(tx, head, telling, now)).toCall
   }
   const inEvent = new Map(persons.flatMap(({ id, participations }) => participations.map((place) => [id, place.id])))
   const others = persons.map(({ id }) => id).filter((id) => !inEvent.has(id))

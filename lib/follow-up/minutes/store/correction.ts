@@ -104,7 +104,7 @@ export async function sendCorrection(
   const whole = inMessage(paper.body.map(({ text }) => text).join("\n"))
   const copies = [...new Set(to)].map((participationId) => ({
     participationId,
-    afresh: { title, body: whole, lines: [], isCorrection: true },
+    fullText: whole,
     changes: [],
     lines: () => [],
     short: () => ({ kind: "notice" as const, gist: title }),

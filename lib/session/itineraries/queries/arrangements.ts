@@ -1,12 +1,14 @@
 import type { Namespace } from "next-intl"
 import { routedPeople } from "@/lib/core/channels/queries"
+import type { Told } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
+import { inEveryLanguage } from "@/lib/kernel/worded"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { type Arrangements, type Difference, differencesOf } from "../rules/arrangements"
+import { type Arrangements, type Difference, differencesOf, type HeardArrangements } from "../rules/arrangements"
 import type { PlanSnapshot } from "../schema"
 
 /** An event as its people know it: by the published `plan`, whatever the draft says. */
@@ -21,6 +23,18 @@ export type PublishedReading = {
 export type Arranged = {
   readonly noun: Namespace
   readonly read: (reading: PublishedReading) => Promise<Arrangements>
+  /** Finds the sentence for a group, if a difference can be told there. */
+  readonly forGroup?: (present: Arrangements) => (difference: Difference) => Sentence | undefined
+}
+
+/** A noun whose facts need no published plan, such as cars. Its messages have the sentences and `mail.title`. */
+export type FactSource = {
+  readonly noun: Namespace
+  /** How the present facts differ from what people heard, by participation id. */
+  readonly compare: (
+    reading: Omit<PublishedReading, "plan">,
+    heard: HeardArrangements,
+  ) => Promise<Map<string, Difference[]>>
 }
 
 /** Words the differences of a noun. Thousands are told the same, so each sentence is worded once. */
@@ -38,6 +52,24 @@ export function differenceWords(
     texts[locale + news] = text
     return text
   }
+}
+
+/** The differences of a noun as lines that wait for a version, with what each person had heard. */
+export function linesOfDifferences(
+  noun: Namespace,
+  zone: Zone,
+  differences: ReadonlyMap<string, readonly Difference[]>,
+): Told[] {
+  const lineOf = differenceWords(noun, zone)
+  return [...differences].flatMap(([id, own]) =>
+    own.map((difference) => ({
+      id,
+      about: difference.key,
+      part: noun,
+      heard: difference.was,
+      words: inEveryLanguage((locale) => lineOf(difference, locale)),
+    })),
+  )
 }
 
 /**

@@ -1,20 +1,8 @@
-// The one rule for who is told: whoever's own page would differ.
-
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import type { HeardValue } from "@/lib/core/notices/schema/heard"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
 import type { Sentence } from "@/lib/kernel/sentence"
-
-/** Something that has been arranged for a person and is not over: a ride, a bed, a meal. */
-export type Arrangement = {
-  /** Tells it from the person's others, and stays the same when it changes. */
-  readonly key: string
-  /** When it begins, in minutes since the epoch. */
-  readonly at: number
-  /** When it is over, if news of it is worth nothing afterwards. */
-  readonly until?: number
-  /** All that the person has to know of it. Its message also gets `news`: given, changed or lost. */
-  readonly sentence: Sentence
-}
 
 /** Whether news of what begins at this minute is urgent, and so is told also in quiet hours. */
 export const beginsSoon = (at: number, now: Date): boolean => at < toMinutes(now) + 8 * 60
@@ -23,7 +11,15 @@ export const beginsSoon = (at: number, now: Date): boolean => at < toMinutes(now
 export type Arrangements = ReadonlyMap<string, readonly Arrangement[]>
 
 /** What holds now, or else what is lost. `at`: the earlier of the old and the new time. */
-export type Difference = Arrangement & { readonly news: "given" | "changed" | "lost" }
+export type Difference = Arrangement & {
+  readonly news: "given" | "changed" | "lost"
+  readonly was?: Arrangement
+  /** A sentence that tells it in a group without naming anybody, and is true for all who read it there. */
+  readonly forGroup?: Sentence
+}
+
+/** What people heard last of the arrangements that have changed since, by person and key. Null: nothing. */
+export type HeardArrangements = ReadonlyMap<string, ReadonlyMap<string, Arrangement | null>>
 
 /** Gives each arrangement to its people. */
 export function byPerson(shared: Iterable<readonly [Arrangement, Iterable<string>]>): Arrangements {
@@ -44,11 +40,16 @@ function between(before: readonly Arrangement[], after: readonly Arrangement[]):
   const gone = missingFrom(after, before)
   const fresh = missingFrom(before, after).map((arrangement): Difference => {
     const old = gone.find(({ key }) => key === arrangement.key)
-    return { ...arrangement, at: Math.min(arrangement.at, old?.at ?? Infinity), news: old ? "changed" : "given" }
+    return {
+      ...arrangement,
+      at: Math.min(arrangement.at, old?.at ?? Infinity),
+      was: old,
+      news: old ? "changed" : "given",
+    }
   })
   const lost = gone
     .filter(({ key }) => !fresh.some((other) => other.key === key))
-    .map((arrangement): Difference => ({ ...arrangement, news: "lost" }))
+    .map((arrangement): Difference => ({ ...arrangement, was: arrangement, news: "lost" }))
   // A short message has room for few lines, so what holds comes before what is lost.
   return [fresh, lost].flatMap((some) => some.sort((a, b) => a.at - b.at))
 }
@@ -59,6 +60,26 @@ export function differencesOf(before: Arrangements, after: Arrangements): Map<st
   const all = ids.map((id) => [id, between(before.get(id) ?? [], after.get(id) ?? [])] as const)
   return new Map(all.filter(([, differences]) => differences.length > 0))
 }
+
+/** How the present arrangements differ from what people heard. One that has ended is not reported as lost. */
+export function differencesFromHeard(
+  heard: HeardArrangements,
+  present: Arrangements,
+  now: Date,
+): Map<string, Difference[]> {
+  const isOver = ({ news, at, until = at }: Difference): boolean => news === "lost" && until <= toMinutes(now)
+  return new Map(
+    Array.from(heard, ([id, values]) => {
+      const before = [...values.values()].filter((value) => value !== null)
+      const after = (present.get(id) ?? []).filter(({ key }) => values.has(key))
+      return [id, between(before, after).filter((difference) => !isOver(difference))]
+    }),
+  )
+}
+
+/** What somebody had heard before these differences, as it is stored. */
+export const heardBefore = (part: string, differences: readonly Difference[] = []): HeardValue[] =>
+  differences.map(({ key, was }) => ({ part, key, value: was ?? null }))
 
 /** What the title of a message says of somebody's differences. */
 export const newsIn = (differences: readonly Difference[] = []): Difference["news"] =>

@@ -140,11 +140,3 @@ export function changeWords(
   const compared = before !== null && after !== null ? `${before} → ${after}` : (after ?? before ?? "")
   return t(title === "" ? "line" : "lineOfMeeting", { title, what: compared === "" ? label : `${label} ${compared}` })
 }
-
-/** A later change with the same key makes this one void. */
-export const changeKey = (change: Change): string | undefined =>
-  "meetingId" in change
-    ? `${change.code.replace(/^(seat)_\w+|^(meeting)_(?!renamed)\w+/, "$1$2")} ${change.meetingId}`
-    : change.code === "late_change"
-      ? change.about
-      : undefined

@@ -86,8 +86,11 @@ const sameSeat = (a: SeatLabel, b: SeatLabel): boolean =>
   a.section === b.section && a.row === b.row && a.label === b.label
 
 /** The differences between two plans by person. People without a difference are left out. */
-export function diffSnapshots(before: PlanSnapshot, after: PlanSnapshot): Map<string, Change[]> {
-  const touched = touchedPeople(before, after)
+export function diffSnapshots(
+  before: PlanSnapshot,
+  after: PlanSnapshot,
+  touched: ReadonlySet<string> = touchedPeople(before, after),
+): Map<string, Change[]> {
   const old = itinerariesOf(before, touched)
   const now = itinerariesOf(after, touched)
   const changed = new Map<string, Change[]>()

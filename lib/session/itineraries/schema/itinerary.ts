@@ -76,6 +76,8 @@ const changeV1 = z.discriminatedUnion("code", [
     about: z.string().optional(),
     forAll: z.boolean().optional(),
     changeId: z.string().optional(),
+    /** The noun whose arrangement the line is about. */
+    part: z.string().optional(),
   }),
 ])
 

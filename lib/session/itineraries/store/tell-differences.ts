@@ -1,5 +1,7 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import { type ToldWords, tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { HeardValue } from "@/lib/core/notices/schema/heard"
+import type { ToldWords } from "@/lib/core/notices/schema/words"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -7,7 +9,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { type Arranged, differencesToTell, differenceWords } from "../queries/arrangements"
 import { latestPublished } from "../queries/versions"
-import { handFactsOf, newsIn } from "../rules/arrangements"
+import { handFactsOf, heardBefore, newsIn } from "../rules/arrangements"
 
 /** `result`: that of the work. `ids`: the participations that were told. `toCall`: the names of those whom no message reaches. */
 export type DifferencesTold<T> = { readonly result: T; readonly ids: string[]; readonly toCall: string[] }
@@ -35,7 +37,8 @@ export async function withDifferencesTold<T>(
     ...handFactsOf(differences.get(id)),
     lines: (differences.get(id) ?? []).map((difference) => lineOf(difference, locale)),
   })
+  const heard = (id: string): HeardValue[] => heardBefore(noun, differences.get(id))
   const ids = [...differences.keys()]
-  const { toCall } = await tellPeople(tx, event, { key: `${noun}:${newId()}`, to: ids, words }, now)
+  const { toCall } = await tellPeople(tx, event, { key: `${noun}:${newId()}`, to: ids, words, heard }, now)
   return accept({ result: done.value, ids, toCall })
 }

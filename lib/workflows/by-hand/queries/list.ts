@@ -1,9 +1,11 @@
 import { countLapsed, handMessages, roundsOf, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { isWaiting, linesOf, mattersOf, peopleIn } from "../rules/lines"
+import { isWaiting, mattersOf, peopleIn } from "../rules/lines"
 import type { HandLine, Matter } from "../schema"
+import { loadLines } from "./lines"
 import { isOfEvents, scopeOf } from "./scope"
 
 /** So many rounds are shown in the record. */
@@ -12,17 +14,23 @@ const RECORDED_ROUNDS = 30
 const waitingRounds = (tx: Tx, scope: Prisma.Sql, now: Date): Promise<string[]> =>
   roundsOf(tx, Prisma.sql`${stillWaits(now)} AND ${scope}`)
 
-/** What waits in other rounds is read too, because it may replace a line of these. */
+/** The matters of these rounds. All else that waits in their events is read too, because it may join or replace their lines. */
 async function mattersIn(tx: Tx, scope: Prisma.Sql, rounds: readonly string[], now: Date): Promise<Matter[]> {
   if (rounds.length === 0) return []
+  const related = Prisma.sql`e.id IN (SELECT "eventId" FROM "HandMessage" asked
+    JOIN "Participation" reader ON reader.id = asked."participationId" WHERE asked.round = ANY(${rounds}))`
   const messages = await handMessages(
     tx,
-    Prisma.sql`(m.round = ANY(${rounds}) OR ${stillWaits(now)}) AND ${scope}`,
+    Prisma.sql`(m.round = ANY(${rounds}) OR ${related} AND ${stillWaits(now)}) AND ${scope}`,
     now,
   )
-  return mattersOf(
-    messages.filter(({ round }) => rounds.includes(round)),
-    linesOf(messages.filter(isWaiting)),
+  const isAsked = ({ round }: HandMessage): boolean => rounds.includes(round)
+  return mattersOf(messages, await loadLines(tx, messages.filter(isWaiting), now)).filter(
+    ({ open, rest }) =>
+      rest.some(isAsked) ||
+      open.some(
+        (line) => isAsked(line) || (line.news && line.messages.some((own) => own.words.isDerived && isAsked(own))),
+      ),
   )
 }
 
@@ -41,8 +49,11 @@ export async function untoldFor(
 
 /** The people of an event whom the actor has yet to tell about their tasks. */
 export async function loadUntoldOwners(actor: Actor, now: Date, eventId: string): Promise<HandLine[]> {
-  const scope = Prisma.sql`${await scopeOf(db(), actor)} AND e.id = ${eventId} AND m.kind = 'task'`
-  return (await mattersIn(db(), scope, await waitingRounds(db(), scope, now), now)).flatMap(({ open }) => open)
+  const scope = Prisma.sql`${await scopeOf(db(), actor)} AND e.id = ${eventId}`
+  const rounds = await waitingRounds(db(), Prisma.sql`${scope} AND m.kind = 'task'`, now)
+  return (await mattersIn(db(), scope, rounds, now))
+    .flatMap(({ open }) => open)
+    .filter(({ messages }) => messages.some(({ kind }) => kind === "task"))
 }
 
 /** One round, also when all of it is known. Null when it has nothing for this actor. */
@@ -68,7 +79,12 @@ export async function recordSummaryFor(actor: Actor, now: Date): Promise<{ lapse
 /** Of the latest rounds, those with nobody left to tell, newest first. Rounds that are `knownOpen` are not read. */
 export async function recordFor(actor: Actor, now: Date, knownOpen: readonly Matter[] = []): Promise<Matter[]> {
   const scope = await scopeOf(db(), actor)
-  const rounds = (await latestRounds(scope)).filter((latest) => !knownOpen.some(({ round }) => round === latest))
+  const openRounds = new Set(
+    knownOpen.flatMap(({ open }) =>
+      open.flatMap((line) => (line.news ? line.messages : [line]).map(({ round }) => round)),
+    ),
+  )
+  const rounds = (await latestRounds(scope)).filter((round) => !openRounds.has(round))
   const matters = await mattersIn(db(), scope, rounds, now)
   return matters.filter(({ open }) => open.length === 0).sort((a, b) => +b.createdAt - +a.createdAt)
 }

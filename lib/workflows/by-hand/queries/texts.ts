@@ -4,10 +4,11 @@ import { wordsFor } from "@/lib/platform/messages"
 import { groupText, numbersIn, unitTexts, withoutNumbers } from "../rules/texts"
 import type { Matter, SharedText, UnitOfMatter } from "../schema"
 
-/** The text for a group, without the number of anybody on the event's list. Callers check permissions. */
+/** The text for a group, without the number of anybody on the event's list except its contact. Callers check permissions. */
 export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<SharedText | null> {
   const shared = groupText(matter, wordsFor(officeLocale(), "byHand"))
-  const numbers = numbersIn(shared?.text ?? "")
+  const contact = numbersIn(matter.open[0]?.words.signature.join("\n") ?? "")
+  const numbers = numbersIn(shared?.text ?? "").filter((number) => !contact.includes(number))
   if (!shared || numbers.length === 0) return shared
   const rows = await tx.$queryRaw<{ digits: string }[]>`
     SELECT typed AS digits FROM unnest(${numbers}::text[]) typed,

@@ -5,6 +5,8 @@ import { importanceOf } from "@/lib/core/people/rules/heads"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { messageOf } from "@/lib/workflows/publishing/rules/news"
+import type { NewsWords } from "@/lib/workflows/publishing/schema/news"
 import type { HandLine, Matter } from "../schema"
 
 /** Minutes for which colleagues see that somebody is being called. */
@@ -16,53 +18,67 @@ export const isWaiting = ({ how, hasLapsed }: HandMessage): boolean => how === n
 
 export const isLapsed = ({ how, hasLapsed }: HandMessage): boolean => how === null && hasLapsed
 
-/** A line for all that is about no change: the opening and the days of a first notice to everybody. */
-export const isOutset = ({ audience, about }: HandWords["lines"][number]): boolean => audience === "all" && !about
+/** A person's messages about one subject are one line. */
+export const lineKey = ({ participationId, subject }: HandMessage): string => `${participationId} ${subject}`
 
-/**
- * A session's first notice with its body as a line, and with the opening, the days and the reader's first meeting as the `newest`
- * message has them. Any other message stays as it is.
- */
-function upToDate(words: HandWords, newest: HandWords): HandWords {
-  const [days] = words.lines
-  if (!days || days.about || !(isOutset(days) || words.isFirst || words.outset?.lines[0] === days.text)) return words
-  const { audience } = days
-  const { outset: was } = words
-  const is = was && newest.outset
-  const restated = (is?.lines ?? []).map((text, at) => ({ text, audience: at === 0 ? audience : ("own" as const) }))
-  const rest = words.lines.filter(({ text }) => !is || !was?.lines.includes(text))
-  return { ...words, lines: [{ text: newest.outset?.body ?? words.body, audience }, ...restated, ...rest] }
+/** What is derived for one line. */
+export type Derived = Pick<HandLine, "heard"> & { readonly news: NewsWords; readonly signature: string[] }
+
+function derivedLine(
+  messages: readonly HandMessage[],
+  newest: HandMessage,
+  { news, heard, signature }: Derived,
+): HandLine {
+  const { title, opening } = news
+  const deadlines = messages.flatMap(({ kind, words }) =>
+    opening?.wantsAnswer || kind === "reminder" ? (words.answerBy ?? []) : [],
+  )
+  const words: HandWords = {
+    ...newest.words,
+    title,
+    signature,
+    body: opening?.body ?? "",
+    isFirst: opening?.isFirst ?? false,
+    wanted: opening?.wanted,
+    answerBy: deadlines.findLast(Boolean) ?? deadlines[0] ?? null,
+    // Counts and a group's text do not need the personal part of thousands of first notices.
+    get lines() {
+      const { essentials = [], lines } = messageOf(news)
+      return [...essentials, ...lines].map((text) => ({ text }))
+    },
+  }
+  return { ...newest, words, messages, earlier: [], news, heard }
 }
 
-/** A change that asks for an answer without a deadline has that of the notice which it replaces. */
-const withDeadline = (words: HandWords): HandWords =>
-  words.answerBy === "" && words.outset ? { ...words, answerBy: words.outset.answerBy } : words
-
-/** A first notice to everybody is told in a group by its opening and its days, without anybody's seat or bed. */
-function owedOf({ lines }: HandWords, unsaid: readonly string[]): HandWords["lines"] {
-  const forAll = lines.filter(isOutset)
-  if (forAll.length > 0) return forAll.filter(({ text }) => unsaid.includes(text))
-  return unsaid.map((text) => lines.find((line) => line.text === text) ?? { text })
+/** A reminder does not replace the notice that it asks about. A letter that a changed plan has replaced is never said. */
+function storedLine(all: readonly HandMessage[]): HandLine | undefined {
+  const messages = all.filter(
+    ({ kind, subject, words }) => !words.isDerived && !(subject === "plan" && kind === "notice"),
+  )
+  const notices = messages.filter(({ kind }) => kind !== "reminder")
+  const newest = notices.at(-1) ?? messages.at(-1)
+  if (!newest) return undefined
+  const earlier = newest.isWhole
+    ? []
+    : stillToSay(notices.map(({ words }) => words))
+        .slice(0, -1)
+        .flat()
+  const body = (notices.length > 1 && newest.words.fullText) || newest.words.body
+  return { ...newest, words: { ...newest.words, body }, messages, earlier, heard: [] }
 }
 
-/** One line for each person and subject, from messages that wait, oldest first. A reminder does not replace the notice that it asks about. */
-export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
-  const subjects = groupedBy(waiting, ({ participationId, subject }) => `${participationId} ${subject}`)
-  return [...subjects.values()].flatMap((own) => {
-    const news = own.filter(({ kind }) => kind !== "reminder")
-    const newest = news.at(-1) ?? own.at(-1)
-    if (!newest) return []
-    const urgent = own.some((message) => message.urgent)
-    const wordings = news.map(({ words }) => (words === newest.words ? words : upToDate(words, newest.words)))
-    const unsaid = newest.isWhole ? [] : stillToSay(wordings).slice(0, -1)
-    const earlier = unsaid.flat()
-    const owed = wordings.flatMap((words, at) => owedOf(words, unsaid[at] ?? []))
-    const missed = news.length < 2 ? "nothing" : news[0]?.words.isFirst ? "all" : "change"
-    const ends = new Map(news.flatMap(({ words }) => words.lines.map(({ text, until }) => [text, until] as const)))
-    const words = news.length > 1 ? withDeadline(newest.words) : newest.words
-    return { ...newest, words, urgent, keys: own.map(({ key }) => key), earlier, ends, owed, missed }
+/** One line for each person and subject that has something to say, from messages that wait, oldest first. `derived`: by `lineKey`. */
+export function linesOf(waiting: readonly HandMessage[], derived: ReadonlyMap<string, Derived>): HandLine[] {
+  return [...groupedBy(waiting, lineKey)].flatMap(([key, messages]) => {
+    const own = derived.get(key)
+    const newest = messages.findLast(({ words }) => words.isDerived)
+    const line = own && newest ? derivedLine(messages, newest, own) : storedLine(messages)
+    return line ? { ...line, urgent: line.messages.some(({ urgent }) => urgent) } : []
   })
 }
+
+/** The derived messages of one event and subject are worded together. */
+export const subjectKey = ({ eventId, subject }: HandMessage): string => `${eventId} ${subject}`
 
 export const lastNoAnswer = ({ calls }: HandMessage): HandCall | undefined =>
   calls.findLast(({ result }) => result === "noAnswer")
@@ -86,25 +102,37 @@ function titleOver(messages: readonly HandMessage[]): string | undefined {
  * whoever did not answer the telephone last. `lines`: of all that wait, also in other rounds.
  */
 export function mattersOf(messages: readonly HandMessage[], lines: readonly HandLine[]): Matter[] {
-  const openIn = groupedBy(lines, ({ round }) => round)
-  const matters = [...groupedBy(messages, ({ round }) => round)].flatMap(([round, own]): Matter[] => {
-    const first = own.find(({ words }) => words.topic !== "") ?? own[0]
-    if (!first) return []
-    const open = (openIn.get(round) ?? []).toSorted(
-      (a, b) =>
-        (lastNoAnswer(a)?.at ?? 0) - (lastNoAnswer(b)?.at ?? 0) ||
-        dueOf(a) - dueOf(b) ||
-        importanceOf(a) - importanceOf(b),
-    )
-    const shown = new Set(open.map(({ key }) => key))
-    const { eventId, zone, createdAt, words } = first
-    const { due } = open.reduce<HandMessage>((a, b) => (dueOf(b) < dueOf(a) ? b : a), open[0] ?? first)
-    const title = titleOver(open.length > 0 ? open : own) ?? words.title
-    const head = { round, eventId, zone, createdAt, topic: words.topic, title, due }
-    return [
-      { ...head, isUrgent: open.some(({ urgent }) => urgent), open, rest: own.filter(({ key }) => !shown.has(key)) },
-    ]
-  })
+  const openIn = groupedBy(lines, (line) => (line.news ? subjectKey(line) : line.round))
+  const joinedIn = new Map(
+    lines.flatMap((line) =>
+      line.messages.flatMap(({ round, words }) => (words.isDerived ? [[round, subjectKey(line)] as const] : [])),
+    ),
+  )
+  const matters = [...groupedBy(messages, ({ round }) => joinedIn.get(round) ?? round)].flatMap(
+    ([id, all]): Matter[] => {
+      const first = all.findLast(({ words }) => words.topic !== "") ?? all[0]
+      // A derived message that waits is part of a line, or has nothing to say.
+      const own = all.filter(
+        (message) =>
+          !message.words.isDerived || message.how !== null || (message.hasLapsed && message.kind === "notice"),
+      )
+      if (!first || (own.length === 0 && !openIn.has(id))) return []
+      const open = (openIn.get(id) ?? []).toSorted(
+        (a, b) =>
+          (lastNoAnswer(a)?.at ?? 0) - (lastNoAnswer(b)?.at ?? 0) ||
+          dueOf(a) - dueOf(b) ||
+          importanceOf(a) - importanceOf(b),
+      )
+      const shown = new Set(open.map(({ participationId }) => participationId))
+      const latest = new Map(own.map((message) => [message.participationId, message]))
+      const rest = [...latest.values()].filter(({ participationId }) => !shown.has(participationId))
+      const { round, eventId, zone, createdAt, words } = first
+      const { due } = open.reduce<HandMessage>((a, b) => (dueOf(b) < dueOf(a) ? b : a), open[0] ?? first)
+      const title = titleOver(open.length > 0 ? open : own) ?? words.title
+      const head = { round, eventId, zone, createdAt, topic: words.topic, title, due }
+      return [{ ...head, isUrgent: open.some(({ urgent }) => urgent), open, rest }]
+    },
+  )
   return matters.sort(
     (a, b) => Number(b.isUrgent) - Number(a.isUrgent) || dueOf(a) - dueOf(b) || +b.createdAt - +a.createdAt,
   )
@@ -115,8 +143,8 @@ export function openSince(matters: readonly Matter[], since: Date, firstIds: rea
   const placeOf = ({ personId }: HandLine): number =>
     firstIds.includes(personId) ? firstIds.indexOf(personId) : firstIds.length
   return matters
-    .filter(({ createdAt }) => createdAt >= since)
     .flatMap(({ open }) => open)
+    .filter(({ createdAt }) => createdAt >= since)
     .sort((a, b) => placeOf(a) - placeOf(b))
 }
 

@@ -3,16 +3,19 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { recordHandOutOnce } from "@/lib/core/audit/store"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
+import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { markCopied } from "@/lib/core/notices/store/heard"
 import type { Actor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { baseUrl } from "@/lib/platform/base-url"
-import { transaction } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
+import { loadLines } from "../queries/lines"
 import { matterFor } from "../queries/list"
-import { linesOf } from "../rules/lines"
 import { personText } from "../rules/texts"
 import type { HandLine, lineInput, Matter } from "../schema"
 
@@ -37,6 +40,14 @@ async function signatureOf({ eventId, participationId, personId, kind, words }: 
   return [...new Set([wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), ...words.signature])]
 }
 
+/** A unit that was told in a group still needs its link to give a name. */
+async function invitationAgain(message: HandMessage | undefined, now: Date): Promise<HandLine | undefined> {
+  if (!message?.awaitsName) return undefined
+  const unheard = { part: PLAN_PART, key: INVITATION, value: 0, round: message.round, copiedFor: [] }
+  const derived = { ...message, words: { ...message.words, isDerived: message.subject === "plan" } }
+  return (await loadLines(db(), [derived], now, new Map([[message.participationId, [unheard]]])))[0]
+}
+
 /** The private message for one line. Its address counts as shown to the actor. Refusals: no_such_notice, line_gone. */
 export async function ownTextOf(
   actor: Actor,
@@ -45,10 +56,10 @@ export async function ownTextOf(
 ): Promise<Outcome<string>> {
   const matter = await matterFor(actor, round, now)
   if (!matter) return refuse({ code: "no_such_notice" })
-  // A unit that was told in a group still needs its link to give a name.
-  const lines = [...matter.open, ...linesOf(matter.rest.filter(({ awaitsName }) => awaitsName))]
-  const line = lines.find((open) => open.participationId === participationId)
+  const isAsked = (message: HandMessage): boolean => message.participationId === participationId
+  const line = matter.open.find(isAsked) ?? (await invitationAgain(matter.rest.find(isAsked), now))
   if (!line) return refuse({ code: "line_gone" })
+  await markCopied(db(), [[participationId, line.heard]], "own")
   const path = await pathFor(actor, line, now)
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }
   return accept(personText(own, path && baseUrl() + path, wordsFor(officeLocale(), "byHand")))

@@ -8,7 +8,7 @@ import { db } from "@/lib/platform/db"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
-import { toldByLateChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { toldByLateChanges, withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { AWAITS_LATER_CHECK } from "@/lib/workflows/publishing/queries/waiting"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { peopleNamed, touchedBy } from "../rules/record"
@@ -74,7 +74,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const before = await publishedPlan(db(), eventId, number - 1)
   const differences = diffSnapshots(before ?? plan, plan)
   const records = changes.map(({ record }) => record)
-  const remarks = await toldByLateChanges(db(), version.lateChangeIds)
+  const remarks = withTold(new Map(), await toldByLateChanges(db(), version.lateChangeIds))
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
   const { movedIds } = touchedBy(records)
   const ahead = version.number === null ? null : version.note

@@ -2,6 +2,7 @@ import { z } from "zod"
 import { BARS } from "@/lib/core/presence/schema"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
+import { storedLines } from "@/lib/workflows/publishing/schema/told"
 
 const person = z.object({ id: z.string(), name: z.string() })
 const meeting = { meetingId: z.string(), title: z.string(), startsAt: z.string().nullable() }
@@ -82,7 +83,7 @@ const answered = z.object({
       kept: z.json(),
     }),
   ),
-  told: z.array(z.object({ id: z.string(), words: worded, about: z.string().optional() })),
+  told: storedLines,
 })
 export type Answered = z.output<typeof answered>
 

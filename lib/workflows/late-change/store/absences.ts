@@ -12,6 +12,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ensureOffice } from "@/lib/core/events/store/office"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { HeardValue } from "@/lib/core/notices/schema/heard"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
@@ -31,6 +32,7 @@ import { askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
+import { heardOfLines } from "@/lib/workflows/publishing/rules/news"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
 import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
 import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
@@ -64,9 +66,9 @@ async function tell({ tx, event, now }: Writing, notices: Done["told"]): Promise
     title: wordsFor(locale, "lateChange")("atOnce.mailTitle"),
     body: "",
     lines: (byPerson.get(id) ?? []).map((line) => textIn(line.words, locale)),
-    about: byPerson.get(id)?.map(({ about }) => about),
   })
-  return (await tellPeople(tx, event, { key: `change:${newId()}`, to: [...byPerson.keys()], words }, now)).toCall
+  const heard = (id: string): HeardValue[] => heardOfLines(byPerson.get(id) ?? [], newId)
+  return (await tellPeople(tx, event, { key: `change:${newId()}`, to: [...byPerson.keys()], words, heard }, now)).toCall
 }
 
 /** Tells people, and has the user agree. Of an event that is not theirs, a user reads only that something follows. */

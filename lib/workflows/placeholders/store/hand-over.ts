@@ -1,13 +1,11 @@
 import { keepAsReceiptLinks } from "@/lib/core/accounts/store/receipt-links"
 import type { Writing } from "@/lib/core/contracts/change"
 import { unusedPersons } from "@/lib/core/events/store/unused-persons"
-import { handMessages, roundsOf, stillWaits } from "@/lib/core/notices/queries/by-hand"
-import type { ToldWords } from "@/lib/core/notices/store/tell-people"
+import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
-import { Prisma } from "@/lib/generated/prisma/client"
 import { actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -95,6 +93,7 @@ export async function vacate(writing: Writing, id: string, { isUndo = false } = 
   const nextId = (await loadSiblingPlaces(id, tx))?.ids.find((other) => other !== id)
   if (nextId) {
     await tx.personalLink.updateMany({ where, data: { participationId: nextId } })
+    await tx.heardFact.updateMany({ where, data: { participationId: nextId } })
     await tx.handMessage.updateMany({ where, data: { participationId: nextId } })
     await tx.$executeRaw`
       UPDATE "OutboxMessage" SET payload = replace(payload::text, ${id}, ${nextId})::jsonb WHERE payload->>'pageOf' = ${id}`
@@ -111,6 +110,7 @@ export async function vacate(writing: Writing, id: string, { isUndo = false } = 
     await tx.subsidyClaim.deleteMany({ where })
   }
   await tx.outboxMessage.deleteMany({ where: { payload: { path: ["pageOf"], equals: id } } })
+  await tx.heardFact.deleteMany({ where })
   await tx.handMessage.deleteMany({ where })
   await tx.personalLink.deleteMany({ where })
   await tx.invitation.deleteMany({ where })
@@ -121,28 +121,6 @@ export async function vacate(writing: Writing, id: string, { isUndo = false } = 
   await tx.noticeRecipient.deleteMany({ where: { ...where, notice: { kind: "PUBLISHED" } } })
   await tx.noticeRecipient.updateMany({ where, data: { readAt: null } })
   return accept(person.id)
-}
-
-/** Lists the new holders under the same first notice if that has yet to be posted to the group, so that one post tells them too. */
-async function joinWaitingNotice(tx: Tx, eventId: string, ids: readonly string[], now: Date): Promise<void> {
-  const waiting = Prisma.sql`e.id = ${eventId} AND n.kind = 'PUBLISHED' AND m.kind = 'notice' AND ${stillWaits(now)}`
-  for (const { key, words } of await handMessages(
-    tx,
-    Prisma.sql`m."participationId" = ANY(${ids}) AND ${waiting}`,
-    now,
-  )) {
-    const body = words.outset?.body ?? words.body
-    const rounds = await roundsOf(
-      tx,
-      Prisma.sql`${waiting} AND m.words->>'body' = ${body}
-        AND m.round NOT IN (SELECT round FROM "HandMessage" WHERE how = 'group')`,
-    )
-    await tx.$executeRaw`
-      UPDATE "HandMessage" m
-      SET round = oldest.round, words = m.words || jsonb_build_object('title', oldest.words->'title', 'body', oldest.words->'body')
-      FROM (SELECT round, words FROM "HandMessage" WHERE round = ANY(${rounds}) AND words->>'body' = ${body} ORDER BY round LIMIT 1) oldest
-      WHERE m.key = ${key}`
-  }
 }
 
 /** These stay as they were frozen, whatever the draft says by now. */
@@ -187,5 +165,4 @@ export async function finishHandOver(
   const draftRevision = revisionAfter(last.draftRevision)
   const head = { eventId: event.id, draftRevision, authorId: actorId(actor), authorName: actor.name, proposedAt: now }
   await publish(tx, actor, event, await writeVersion(tx, head, withHolders(last.snapshot)), now, null, ids)
-  await joinWaitingNotice(tx, event.id, ids, now)
 }

@@ -104,6 +104,7 @@ async function erase(
   for (const { erasing } of Object.values(ERASURES))
     await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes, byRule, without, forgetSubject })
   await eraseMessages(tx, [...who.ids], contacts)
+  await tx.heardFact.deleteMany({ where: { participationId: { in: [...who.ids] } } })
   await tx.handMessage.deleteMany({ where: { participationId: { in: [...who.ids] } } })
   for (const id of personIds) await forgetPerson(tx, id)
   for (const alias of aliases) {

@@ -1,14 +1,12 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import { inEveryLanguage } from "@/lib/kernel/worded"
 import { db } from "@/lib/platform/db"
-import { differenceWords } from "@/lib/session/itineraries/queries/arrangements"
+import { linesOfDifferences } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep, withoutMissedOpenSessions } from "../rules/addressees"
@@ -24,50 +22,29 @@ export async function movedWithMeetings(reading: Reading, before: PlanSnapshot, 
   const unmoved = { ...after, meetings: after.meetings.map((meeting) => ({ ...meeting, ...earlier.get(meeting.id) })) }
   if (isSame(unmoved.meetings, after.meetings)) return []
   const known = new Set(before.people.map(({ id }) => id))
-  const lines: Told[] = []
+  const lines: Told[][] = []
   for (const { noun, read } of await arrangedInUse(reading.tx)) {
-    const lineOf = differenceWords(noun, reading.event.zone)
     const differences = differencesOf(
       await read({ ...reading, plan: unmoved }),
       await read({ ...reading, plan: after }),
     )
-    const sentences = groupedBy([...differences.values()].flat(), ({ key }) => key)
-    // A ride names its bus. A meal that is served in waves does not say who eats when.
-    const isAlike = ([first, ...others]: readonly Difference[]): boolean =>
-      others.every(({ sentence }) => isSame(sentence, first?.sentence))
-    const forAll = new Set(
-      [...sentences].flatMap(([key, all]) =>
-        key.startsWith("ride ") || (key.startsWith("meal ") && isAlike(all)) ? key : [],
-      ),
-    )
-    for (const [id, own] of differences)
-      for (const difference of known.has(id) ? own : [])
-        lines.push({
-          id,
-          about: difference.key,
-          forAll: forAll.has(difference.key),
-          words: inEveryLanguage((locale) => lineOf(difference, locale)),
-        })
+    lines.push(linesOfDifferences(noun, reading.event.zone, differences))
   }
-  return lines
+  return lines.flat().filter(({ id }) => known.has(id))
 }
 
 /** A version with the late changes that it carries, and with what is `following` other delegations. */
 type Proposed = Omit<VersionStep, "changes"> & { changeIds: readonly string[]; following?: readonly Told[] }
 
-/** What a version tells people beyond their schedules, by participation id. Callers check permissions. */
+/** What a version tells people beyond their schedules. Callers check permissions. */
 export async function remarksOf(
   reading: Reading,
   { before, after, changeIds, following = [] }: Proposed,
-): Promise<Map<string, Change[]>> {
-  const remarks = withTold(await toldByLateChanges(reading.tx, changeIds), following)
+): Promise<Told[]> {
+  const remarks = [...(await toldByLateChanges(reading.tx, changeIds)), ...following]
   const moved = before ? await movedWithMeetings(reading, before, after) : []
-  const isSaid = ({ id, about }: Told): boolean =>
-    (remarks.get(id) ?? []).some((change) => change.code === "late_change" && change.about === about)
-  return withTold(
-    remarks,
-    moved.filter((line) => !isSaid(line)),
-  )
+  const known = new Set(remarks.map(({ id, about }) => `${id} ${about}`))
+  return [...remarks, ...moved.filter(({ id, about }) => !known.has(`${id} ${about}`))]
 }
 
 /** All that a version which is not yet published changes for people. Callers check permissions. */
@@ -76,9 +53,7 @@ export async function stepOf(reading: Reading, proposed: Proposed): Promise<Vers
   const changes = before
     ? diffSnapshots(before, after)
     : new Map(after.people.map(({ id }): [string, Change[]] => [id, [{ code: "person_added" }]]))
-  for (const [id, remarks] of await remarksOf(reading, proposed))
-    changes.set(id, [...(changes.get(id) ?? []), ...remarks])
-  return { before, after, changes }
+  return { before, after, changes: withTold(changes, await remarksOf(reading, proposed)) }
 }
 
 /**

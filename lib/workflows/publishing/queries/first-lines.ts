@@ -6,9 +6,9 @@ import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { type Arranged, differenceWords, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
-import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
-import { type FirstLine, ownPartLines } from "../rules/first-mail"
+import { ownPartLines } from "../rules/first-mail"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
@@ -21,11 +21,7 @@ export async function arrangedInUse(tx: Tx): Promise<Arranged[]> {
     .map(([, { arranged }]) => arranged)
 }
 
-/** A late change says these to a newcomer too, and the first lines name them in full. */
-export const isInFirstLines = (change: Change): boolean =>
-  change.code === "late_change" && (change.about === "bed" || change.about === "bus")
-
-type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => FirstLine[]
+type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => string[]
 
 /** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
@@ -42,12 +38,10 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
   return (id, entries, locale) => [
     ...ownPart(id, entries, wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
-      (arrangements.get(id) ?? [])
-        .slice(0, FIRST)
-        .map(({ key, sentence }) => ({ text: lineOf({ sentence, news: "given" }, locale), about: key })),
+      (arrangements.get(id) ?? []).slice(0, FIRST).map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
     ),
     ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > FIRST)
-      ? [{ text: wording(locale).t("published.further") }]
+      ? [wording(locale).t("published.further")]
       : []),
   ]
 }

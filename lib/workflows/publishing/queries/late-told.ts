@@ -2,19 +2,18 @@ import { z } from "zod"
 import type { Told } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import type { Change } from "@/lib/session/itineraries/schema"
+import { storedLines } from "../schema/told"
 
-const remarks = z
-  .array(z.object({ id: z.string(), words: z.record(z.string(), z.string()), about: z.string().optional() }))
-  .default([])
+const remarks = storedLines.default([])
 /** What publishing reads of LateChange.record. Its first two versions have neither field. */
 const ofRecord = z.object({ told: remarks, undo: z.object({ told: remarks }).nullish() })
 
 /**
- * What these late changes tell people beyond their schedules, by participation id: of a change that has been taken back, what its
+ * What these late changes tell people beyond their schedules: of a change that has been taken back, what its
  * undo tells. People who have left the list are left out. Callers check permissions.
  */
-export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise<Map<string, Change[]>> {
-  if (ids.length === 0) return new Map()
+export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise<(Told & { changeId: string })[]> {
+  if (ids.length === 0) return []
   const rows = await tx.lateChange.findMany({
     where: { id: { in: [...ids] } },
     select: { id: true, record: true, undoneAt: true },
@@ -22,23 +21,20 @@ export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise
   })
   const all = rows.flatMap(({ id: changeId, record, undoneAt }) => {
     const read = ofRecord.parse(record)
-    return ((undoneAt ? read.undo : read)?.told ?? []).map((line) => ({ ...line, changeId }))
+    return ((undoneAt ? read.undo : read)?.told ?? []).map((line) => ({ ends: undoneAt !== null, ...line, changeId }))
   })
   const listed = await tx.participation.findMany({
     where: { id: { in: all.map(({ id }) => id) } },
     select: { id: true },
   })
-  return new Map(
-    listed.map(({ id }) => [
-      id,
-      all.filter((line) => line.id === id).map(({ id: _, ...line }) => ({ ...line, code: "late_change" as const })),
-    ]),
-  )
+  const listedIds = new Set(listed.map(({ id }) => id))
+  return all.filter(({ id }) => listedIds.has(id))
 }
 
 /** Adds these lines to what people are told. */
 export function withTold(known: Map<string, Change[]>, lines: readonly Told[]): Map<string, Change[]> {
-  for (const { id, ...line } of lines) known.set(id, [...(known.get(id) ?? []), { ...line, code: "late_change" }])
+  for (const { id, heard: _heard, ends: _ends, ...line } of lines)
+    known.set(id, [...(known.get(id) ?? []), { ...line, code: "late_change" }])
   return known
 }
 

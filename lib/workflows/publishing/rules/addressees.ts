@@ -1,9 +1,7 @@
 import { addDays } from "date-fns"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
-import type { LineAudience } from "@/lib/core/notices/schema/by-hand"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { dayOf } from "@/lib/kernel/zoned"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { occasionsOf } from "./meeting-notice"
 
@@ -76,36 +74,4 @@ export function withoutMissedOpenSessions(
       return kept.length === 0 && own.length > 0 ? [] : [[id, kept]]
     }),
   )
-}
-
-/** Changes of a meeting itself, which are the same for all who take part. */
-const OF_MEETING: readonly Change["code"][] = [
-  "time_changed",
-  "room_changed",
-  "meeting_cancelled",
-  "meeting_renamed",
-  "dress_changed",
-  "note_changed",
-]
-
-/** Who may read a change in a group. A title does not say who is meant where a meeting of the same title and day stays as it is. */
-export function audiencesIn({ after, changes }: VersionStep): (change: Change) => LineAudience | undefined {
-  const changed = new Set(
-    [...changes.values()]
-      .flat()
-      .flatMap((change) => ("meetingId" in change && OF_MEETING.includes(change.code) ? change.meetingId : [])),
-  )
-  const namesakes = groupedBy(
-    after.meetings,
-    ({ title, startsAt }) => `${title} ${startsAt && dayOf(new Date(startsAt), after.event.zone)}`,
-  )
-  const clear = new Set(
-    [...namesakes.values()].flatMap((all) =>
-      all.every(({ id, cancelled }) => cancelled || changed.has(id)) ? all.map(({ id }) => id) : [],
-    ),
-  )
-  return (change) => {
-    if (change.code === "late_change") return change.forAll ? "all" : "own"
-    return "meetingId" in change && OF_MEETING.includes(change.code) && clear.has(change.meetingId) ? "all" : undefined
-  }
 }

@@ -65,9 +65,6 @@ export function firstMeetingLines(
   ]
 }
 
-/** `about`: the key of the change that would make it void. */
-export type FirstLine = { readonly text: string; readonly about?: string }
-
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
 const MAX_SESSIONS = 12
@@ -78,7 +75,7 @@ function scheduleLines(
   zone: string,
   now: Date,
   { locale, t, changes }: Wording,
-): FirstLine[] {
+): string[] {
   const coming = entries
     .filter(({ cancelled, removed, away, endsAt }) => !cancelled && !removed && !away && new Date(endsAt) > now)
     .sort((a, b) => a.startsAt.localeCompare(b.startsAt))
@@ -86,18 +83,15 @@ function scheduleLines(
     [...coming.filter(({ open }) => !open), ...coming.filter(({ open }) => open)].slice(0, MAX_SESSIONS),
   )
   const shown = coming.filter((entry) => chosen.has(entry))
-  const sessions = shown.map(
-    ({ meetingId, startsAt, title, room, seat, open }): FirstLine => ({
-      text: [
-        dayAndTime(new Date(startsAt), zone, locale),
-        open ? t("published.optional", { title }) : title,
-        room,
-        seat && seatWords(seat, changes),
-      ]
-        .filter(Boolean)
-        .join(" · "),
-      ...(seat && { about: `seat ${meetingId}` }),
-    }),
+  const sessions = shown.map(({ startsAt, title, room, seat, open }) =>
+    [
+      dayAndTime(new Date(startsAt), zone, locale),
+      open ? t("published.optional", { title }) : title,
+      room,
+      seat && seatWords(seat, changes),
+    ]
+      .filter(Boolean)
+      .join(" · "),
   )
   const addresses = new Set(
     shown.flatMap(({ venue, room, address }) => {
@@ -107,11 +101,7 @@ function scheduleLines(
     }),
   )
   const count = coming.length - shown.length
-  return [
-    ...sessions,
-    ...(count > 0 ? [{ text: t("published.moreSessions", { count }) }] : []),
-    ...[...addresses].map((text) => ({ text })),
-  ]
+  return [...sessions, ...(count > 0 ? [t("published.moreSessions", { count })] : []), ...addresses]
 }
 
 /** The seats of all waiting `places` of the same unit as `id`. None for a person. */
@@ -133,7 +123,7 @@ export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
   assembly: Assembly,
-): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => FirstLine[] {
+): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => string[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
     .filter(({ from }) => from > now)
@@ -164,26 +154,10 @@ export function ownPartLines(
       if (away || (!speaks && !call && role !== "CHAIR")) return []
       const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
       return [
-        ...(call ? [{ text: withRemark(meeting.title, call.text, locale), about: `note_changed ${meeting.id}` }] : []),
-        ...(role === "CHAIR"
-          ? [
-              {
-                text: t("published.chairs", { ...values, assembly }),
-                about: `role_changed ${meeting.id}`,
-              },
-            ]
-          : []),
+        ...(call ? [withRemark(meeting.title, call.text, locale)] : []),
+        ...(role === "CHAIR" ? [t("published.chairs", { ...values, assembly })] : []),
         ...(speaks
-          ? [
-              {
-                text: t("published.speaks", {
-                  ...values,
-                  count: items.length,
-                  items: speechWords(items, changes, locale),
-                }),
-                about: `speech_changed ${meeting.id}`,
-              },
-            ]
+          ? [t("published.speaks", { ...values, count: items.length, items: speechWords(items, changes, locale) })]
           : []),
       ]
     })
@@ -194,11 +168,11 @@ export function ownPartLines(
       ...new Set(absent.flatMap(({ participationId }) => listedAs(plan.people, participationId)?.name ?? [])),
     ]
     return [
-      ...names.map((name) => ({ text: t("published.standsFor", { name }) })),
+      ...names.map((name) => t("published.standsFor", { name })),
       ...(ASSEMBLIES[assembly].mailsSchedule
         ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes })
         : seatLine
-          ? [{ text: seatLine, about: `seat ${seated.meetingId}` }]
+          ? [seatLine]
           : []),
       ...roles,
     ]

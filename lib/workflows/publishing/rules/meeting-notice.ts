@@ -72,12 +72,14 @@ export function placeIn({ rooms }: PlanSnapshot, { roomId }: SnapshotMeeting): s
 
 /** Whether a change has to be named beside the first sentence of a notice, which has the meeting's start and place. */
 export const isBeyondOpening = (change: Change): boolean =>
-  change.code === "time_changed" ? change.startsAt === change.beforeStartsAt : change.code !== "room_changed"
+  change.code === "time_changed"
+    ? change.startsAt === change.beforeStartsAt
+    : ["meeting_renamed", "dress_changed", "note_changed"].includes(change.code)
 
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices"> }
 
 /** "3月9日（周二）9:00", or "当天15:00" on the day of `beside`. */
-function whenWords(instant: Date, zone: Zone, { locale, t }: Wording, beside?: Date): string {
+export function whenWords(instant: Date, zone: Zone, { locale, t }: Wording, beside?: Date): string {
   const time = timeOf(instant, zone).replace(/^0/, "")
   return beside && dayOf(beside, zone) === dayOf(instant, zone)
     ? t("meeting.sameDay", { time })

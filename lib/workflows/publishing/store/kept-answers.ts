@@ -94,7 +94,7 @@ export async function giveBack(
       const undone = await attempt(tx, () => undo(undoing, kept))
       const lines = undone.ok ? undone.value.lines.map(({ words }) => words) : [leftUndone()]
       if (lines.length > 0) parts.unshift({ title: title(), lines })
-      if (undone.ok) notices.unshift(...(undone.value.told ?? []))
+      if (undone.ok) notices.unshift(...(undone.value.told ?? []).map((line) => ({ ends: true, ...line })))
     }
   return { parts, told: notices }
 }

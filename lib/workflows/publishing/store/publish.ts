@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
+import { type EventHead, publishesDirectly } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { followPublished } from "@/lib/core/meetings/store/published-holds"
 import { maySendNotices } from "@/lib/core/notices/policy"
@@ -16,16 +16,15 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot, PublishDraftInput } from "@/lib/session/itineraries/schema"
-import { addresseesOf } from "../queries/addressees"
+import { addresseesOf, remarksOf } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
 import { withoutParticipants } from "../rules/limited"
+import { announceVersion } from "./announce"
 import { followVersion } from "./at-once"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockEventToRun, lockVersion } from "./lock"
 import { proposeDraft } from "./propose"
 import { followDelegations } from "./regrouped"
-import { tellOfMeeting } from "./tell-of-meeting"
-import { tellOfSession } from "./tell-of-session"
 import { writeItineraries } from "./write-itineraries"
 
 export type Published = { eventId: string; number: number; affected: number; mails: number }
@@ -106,24 +105,20 @@ export async function publish(
   const writing = { tx, actor, event, now }
   const following = last ? await followDelegations(writing, versionId, last.snapshot, plan) : []
   const known = last && { ...last, snapshot: withoutParticipants(last.snapshot, newcomerIds) }
-  const parts = await writeItineraries(writing, versionId, known, following)
+  const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, omit: { snapshot: true } })
+  const plans = { before: known?.snapshot ?? null, after: plan }
+  const lines = await remarksOf(writing, { ...plans, changeIds: version.lateChangeIds, following })
+  const parts = await writeItineraries(tx, { id: versionId, snapshot: plan }, known, lines)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
-  const version = await tx.planVersion.update({
-    where: { id: versionId },
-    data,
-    select: { urgent: true, meetingIds: true, checkedAt: true },
-  })
+  await tx.planVersion.update({ where: { id: versionId }, data, select: { id: true } })
   await followPublished(tx, event.id)
-  const step = {
-    before: known?.snapshot ?? null,
-    after: plan,
-    changes: new Map(parts.map(([id, part]) => [id, part.changes])),
-  }
+  const step = { ...plans, changes: new Map(parts.map(([id, part]) => [id, part.changes])) }
   const addressees = await addresseesOf(writing, step)
   const urgent = version.urgent && touchesSoon(step, version.meetingIds, now)
-  const publishing = { ...step, versionId, number, answerBy, urgent, addressees, parts: new Map(parts) }
+  const madeBy = last ? [version.authorId, actorId(actor)] : []
+  const publishing = { ...step, versionId, number, answerBy, urgent, addressees, lines, madeBy }
   const affected = addressees.size
-  const mails = affected === 0 ? 0 : await (isSmallMeeting(event) ? tellOfMeeting : tellOfSession)(writing, publishing)
+  const mails = affected === 0 ? 0 : await announceVersion(writing, publishing)
   await inviteByMail(
     tx,
     event,

@@ -1,38 +1,27 @@
-import type { Told, Writing } from "@/lib/core/contracts/change"
+import type { Told } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
-import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { withSpeeches } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/itineraries"
 import { type EarlierPart, follow, type PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import { speechChanges } from "@/lib/session/itineraries/rules/speeches"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import { remarksOf } from "../queries/addressees"
+import { withTold } from "../queries/late-told"
 
-type Last = { readonly id: string; readonly snapshot: PlanSnapshot }
+type Version = { readonly id: string; readonly snapshot: PlanSnapshot }
 
 /**
  * Writes everybody's part of a version that is being published. Whoever is not touched gets a copy of their part of the
- * `last` version. What its late changes tell a person counts among that person's changes, and so does what is `following`
- * it. Returns the parts of the others, by participation id.
+ * `last` version. The `lines` of its late changes count among a person's changes. Returns the parts of the others, by participation id.
  */
 export async function writeItineraries(
-  writing: Writing,
-  versionId: string,
-  last: Last | null,
-  following: readonly Told[],
+  tx: Tx,
+  { id: versionId, snapshot: plan }: Version,
+  last: Version | null,
+  lines: readonly Told[],
 ): Promise<[string, PersonalVersion][]> {
-  const { tx } = writing
-  const select = { ...PLAN_KEY, lateChangeIds: true }
-  const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, select })
-  const plan = await storedPlan(tx, version)
-  const remarks = await remarksOf(writing, {
-    before: last?.snapshot ?? null,
-    after: plan,
-    changeIds: version.lateChangeIds,
-    following,
-  })
+  const remarks = withTold(new Map(), lines)
   const speeches = last ? speechChanges(last.snapshot, plan) : new Map<string, Change[]>()
   const touched = last ? touchedPeople(last.snapshot, plan) : new Set(plan.people.map(({ id }) => id))
   for (const id of [...remarks.keys(), ...speeches.keys()]) touched.add(id)
@@ -69,7 +58,11 @@ export async function writeItineraries(
 }
 
 /** Each part is opened when it is asked for. */
-async function earlierParts(tx: Tx, last: Last, people: ReadonlySet<string>): Promise<Map<string, () => EarlierPart>> {
+async function earlierParts(
+  tx: Tx,
+  last: Version,
+  people: ReadonlySet<string>,
+): Promise<Map<string, () => EarlierPart>> {
   const listed = new Set(last.snapshot.people.map(({ id }) => id))
   const rows = await tx.$queryRaw<{ id: string; entries: string }[]>`
     SELECT "participationId" AS id, entries::text FROM "Itinerary"

@@ -1,0 +1,13 @@
+import type { Sentence } from "@/lib/kernel/sentence"
+
+/** Something that has been arranged for a person and is not over: a ride, a bed, a meal. */
+export type Arrangement = {
+  /** Tells it from the person's others, and stays the same when it changes. */
+  readonly key: string
+  /** When it begins, in minutes since the epoch. */
+  readonly at: number
+  /** When it is over, if news of it is worth nothing afterwards. */
+  readonly until?: number
+  /** All that the person has to know of it. Its message also gets `news`: given, changed or lost. */
+  readonly sentence: Sentence
+}

@@ -1,0 +1,82 @@
+import { delegateLanguages } from "@/lib/core/accounts/store/language"
+import type { routedPeople } from "@/lib/core/channels/queries"
+import type { EventHead } from "@/lib/core/events/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { pick } from "@/lib/kernel/pick"
+import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { composeMail } from "../rules/compose"
+import { ownPageMark } from "../rules/own-page"
+import { shortDetail, shortLines, shortText } from "../rules/short"
+
+import type { MailPayload } from "../schema"
+import type { ToldWords } from "../schema/words"
+
+type Recipient = Awaited<ReturnType<typeof routedPeople>>["people"][number]
+type MailWriter = (to: Recipient, roundKind: string, words: (locale: Locale) => ToldWords) => MailPayload
+
+export const quietHoursOf = ({ zone, settings }: EventHead): NonNullable<MailPayload["quiet"]> => ({
+  zone,
+  ...pick(settings.limits, ["quietFrom", "quietTo"]),
+})
+
+/** Whom to ask, and the office's name, for the end of a text that is passed on by hand. */
+export async function loadSignature(tx: Tx, { settings }: EventHead): Promise<string[]> {
+  const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
+  const { name } = await officeSettingsOf(tx)
+  return [contact && wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), name].filter(Boolean)
+}
+
+/** Composes the mail and the short text for a person, in their language. With `wordedAt` they are marked as derived. Callers check permissions. */
+export async function loadMailWriter(tx: Tx, event: EventHead, wordedAt?: Date): Promise<MailWriter> {
+  const { id: eventId, shortTitle, zone, settings } = event
+  const languageOfPerson = await delegateLanguages(tx, eventId)
+  const { name: office } = await officeSettingsOf(tx)
+  const wording = perLanguage((locale) => wordsFor(locale, "notices"))
+  const quiet = quietHoursOf(event)
+  return ({ id, name, email, phone, route }, roundKind, words) => {
+    const locale = languageOfPerson(id)
+    const t = wording(locale)
+    const { short, essentials = [], ...content } = words(locale)
+    const { kind = "other", gist, at, where } = short ?? {}
+    const lines = [...essentials, ...content.lines]
+    const mail = composeMail(
+      {
+        answerBy: null,
+        wantsAnswer: false,
+        ...content,
+        lines,
+        eventId,
+        eventTitle: shortTitle,
+        office,
+        kind: roundKind,
+        to: email,
+        name,
+        pageOf: id,
+      },
+      t,
+    )
+    const values = {
+      name,
+      event: shortTitle,
+      title: content.title,
+      detail: shortDetail(shortLines(content, gist), t),
+      // An approved SMS template is Chinese, whatever language its reader has chosen.
+      ...(at && { date: shortDay(at, zone, officeLocale()), time: timeOf(at, zone) }),
+      ...(where && { place: where }),
+    }
+    const template = settings.notices.shortTexts[`${kind} ${locale}`] || t(`short.${kind}`)
+    const forPhones = route.some((way) => way !== "mail") && {
+      phone,
+      quiet,
+      values,
+      shortKind: kind,
+      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link: ownPageMark(id) }),
+    }
+    const answerBy = content.wantsAnswer ? (content.answerBy ?? "") : null
+    return { ...mail, ...forPhones, derived: wordedAt && { topic: shortTitle, answerBy, wordedAt: wordedAt.getTime() } }
+  }
+}

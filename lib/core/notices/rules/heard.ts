@@ -1,0 +1,17 @@
+import type { HeardRow } from "../schema/heard"
+
+/**
+ * The values that a person may believe, by key. The first is the last that they are known to have heard. Each further one stood in
+ * a text that was copied, and so may have been sent. `rows`: of one part, oldest first.
+ */
+export function possibleBeliefs(rows: readonly HeardRow[]): Map<string, unknown[]> {
+  const beliefs = new Map<string, unknown[]>()
+  const previous = new Map<string, HeardRow>()
+  for (const row of rows) {
+    const earlier = previous.get(row.key)
+    if (!earlier) beliefs.set(row.key, [row.value])
+    else if (earlier.copiedFor.length > 0 && earlier.round !== row.round) beliefs.get(row.key)?.push(row.value)
+    previous.set(row.key, row)
+  }
+  return beliefs
+}

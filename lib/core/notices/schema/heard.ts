@@ -1,0 +1,21 @@
+/** What a person had heard of one fact when it changed. Its `part` decides what the value means. Null: nothing. */
+export type HeardValue = { readonly part: string; readonly key: string; readonly value: unknown }
+
+/** The texts that a clerk can copy. */
+export type TextKind = "group" | "unit" | "own"
+
+/** A stored value whose change has not been passed on. */
+export type HeardRow = HeardValue & { readonly round: string; readonly copiedFor: readonly TextKind[] }
+
+/** A message that waits for a person, by hand or in the outbox. */
+export type WaitingMessage = { readonly participationId: string; readonly round: string }
+
+/** What the publishing of a plan, and words that come with a late change, have in place of a noun. */
+export const PLAN_PART = "plan"
+export const REMARK_PART = "remark"
+
+/** The key of what a notice opens with: being invited, and for a small meeting also its time, place and agenda. */
+export const INVITATION = "invitation"
+
+/** Identifies a fact among all of a person's. */
+export const factId = ({ part, key }: Pick<HeardValue, "part" | "key">): string => `${part} ${key}`

@@ -1,0 +1,48 @@
+import { Prisma } from "@/lib/generated/prisma/client"
+import type { Tx } from "@/lib/platform/db"
+import { factId, type HeardRow, type HeardValue, type TextKind } from "../schema/heard"
+
+/** Values by participation id. */
+type ByPerson<Value> = Iterable<readonly [string, readonly Value[]]>
+
+/** SQL: a table of the values with each of their people as `id`. What many share is sent once. */
+function asTable<Value extends HeardValue>(people: ByPerson<Value>): Prisma.Sql {
+  const groups = new Map<string, Value & { ids: string[] }>()
+  for (const [id, values] of people)
+    for (const value of values) {
+      const json = JSON.stringify(value)
+      const group = groups.get(json) ?? { ...value, ids: [] as string[] }
+      groups.set(json, group)
+      group.ids.push(id)
+    }
+  return Prisma.sql`(SELECT unnest(ids) AS id, round, part, key, value FROM json_to_recordset(${JSON.stringify([...groups.values()])}::json)
+    AS grouped(ids text[], round text, part text, key text, value jsonb))`
+}
+
+/** Of a fact that changed twice in one step, the person has heard only the first value. */
+const firstOfEach = (values: readonly HeardValue[]): HeardValue[] =>
+  [...new Map(values.toReversed().map((value) => [factId(value), value])).values()].reverse()
+
+/** Stores what people had heard before the changes that `round` announces, in the caller's transaction. */
+export const recordHeard = (tx: Tx, round: string, people: ByPerson<HeardValue>, now: Date): Promise<number> =>
+  tx.$executeRaw`
+    INSERT INTO "HeardFact" ("participationId", round, part, key, value, "createdAt")
+    SELECT id, ${round}, part, key, value, ${now}
+    FROM ${asTable(Array.from(people, ([id, values]) => [id, firstOfEach(values)] as const))} fact`
+
+const update = (tx: Tx, rows: ByPerson<HeardRow>, assignments: Prisma.Sql): Promise<number> =>
+  tx.$executeRaw`
+    UPDATE "HeardFact" stored SET ${assignments} FROM ${asTable(rows)} fact
+    WHERE (stored."participationId", stored.round, stored.part, stored.key) = (fact.id, fact.round, fact.part, fact.key)
+      AND stored."toldAt" IS NULL`
+
+/** A text with these changes was copied, so their people may have heard of them. */
+export const markCopied = (tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind): Promise<number> =>
+  update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
+
+export const markTold = (tx: Tx, rows: ByPerson<HeardRow>, how: string, by: string, now: Date): Promise<number> =>
+  update(tx, rows, Prisma.sql`"toldAt" = ${now}, how = ${how}, "toldBy" = ${by}`)
+
+/** These changes are now announced by the message of another round. */
+export const moveToRound = (tx: Tx, rows: ByPerson<HeardRow>, round: string): Promise<number> =>
+  update(tx, rows, Prisma.sql`round = ${round}`)

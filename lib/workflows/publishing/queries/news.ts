@@ -1,0 +1,136 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { possibleBeliefs } from "@/lib/core/notices/rules/heard"
+import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
+import type { Locale } from "@/lib/kernel/locale"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { textIn } from "@/lib/kernel/worded"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { differenceWords, type FactSource, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
+import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
+import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
+import type { VersionStep } from "../rules/addressees"
+import { standingRemarks } from "../rules/news"
+import type { News, NewsLine, NewsWords } from "../schema/news"
+import { arrangedInUse } from "./first-lines"
+import { loadPlanNews, type PlanBeliefs } from "./plan-news"
+
+type Reading = Omit<PublishedReading, "plan">
+type Heard = ReadonlyMap<string, readonly HeardRow[]>
+
+/** Somebody who cannot have heard of the event gets a first notice, which has their plan and its arrangements as they are now. */
+function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
+  const first = rows.find(({ part, key }) => part === PLAN_PART && key === INVITATION)
+  if (!first || first.value || first.copiedFor.length > 0) return rows
+  return rows.filter((row) => row === first || (row.part !== PLAN_PART && !(row.part in ARRANGEMENTS)))
+}
+
+function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unknown[]>> {
+  const all = Array.from(heard, ([id, rows]) => [id, possibleBeliefs(rows.filter((row) => row.part === part))] as const)
+  return new Map(all.filter(([, beliefs]) => beliefs.size > 0))
+}
+
+/** Beds, buses and meals, which follow the published plan. */
+async function arrangedSources(reading: PublishedReading): Promise<FactSource[]> {
+  return (await arrangedInUse(reading.tx)).map(({ noun, read, forGroup }) => ({
+    noun,
+    async compare(_, heard) {
+      const present = await read(reading)
+      const sentenceOf = forGroup?.(present)
+      const all = differencesFromHeard(heard, present, reading.now)
+      return new Map(
+        Array.from(all, ([id, own]) => [id, own.map((found) => ({ ...found, forGroup: sentenceOf?.(found) }))]),
+      )
+    },
+  }))
+}
+
+/** A fact is news if it differs from any value that the person may believe. */
+async function loadDifferences(
+  reading: Reading,
+  { noun, compare }: FactSource,
+  heard: Heard,
+): Promise<Map<string, Difference[]>> {
+  const beliefs = beliefsAbout(noun, heard)
+  const found = new Map<string, Difference[]>()
+  for (let nth = 0; ; nth += 1) {
+    const asked = new Map<string, Map<string, Arrangement | null>>()
+    for (const [id, own] of beliefs) {
+      const open = [...own].filter(
+        ([key, values]) => nth < values.length && !found.get(id)?.some((news) => news.key === key),
+      )
+      if (open.length > 0) asked.set(id, new Map(open.map(([key, values]) => [key, values[nth] as Arrangement | null])))
+    }
+    if (asked.size === 0) return found
+    for (const [id, own] of await compare(reading, asked)) found.set(id, [...(found.get(id) ?? []), ...own])
+  }
+}
+
+type NounNews = {
+  noun: FactSource["noun"]
+  differences: Map<string, Difference[]>
+  say: ReturnType<typeof differenceWords>
+}
+
+const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Locale): NewsLine[] =>
+  (differences.get(id) ?? []).map((difference) => ({
+    factId: factId({ part: noun, key: difference.key }),
+    text: say(difference, locale),
+    forGroup: difference.forGroup && say({ sentence: difference.forGroup, news: difference.news }, locale),
+    isPrivate: true,
+  }))
+
+/**
+ * What these people of one event have yet to hear: the difference between the present facts and what they `heard` last. People
+ * without any are left out. `step`: the version that is being published, if all have heard the one before. Callers check permissions.
+ */
+export async function loadNews(reading: Reading, allHeard: Heard, step?: VersionStep): Promise<Map<string, News>> {
+  const { tx, event } = reading
+  const heard = new Map(Array.from(allHeard, ([id, rows]) => [id, withoutUnheardChanges(rows)]))
+  const plan = step?.after ?? (await latestPublished(tx, event.id))?.snapshot
+  const published = plan && { ...reading, plan }
+  const ofPlan = published && (await loadPlanNews(published, beliefsAbout(PLAN_PART, heard) as PlanBeliefs, step))
+  const sources = [
+    ...(published ? await arrangedSources(published) : []),
+    ...Object.values(FACT_SOURCES).map(({ factSource }) => factSource),
+  ]
+  const ofNouns: NounNews[] = []
+  for (const source of sources) {
+    const { noun } = source
+    ofNouns.push({
+      noun,
+      differences: await loadDifferences(reading, source, heard),
+      say: differenceWords(noun, event.zone),
+    })
+  }
+  const usualTitle = perLanguage((locale) => wordsFor(locale, "notices")("changes.title"))
+  const news = new Map<string, News>()
+  for (const [id, rows] of heard) {
+    const { opening: openingIn, lines = [] } = ofPlan?.get(id) ?? {}
+    const nouns = ofNouns.filter(({ differences }) => differences.get(id)?.length)
+    const remarks = standingRemarks(rows.filter(({ part }) => part === REMARK_PART))
+    const count = lines.length + nouns.length + remarks.length
+    const only = count === 1 ? nouns[0] : undefined
+    if (!openingIn && count === 0) continue
+    news.set(id, (locale): NewsWords => {
+      const opening = openingIn?.(locale)
+      const ownTitle =
+        only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
+      return {
+        title: opening?.title ?? ownTitle ?? usualTitle(locale),
+        opening,
+        lines: [
+          ...lines.map((line) => line(locale)),
+          ...remarks.map(({ key, words }) => ({
+            factId: factId({ part: REMARK_PART, key }),
+            text: textIn(words, locale),
+            isPrivate: true,
+          })),
+          ...nouns.flatMap((noun) => linesOf(noun, id, locale)),
+        ],
+      }
+    })
+  }
+  return news
+}

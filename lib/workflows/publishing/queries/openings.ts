@@ -1,0 +1,127 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { loadNameRequests, type NameRequests } from "@/lib/core/notices/queries/name-requests"
+import type { Locale } from "@/lib/kernel/locale"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
+import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
+import { meetingNoticeWords, type NoticeOccasion, placeIn } from "../rules/meeting-notice"
+import type { Opening } from "../schema/news"
+import { firstLinesOf } from "./first-lines"
+import { noticeSenderOf } from "./notice-sender"
+
+type OwnParts = {
+  readonly entriesOf: (id: string) => ItineraryEntry[]
+  readonly linesOf: (id: string, locale: Locale) => string[]
+  readonly requestTo: NameRequests
+}
+
+/** What is personal in the first notices of these people. Their schedules are worked out when the first is asked for. */
+async function loadOwnParts(reading: PublishedReading, ids: readonly string[]): Promise<OwnParts> {
+  const firstLines = ids.length > 0 ? await firstLinesOf(reading) : null
+  const requestTo = await loadNameRequests(reading.tx, reading.event.id)
+  let itineraries: Map<string, ItineraryEntry[]> | undefined
+  const entriesOf = (id: string): ItineraryEntry[] => {
+    itineraries ??= itinerariesOf(reading.plan, new Set(ids))
+    return itineraries.get(id) ?? []
+  }
+  return { entriesOf, requestTo, linesOf: (id, locale) => firstLines?.(id, entriesOf(id), locale) ?? [] }
+}
+
+/** Words the first notices of these people of a session. `isLate`: they were added after the first version. Callers check permissions. */
+export async function loadSessionOpenings(
+  reading: PublishedReading,
+  ids: readonly string[],
+): Promise<(id: string, isLate: boolean, locale: Locale) => Opening> {
+  const { event, plan, now } = reading
+  const { entriesOf, linesOf, requestTo } = await loadOwnParts(reading, ids)
+  const opening = openingOf(plan, now)
+  const common = perLanguage((locale) => {
+    const t = wordsFor(locale, "notices")
+    return {
+      t,
+      dates: datesLine(event, locale, t),
+      first: { title: t("published.title", { numbered: "no", number: 1 }), body: firstBody(plan, opening, locale, t) },
+      late: { title: t("published.joinedTitle"), body: t("published.joined", { event: event.title }) },
+    }
+  })
+  return (id, isLate, locale) => {
+    const { t, dates, first, late } = common(locale)
+    const { request, wanted } = requestTo(id, locale) ?? {}
+    const details: Opening["details"] = () => {
+      const next = nextEntry(entriesOf(id), now)
+      const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
+      return {
+        essentials: [dates, ...(namesNext ? firstMeetingLines(next, event.zone, locale, t) : [])],
+        lines: [...linesOf(id, locale), ...(request ? [request] : [])],
+        short: next?.room
+          ? {
+              kind: "plan",
+              at: new Date(next.startsAt),
+              where: placeOf(next),
+              gist: request ?? t("published.begins", { title: next.title }),
+            }
+          : { kind: "notice", gist: request ?? dates },
+      }
+    }
+    const restated = `${first.body}\n${dates}`
+    return {
+      ...(isLate ? late : first),
+      forGroup: isLate ? undefined : restated,
+      restated,
+      isFirst: true,
+      wantsAnswer: true,
+      wanted,
+      details,
+    }
+  }
+}
+
+/** `before`: the plan that somebody heard of. `isUncertain`: they may have heard of another. */
+export type HeardMeeting = { occasion: NoticeOccasion; before: PlanSnapshot | null; isUncertain: boolean }
+
+/** Words the notices of a small meeting. `invitedIds`: those who get their first. Callers check permissions. */
+export async function loadMeetingOpenings(
+  reading: PublishedReading,
+  invitedIds: readonly string[],
+): Promise<(id: string, heard: HeardMeeting, locale: Locale) => Opening> {
+  const { tx, event, plan } = reading
+  const [meeting] = plan.meetings
+  const sender = await noticeSenderOf(tx, event)
+  const { linesOf, requestTo } = await loadOwnParts(reading, invitedIds)
+  return (id, { occasion, before, isUncertain }, locale) => {
+    const t = wordsFor(locale, "notices")
+    const wordsOf = (wordedAs: NoticeOccasion, calledId?: string): { title: string; body: string } =>
+      meetingNoticeWords(wordedAs, { before, after: plan }, sender, { locale, t }, calledId)
+    const isFirst = occasion === "invited"
+    const wantsAnswer = isFirst || occasion === "changed"
+    const common = wordsOf(occasion)
+    const restated = wantsAnswer
+      ? `${t("meeting.restated")}\n${(isFirst ? common : wordsOf("invited")).body}`
+      : undefined
+    const body = (isUncertain && restated) || common.body
+    const call = meeting && publishedCalls(meeting, event.zone, locale).get(id)
+    const { request, wanted } = (wantsAnswer && requestTo(id, locale)) || {}
+    const gist = [isUncertain ? body.split("\n", 2).join(" ") : body.split("\n")[0], wantsAnswer && call?.text]
+      .filter(Boolean)
+      .join(" ")
+    const details: Opening["details"] = () => ({
+      lines: [...(isFirst ? linesOf(id, locale) : []), ...(request ? [request] : [])],
+      short:
+        isFirst && meeting?.startsAt
+          ? {
+              kind: "plan",
+              at: new Date(call?.startsAt ?? meeting.startsAt),
+              where: placeIn(plan, meeting),
+              gist: request ?? call?.text ?? t("meeting.onTime"),
+            }
+          : { kind: "change", gist: request ?? gist },
+    })
+    const forGroup = wantsAnswer || occasion === "cancelled" ? body : undefined
+    const own = isFirst && call ? wordsOf(occasion, id) : { title: common.title, body }
+    return { ...own, forGroup, restated, isFirst, wantsAnswer, wanted, details }
+  }
+}

@@ -1,0 +1,154 @@
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Locale } from "@/lib/kernel/locale"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { newsOfVersion, type VersionStep } from "../rules/addressees"
+import { changeSentences, type FactChange, hasOwnWording } from "../rules/change-sentences"
+import { isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
+import { factKeyOf, type HeardVersion } from "../rules/plan-facts"
+import type { NewsLine, Opening } from "../schema/news"
+import { type HeardMeeting, loadMeetingOpenings, loadSessionOpenings } from "./openings"
+
+/** The versions that each person may believe, by fact key. */
+export type PlanBeliefs = ReadonlyMap<string, ReadonlyMap<string, readonly HeardVersion[]>>
+
+export type PlanNews = {
+  readonly opening?: (locale: Locale) => Opening
+  readonly lines: readonly ((locale: Locale) => NewsLine)[]
+}
+
+/** What has changed since one version: by person and fact key, and for a small meeting what its notice is about. */
+type Since = {
+  readonly before: PlanSnapshot | null
+  readonly changes: ReadonlyMap<string, ReadonlyMap<string, Change[]>>
+  readonly occasions: ReadonlyMap<string, NoticeOccasion>
+}
+
+function since({ event, plan, now }: PublishedReading, step: VersionStep): Since {
+  const byFact = (id: string, news: readonly Change[]): Map<string, Change[]> =>
+    groupedBy(
+      (isSmallMeeting(event) ? (step.changes.get(id) ?? []) : news).filter(({ code }) => code !== "late_change"),
+      (change) => factKeyOf(change, event, plan),
+    )
+  const changes = new Map(Array.from(newsOfVersion(event, step, now), ([id, news]) => [id, byFact(id, news)]))
+  if (!isSmallMeeting(event)) return { before: step.before, changes, occasions: new Map() }
+  const ofInvitation = new Map(Array.from(changes, ([id, own]) => [id, own.get(INVITATION) ?? []]))
+  const occasions = [...occasionsOf(step.before, plan, ofInvitation)].filter(([id]) => changes.has(id))
+  return { before: step.before, changes, occasions: new Map(occasions) }
+}
+
+/** Compares the present plan with each version that somebody has heard of. `step`: the only such comparison, if the caller has it. */
+async function loadChanges(
+  reading: PublishedReading,
+  beliefs: PlanBeliefs,
+  step?: VersionStep,
+): Promise<Map<HeardVersion, Since>> {
+  const { tx, event, plan: after } = reading
+  const people = new Map<HeardVersion, Set<string>>()
+  for (const [id, own] of beliefs)
+    for (const version of [...own.values()].flat())
+      people.set(version, (people.get(version) ?? new Set<string>()).add(id))
+  const found = new Map<HeardVersion, Since>()
+  for (const [version, ids] of people) {
+    const before = version ? (step?.before ?? (await publishedPlan(tx, event.id, version))) : null
+    const changes = before ? (step?.changes ?? diffSnapshots(before, after, ids)) : new Map()
+    found.set(version, since(reading, { before, after, changes }))
+  }
+  return found
+}
+
+/** Thousands are told the same, so each sentence is worded once. */
+function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, locale: Locale) => NewsLine {
+  const wording = perLanguage((locale) => ({
+    locale,
+    t: wordsFor(locale, "notices"),
+    changes: wordsFor(locale, "changes"),
+  }))
+  const known = new Map<string, NewsLine>()
+  return (key, version, fact, locale) => {
+    const { participationId, changes, after } = fact
+    const meeting = key === INVITATION ? after.meetings[0] : after.meetings.find(({ id }) => key.endsWith(id))
+    const same = JSON.stringify([locale, version, changes, hasOwnWording(meeting, participationId) && participationId])
+    const line = known.get(same) ?? {
+      factId: factId({ part: PLAN_PART, key }),
+      ...changeSentences(fact, wording(locale)),
+    }
+    known.set(same, line)
+    return line
+  }
+}
+
+/** Somebody who may have heard either of two values is told neither as the former one. */
+const withoutFormerValue = (line: NewsLine): NewsLine =>
+  line.restated ? { ...line, text: line.restated, forGroup: line.forGroup && line.restated } : line
+
+async function loadOpenings(
+  reading: PublishedReading,
+  beliefs: PlanBeliefs,
+  changed: ReadonlyMap<HeardVersion, Since>,
+): Promise<Map<string, PlanNews["opening"]>> {
+  const invitations = reading.plan.people.map(({ id }) => ({ id, versions: beliefs.get(id)?.get(INVITATION) ?? [] }))
+  if (!isSmallMeeting(reading.event)) {
+    const unaware = invitations.filter(({ versions }) => versions.some((version) => !version))
+    if (unaware.length === 0) return new Map()
+    const write = await loadSessionOpenings(
+      reading,
+      unaware.map(({ id }) => id),
+    )
+    return new Map(unaware.map(({ id, versions }) => [id, (locale: Locale) => write(id, versions[0] !== 0, locale)]))
+  }
+  const heard = invitations.flatMap(({ id, versions }) => {
+    const differing = versions.flatMap((version): (HeardMeeting & { id: string })[] => {
+      const { before = null, occasions } = changed.get(version) ?? {}
+      const occasion = occasions?.get(id)
+      return occasion ? [{ id, occasion, before, isUncertain: false }] : []
+    })
+    const [first] = differing
+    // Somebody who may have heard only what still holds needs no correction.
+    const isUncertain = differing.length > 1 || !changed.get(versions[0] ?? null)?.occasions.has(id)
+    return first ? { ...first, isUncertain } : []
+  })
+  const write = await loadMeetingOpenings(
+    reading,
+    heard.flatMap(({ id, occasion }) => (occasion === "invited" ? id : [])),
+  )
+  return new Map(heard.map((own) => [own.id, (locale: Locale) => write(own.id, own, locale)]))
+}
+
+/** How the published plan differs from what each of these people heard of it. Callers check permissions. */
+export async function loadPlanNews(
+  reading: PublishedReading,
+  beliefs: PlanBeliefs,
+  step?: VersionStep,
+): Promise<Map<string, PlanNews>> {
+  const changed = await loadChanges(reading, beliefs, step)
+  const openings = await loadOpenings(reading, beliefs, changed)
+  const write = lineWriter()
+  const isInOpening = (key: string, change: Change): boolean =>
+    key === INVITATION && (isSmallMeeting(reading.event) ? !isBeyondOpening(change) : change.code === "person_added")
+  const linesOf = (id: string, key: string, versions: readonly HeardVersion[]): PlanNews["lines"] => {
+    for (const version of versions) {
+      const { before, changes: all } = changed.get(version) ?? {}
+      const changes = all
+        ?.get(id)
+        ?.get(key)
+        ?.filter((change) => !isInOpening(key, change))
+      if (!before || !changes?.length) continue
+      const line = (locale: Locale): NewsLine =>
+        write(key, version, { participationId: id, changes, before, after: reading.plan }, locale)
+      return [versions.length > 1 ? (locale) => withoutFormerValue(line(locale)) : line]
+    }
+    return []
+  }
+  return new Map(
+    Array.from(beliefs, ([id, own]) => {
+      const lines = [...own].flatMap(([key, versions]) => linesOf(id, key, versions))
+      return [id, { opening: openings.get(id), lines }]
+    }),
+  )
+}

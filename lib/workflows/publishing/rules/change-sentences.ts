@@ -1,0 +1,141 @@
+import type { Translator } from "next-intl"
+import { withRemark } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayOf, shortDay, timeOf } from "@/lib/kernel/zoned"
+import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
+import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
+import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import type { NewsLine } from "../schema/news"
+import { placeIn, whenWords } from "./meeting-notice"
+
+type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
+
+/** How one fact of one person differs between the plan that they heard of and the present one. */
+export type FactChange = {
+  readonly participationId: string
+  readonly changes: readonly Change[]
+  readonly before: PlanSnapshot
+  readonly after: PlanSnapshot
+}
+
+const dayOfMeeting = ({ startsAt }: SnapshotMeeting, zone: string): string =>
+  startsAt ? dayOf(new Date(startsAt), zone) : ""
+const timing = (meeting?: SnapshotMeeting): string => `${meeting?.startsAt} ${meeting?.endsAt} ${meeting?.cancelled}`
+
+/** A title says who is meant only if all meetings of that title and day are moved or cancelled alike. */
+function clearTitle(
+  was: SnapshotMeeting,
+  is: SnapshotMeeting,
+  { before, after, changes }: FactChange,
+  locale: Locale,
+): string {
+  const { zone } = after.event
+  const isOfTime = changes.every(({ code }) => code === "time_changed" || code === "meeting_cancelled")
+  const isAmbiguous = before.meetings.some(
+    (other) =>
+      other.id !== was.id &&
+      other.title === was.title &&
+      !other.cancelled &&
+      dayOfMeeting(other, zone) === dayOfMeeting(was, zone) &&
+      !(
+        isOfTime &&
+        (other.startsAt !== was.startsAt || timing(after.meetings.find(({ id }) => id === other.id)) === timing(is))
+      ),
+  )
+  return isAmbiguous ? withRemark(is.title, is.scopeText || placeIn(before, was), locale) : is.title
+}
+
+const roleIn = ({ chair, speak, serve }: SnapshotMeeting, id: string): string =>
+  chair.includes(id) ? "CHAIR" : speak.includes(id) ? "SPEAK" : serve.includes(id) ? "SERVE" : "ATTEND"
+
+/** Whether the changes of this meeting are worded in another way for this person than for the others. */
+export const hasOwnWording = (meeting: SnapshotMeeting | undefined, id: string): boolean =>
+  meeting !== undefined &&
+  (roleIn(meeting, id) !== "ATTEND" || (meeting.calls ?? []).some(({ participationId }) => participationId === id))
+
+const OF_MEETING = [
+  "time_changed",
+  "room_changed",
+  "meeting_cancelled",
+  "meeting_renamed",
+  "dress_changed",
+  "note_changed",
+]
+
+/** Words the changes of one fact as a clerk would write them. */
+export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLine, "factId"> {
+  const { participationId: id, changes, before, after } = fact
+  const { locale, t } = wording
+  const { zone } = after.event
+  const meetingId = changes[0] && "meetingId" in changes[0] ? changes[0].meetingId : ""
+  const [old, present] = [before, after].map(({ meetings }) =>
+    meetings.find((meeting) => meeting.id === meetingId && meeting.startsAt),
+  )
+  const was = old ?? present
+  const is = present ?? old
+  if (!was || !is) return { text: t("changes.unlisted", { event: after.event.title }), isPrivate: true }
+  const [oldCall, call] = [was, is].map((meeting) => publishedCalls(meeting, zone, locale).get(id))
+  const oldStart = new Date(oldCall?.startsAt ?? was.startsAt ?? 0)
+  const start = new Date(call?.startsAt ?? is.startsAt ?? 0)
+  const clock = (instant: Date): string => timeOf(instant, zone).replace(/^0/, "")
+  const has = (code: Change["code"]): boolean => changes.some((change) => change.code === code)
+  const isMoved = has("time_changed") && +oldStart !== +start
+  const values = {
+    title: clearTitle(was, is, fact, locale),
+    day: shortDay(start, zone, locale),
+    time: whenWords(start, zone, wording),
+    was: whenWords(oldStart, zone, wording),
+    place: placeIn(after, is) || t("meeting.placeOpen"),
+    elsewhere: String(has("room_changed")),
+  }
+  const move = (): string => {
+    if (!isMoved) return t("changes.elsewhere", values)
+    if (dayOf(start, zone) !== dayOf(oldStart, zone)) return t("changes.otherDay", values)
+    return t("changes.sameDay", { ...values, from: clock(oldStart), to: clock(start), later: String(start > oldStart) })
+  }
+  const sentenceOf = (change: Change): string => {
+    switch (change.code) {
+      case "time_changed": {
+        const end = new Date(change.endsAt)
+        const oldEnd = Date.parse(change.beforeEndsAt)
+        return +end === oldEnd || +end - +start === oldEnd - +oldStart
+          ? ""
+          : t("changes.end", { ...values, end: whenWords(end, zone, wording, start) })
+      }
+      case "room_changed":
+        return ""
+      case "meeting_added":
+        return t("changes.invited", { ...values, role: change.open ? "OPEN" : roleIn(is, id) })
+      case "meeting_removed":
+        return t(present ? "changes.excused" : "changes.cancelled", values)
+      case "meeting_cancelled":
+        return t("changes.cancelled", values)
+      case "meeting_renamed":
+        return t("changes.renamed", { ...values, before: change.before })
+      case "dress_changed":
+        return t("changes.dress", { ...values, dress: change.dress || "none" })
+      case "note_changed":
+        return t("changes.note", { ...values, note: change.note || "none" })
+      case "role_changed":
+        return t("changes.role", { ...values, role: change.role, before: change.before })
+      case "seat_given":
+      case "seat_changed":
+        return t("changes.seat", { ...values, seat: seatWords(change.seat, wording.changes), news: change.code })
+      case "seat_withdrawn":
+        return t("changes.noSeat", values)
+      default:
+        return changeWords(change, wording.changes, zone, locale)
+    }
+  }
+  const rest = changes.map(sentenceOf).filter(Boolean)
+  const joined = (sentences: string[]): string =>
+    sentences.reduce((first, second) => t("changes.both", { first, second }))
+  const moves = isMoved || has("room_changed")
+  const text = joined(moves ? [move(), ...rest] : rest)
+  const restated = moves ? joined([t("changes.restated", values), ...rest]) : undefined
+  if (oldCall || call) return { text, restated }
+  if (!present || changes.every(({ code }) => OF_MEETING.includes(code))) return { text, restated, forGroup: text }
+  const isNewToAll = has("meeting_added") && (!old || old.cancelled) && roleIn(is, id) === "ATTEND"
+  const people = is.open ? "open" : is.scopeText
+  return { text, forGroup: isNewToAll && people ? t("changes.added", { ...values, people }) : undefined }
+}

@@ -1,0 +1,38 @@
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type HeardValue, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
+
+/** What somebody had heard of a fact of the plan: the number of a version, 0 before the first, or null for a later newcomer. */
+export type HeardVersion = number | null
+
+const OWN_FACTS: Partial<Record<Change["code"], string>> = {
+  seat_given: "seat",
+  seat_changed: "seat",
+  seat_withdrawn: "seat",
+  role_changed: "role",
+  speech_changed: "speech",
+}
+
+export const isSeatChange = ({ code }: Change): boolean => OWN_FACTS[code] === "seat"
+
+/** The key of the fact that a change of the plan is about. */
+export function factKeyOf(change: Change, event: EventHead, plan: PlanSnapshot): string {
+  if (!("meetingId" in change)) return INVITATION
+  const own = OWN_FACTS[change.code]
+  if (own) return `${own} ${change.meetingId}`
+  return isSmallMeeting(event) && change.meetingId === plan.meetings[0]?.id ? INVITATION : `meeting ${change.meetingId}`
+}
+
+/** What is stored for somebody who has these changes in the `plan` with this `number`. */
+export function heardOfChanges(
+  changes: readonly Change[],
+  event: EventHead,
+  plan: PlanSnapshot,
+  number: number,
+): HeardValue[] {
+  if (changes[0]?.code === "person_added") return [{ part: PLAN_PART, key: INVITATION, value: number === 1 ? 0 : null }]
+  const keys = changes.flatMap((change) => (change.code === "late_change" ? [] : factKeyOf(change, event, plan)))
+  // A small meeting's agenda is in its invitation, and in nobody's schedule.
+  if (isSmallMeeting(event)) keys.push(INVITATION)
+  return [...new Set(keys)].map((key) => ({ part: PLAN_PART, key, value: number - 1 }))
+}

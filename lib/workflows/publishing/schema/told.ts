@@ -1,0 +1,14 @@
+import { z } from "zod"
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+
+/** Lines of the type `Told`, as a late change stores them until it is published. Only add to it, with defaults. */
+export const storedLines = z.array(
+  z.object({
+    id: z.string(),
+    words: z.record(z.string(), z.string()),
+    about: z.string().optional(),
+    ends: z.boolean().optional(),
+    part: z.string().optional(),
+    heard: z.custom<Arrangement>().optional(),
+  }),
+)
