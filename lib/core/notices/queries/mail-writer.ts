@@ -1,6 +1,8 @@
 import { delegateLanguages } from "@/lib/core/accounts/store/language"
 import type { routedPeople } from "@/lib/core/channels/queries"
 import type { EventHead } from "@/lib/core/events/schema"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -23,10 +25,14 @@ export const quietHoursOf = ({ zone, settings }: EventHead): NonNullable<MailPay
   ...pick(settings.limits, ["quietFrom", "quietTo"]),
 })
 
+/** An event without a number of its own names the office's. A message outside any event has a contact for its kind instead. */
+const contactOf = ({ id, settings }: EventHead, office: { contactPhone: string }): string =>
+  `${settings.contactName} ${settings.contactPhone || (id === OFFICE_ID ? "" : office.contactPhone)}`.trim()
+
 /** Whom to ask, and the office's name, for the end of a text that is passed on by hand. */
-export async function loadSignature(tx: Tx, { settings }: EventHead): Promise<string[]> {
-  const contact = `${settings.contactName} ${settings.contactPhone}`.trim()
-  const { name } = await officeSettingsOf(tx)
+export async function loadSignature(tx: Tx, event: EventHead): Promise<string[]> {
+  const { name, contactPhone } = await officeSettingsOf(tx)
+  const contact = contactOf(event, { contactPhone })
   return [contact && wordsFor(officeLocale(), "notices")("meeting.contact", { contact }), name].filter(Boolean)
 }
 
@@ -34,15 +40,20 @@ export async function loadSignature(tx: Tx, { settings }: EventHead): Promise<st
 export async function loadMailWriter(tx: Tx, event: EventHead, wordedAt?: Date): Promise<MailWriter> {
   const { id: eventId, shortTitle, zone, settings } = event
   const languageOfPerson = await delegateLanguages(tx, eventId)
-  const { name: office } = await officeSettingsOf(tx)
+  const officeSettings = await officeSettingsOf(tx)
+  const office = officeSettings.name
   const wording = perLanguage((locale) => wordsFor(locale, "notices"))
   const quiet = quietHoursOf(event)
+  const contact = contactOf(event, officeSettings)
+  const hasLinks = (await loadLinkAddress(tx)) !== null
   return ({ id, name, email, phone, route }, roundKind, words) => {
     const locale = languageOfPerson(id)
     const t = wording(locale)
     const { short, essentials = [], ...content } = words(locale)
     const { kind = "other", gist, at, where } = short ?? {}
     const lines = [...essentials, ...content.lines]
+    const replyTo = hasLinks ? undefined : contact || office || t("noLink.staff")
+    const link = replyTo ? t("noLink.short", { kind, contact: replyTo }) : ownPageMark(id)
     const mail = composeMail(
       {
         answerBy: null,
@@ -56,6 +67,7 @@ export async function loadMailWriter(tx: Tx, event: EventHead, wordedAt?: Date):
         to: email,
         name,
         pageOf: id,
+        replyTo,
       },
       t,
     )
@@ -63,7 +75,7 @@ export async function loadMailWriter(tx: Tx, event: EventHead, wordedAt?: Date):
       name,
       event: shortTitle,
       title: content.title,
-      detail: shortDetail(shortLines(content, gist), t),
+      detail: shortDetail(shortLines(content, gist), t, hasLinks),
       // An approved SMS template is Chinese, whatever language its reader has chosen.
       ...(at && { date: shortDay(at, zone, officeLocale()), time: timeOf(at, zone) }),
       ...(where && { place: where }),
@@ -74,7 +86,7 @@ export async function loadMailWriter(tx: Tx, event: EventHead, wordedAt?: Date):
       quiet,
       values,
       shortKind: kind,
-      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link: ownPageMark(id) }),
+      short: shortText(template, { ...values, when: at && dayAndTime(at, zone, locale), where, link }),
     }
     const answerBy = content.wantsAnswer ? (content.answerBy ?? "") : null
     return { ...mail, ...forPhones, derived: wordedAt && { topic: shortTitle, answerBy, wordedAt: wordedAt.getTime() } }

@@ -6,10 +6,10 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { markCopied } from "@/lib/core/notices/store/heard"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { baseUrl } from "@/lib/platform/base-url"
 import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
@@ -60,9 +60,10 @@ export async function ownTextOf(
   const line = matter.open.find(isAsked) ?? (await invitationAgain(matter.rest.find(isAsked), now))
   if (!line) return refuse({ code: "line_gone" })
   await markCopied(db(), [[participationId, line.heard]], "own")
-  const path = await pathFor(actor, line, now)
+  const address = await loadLinkAddress()
+  const path = address && (await pathFor(actor, line, now))
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }
-  return accept(personText(own, path && baseUrl() + path, wordsFor(officeLocale(), "byHand")))
+  return accept(personText(own, path && `${address}${path}`, wordsFor(officeLocale(), "byHand")))
 }
 
 /** Records that the actor is shown the numbers of these people, once an hour. */

@@ -75,6 +75,7 @@ function scheduleLines(
   zone: string,
   now: Date,
   { locale, t, changes }: Wording,
+  hasLinks: boolean,
 ): string[] {
   const coming = entries
     .filter(({ cancelled, removed, away, endsAt }) => !cancelled && !removed && !away && new Date(endsAt) > now)
@@ -82,7 +83,7 @@ function scheduleLines(
   const chosen = new Set(
     [...coming.filter(({ open }) => !open), ...coming.filter(({ open }) => open)].slice(0, MAX_SESSIONS),
   )
-  const shown = coming.filter((entry) => chosen.has(entry))
+  const shown = coming.filter((entry) => !hasLinks || chosen.has(entry))
   const sessions = shown.map(({ startsAt, title, room, seat, open }) =>
     [
       dayAndTime(new Date(startsAt), zone, locale),
@@ -123,6 +124,7 @@ export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
   assembly: Assembly,
+  hasLinks = true,
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => string[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
@@ -170,7 +172,7 @@ export function ownPartLines(
     return [
       ...names.map((name) => t("published.standsFor", { name })),
       ...(ASSEMBLIES[assembly].mailsSchedule
-        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes })
+        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes }, hasLinks)
         : seatLine
           ? [seatLine]
           : []),

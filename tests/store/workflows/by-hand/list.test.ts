@@ -1,6 +1,5 @@
 import { addDays, addMinutes } from "date-fns"
 import { beforeAll, expect, it, vi } from "vitest"
-import { homeAnswer } from "@/app/_link/home/kept-page"
 import { saveChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel } from "@/lib/core/channels/store"
 import { OFFICE_ID } from "@/lib/core/events/schema"
@@ -33,6 +32,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { readHome } from "@/tests/support/read-home"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -83,9 +83,9 @@ async function called(day: string, names: string) {
 async function openLinkIn(text: string) {
   const fixed = vi.spyOn(clock, "now").mockReturnValue(now())
   const address = text.match(/\/[sp]\/\S+/)[0]
-  const page = await homeAnswer(address.split("?")[0], new Request(`http://localhost${address}`))
+  const page = await readHome(address)
   fixed.mockRestore()
-  return page.text()
+  return page
 }
 const tick = (input: object, actor = clerk) => tickLines(actor, tickInput.parse(input), now())
 
@@ -179,8 +179,9 @@ it("the home says a cancelled trip, in the place of the older news of it, and no
   const [{ round, open }] = (await untoldFor(admin, now())).matters
   const { personId, participationId } = open[0]
   const trips = async () => (await untoldFor(admin, now(), OFFICE_ID)).people
+  await db().officeSettings.updateMany({ data: { settings: { name: "县人大常委会办公室", contactPhone: "8123456" } } })
   const text = accepted(await ownTextOf(admin, { round, participationId }, now()))
-  expect(text).toContain("联系人：康永敏")
+  expect(text).toContain("联系人：县人大常委会办公室 8123456")
   expect([await openLinkIn(text), await trips()]).toEqual([expect.stringContaining("用车已取消"), 0])
   for (const line of ["九点上车", "改为十点上车"]) {
     const words = () => ({ title: "用车", body: "", lines: [line], about: ["ride"] })
