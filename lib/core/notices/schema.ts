@@ -22,8 +22,22 @@ export const mailPayload = z.object({
   values: z.record(z.string(), z.string()).optional(),
   quiet: z.object({ zone: z.string(), quietFrom: z.number(), quietTo: z.number() }).optional(),
   calendar: mailedInvitation.optional(),
-  /** Set for a message that is worded anew before it leaves. `answerBy`: as in `handWords`. `wordedAt`: milliseconds since 1970. */
-  derived: z.object({ topic: z.string(), answerBy: z.string().nullable(), wordedAt: z.number() }).optional(),
+  /** What the calendar was sent before this entry: an `InvitationState`. */
+  calendarBefore: z.unknown().optional(),
+  /** For a notice that carries a calendar entry: the mail that the entry would have had. */
+  calendarMail: z.object({ round: z.string(), subject: z.string(), text: z.string() }).optional(),
+  /** Set for a message that is worded anew before it leaves. */
+  derived: z
+    .object({
+      topic: z.string(),
+      /** As in `handWords`. */
+      answerBy: z.string().nullable(),
+      /** Milliseconds since 1970. */
+      wordedAt: z.number(),
+      /** The other notices whose messages it has replaced. */
+      noticeIds: z.array(z.string()).optional(),
+    })
+    .optional(),
   /** The letter whose PDF is attached when the mail leaves. */
   letterId: z.string().optional(),
 })

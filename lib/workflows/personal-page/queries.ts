@@ -17,6 +17,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { LINK_CARDS } from "@/lib/workflows/nouns/answers/link-cards"
 import { PERSON_LINES } from "@/lib/workflows/nouns/answers/person-lines"
+import { loadHomeNews } from "@/lib/workflows/publishing/queries/home-news"
 import type { NounLine } from "./rules"
 
 const NOUNS = Object.keys(PERSON_LINES)
@@ -108,7 +109,9 @@ async function linesFrom(source: Prisma.Sql, nouns: readonly string[], person: P
   const off = await areasOff()
   const lines = nouns.map(async (noun, at) => {
     const own = isNounOff(noun, off) ? [] : await PERSON_LINES[noun]?.lines(found?.rows[at] ?? [], person)
-    return (own ?? []).map((line) => ({ ...line, noun }))
+    // Their wording needs the facts of nouns above `notices`.
+    const derived = noun === "notices" ? await loadHomeNews(found?.rows[at] ?? [], person) : []
+    return [...derived, ...(own ?? [])].map((line) => ({ ...line, noun }))
   })
   return (await Promise.all(lines)).flat()
 }

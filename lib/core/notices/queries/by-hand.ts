@@ -14,6 +14,9 @@ const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zo
 /** SQL condition: message `m` is worded when it is read. */
 export const IS_DERIVED = Prisma.sql`(m.words->'isDerived' IS NOT NULL)`
 
+/** SQL: the subject of the derived message `m` in event `e`. A person gets one text for each. */
+export const DERIVED_SUBJECT = Prisma.sql`CASE WHEN e.kind = 'office' OR m.kind = 'cars' THEN 'facts of ' || m.kind ELSE 'plan' END`
+
 /** SQL: when all that message `m` says is over. Null unless it names its end, or each of its lines does. */
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
   FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
@@ -98,7 +101,7 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
   const rows = await tx.$queryRaw<Row[]>`
     SELECT m.key, m.round, m.kind, m."participationId", m.words, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
       CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan'
-        WHEN ${IS_DERIVED} THEN CASE WHEN e.kind = 'office' OR m.kind = 'cars' THEN 'facts of ' || m.kind ELSE 'plan' END
+        WHEN ${IS_DERIVED} THEN ${DERIVED_SUBJECT}
         ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
       paper.kind IS NOT NULL AS "isWhole",
       coalesce(m.due, (SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = e.id AND "endsAt" > ${now})) AS due,

@@ -10,7 +10,7 @@ export async function loadHeard(tx: Tx, messages: readonly WaitingMessage[]): Pr
     SELECT round, part, key, value, "copiedFor", json_agg("participationId") AS ids FROM "HeardFact"
     WHERE "toldAt" IS NULL AND "participationId" = ANY(${[...heard.keys()]})
       AND round = ANY(${[...new Set(messages.map(({ round }) => round))]})
-    GROUP BY round, part, key, value, "copiedFor" ORDER BY min(id)`
+    GROUP BY round, part, key, value, "copiedFor", "createdAt" ORDER BY min(id)`
   const waiting = new Set(messages.map(({ participationId, round }) => round + participationId))
   for (const { ids, ...row } of groups) for (const id of ids) if (waiting.has(row.round + id)) heard.get(id)?.push(row)
   return heard

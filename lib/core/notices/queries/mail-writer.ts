@@ -17,7 +17,7 @@ import { shortDetail, shortLines, shortText } from "../rules/short"
 import type { MailPayload } from "../schema"
 import type { ToldWords } from "../schema/words"
 
-type Recipient = Awaited<ReturnType<typeof routedPeople>>["people"][number]
+export type Recipient = Awaited<ReturnType<typeof routedPeople>>["people"][number]
 type MailWriter = (to: Recipient, roundKind: string, words: (locale: Locale) => ToldWords) => MailPayload
 
 export const quietHoursOf = ({ zone, settings }: EventHead): NonNullable<MailPayload["quiet"]> => ({

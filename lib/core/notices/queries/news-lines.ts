@@ -12,18 +12,34 @@ export const SHOWN_OTHERWISE = ["notice", "reminder", "decision", "links", "task
 /** Sentences in one row. */
 const MOST = 3
 
-export const news = z.array(z.object({ kind: z.string(), words: handWords.nullable(), isNew: z.boolean() }))
+export const news = z.array(
+  z.object({
+    kind: z.string(),
+    round: z.string(),
+    seenAt: z.string().nullable(),
+    words: handWords.nullable(),
+    isNew: z.boolean(),
+  }),
+)
 
 /** SQL: the recent messages by hand to `place`, as JSON. One is new until it is put away, or for a day after the home has first shown it. */
 export const newsRows = (now: Date): Prisma.Sql => Prisma.sql`(
   SELECT coalesce(json_agg(json_build_object('kind', kind, 'words', CASE WHEN kind <> ALL(${SHOWN_OTHERWISE}) THEN words END,
+    'round', round, 'seenAt', CASE WHEN kind <> ALL(${SHOWN_OTHERWISE}) THEN "toldAt" END,
     'isNew', "toldAt" IS NULL OR how = 'page' AND "toldAt" > ${subDays(now, 1)}) ORDER BY "createdAt", key), '[]')
   FROM "HandMessage" m WHERE "participationId" = place.id AND ${isNews(now)})`
 
-/** A changed bed or a cancelled trip, for somebody whom nothing else has told. One row for each subject. */
+/** The home's row for these sentences, if there are any. */
+export function newsRow(title: string, sentences: readonly string[]): PersonLine[] {
+  if (sentences.length === 0) return []
+  const values = { title, text: sentences.slice(0, MOST).join("\n"), more: Math.max(0, sentences.length - MOST) }
+  return [{ at: 0, section: "toDo", urgency: "now", isNews: true, sentence: { key: "personLines.news", values } }]
+}
+
+/** The stored messages, such as a request to swap shifts, for somebody whom nothing else has told. One row for each kind. */
 export function newsLines(found: z.output<typeof news>, now: number): PersonLine[] {
   const messages = found.flatMap(({ words, ...message }) =>
-    words ? { ...message, words: withoutPast(words, now) } : [],
+    words && !words.isDerived ? { ...message, words: withoutPast(words, now) } : [],
   )
   return [...groupedBy(messages, ({ kind }) => kind).values()].flatMap((own): PersonLine[] => {
     const sentences = stillToSay(own.map(({ words }) => words))
@@ -32,8 +48,6 @@ export function newsLines(found: z.output<typeof news>, now: number): PersonLine
       .reverse()
       .flat()
     const title = own.findLast(({ isNew }) => isNew)?.words.title
-    if (!title || left.length === 0) return []
-    const values = { title, text: left.slice(0, MOST).join("\n"), more: Math.max(0, left.length - MOST) }
-    return [{ at: 0, section: "toDo", urgency: "now", isNews: true, sentence: { key: "personLines.news", values } }]
+    return title ? newsRow(title, left) : []
   })
 }

@@ -10,7 +10,7 @@ export function possibleBeliefs(rows: readonly HeardRow[]): Map<string, unknown[
   for (const row of rows) {
     const earlier = previous.get(row.key)
     if (!earlier) beliefs.set(row.key, [row.value])
-    else if (earlier.copiedFor.length > 0 && earlier.round !== row.round) beliefs.get(row.key)?.push(row.value)
+    else if (earlier.copiedFor.length > 0) beliefs.get(row.key)?.push(row.value)
     previous.set(row.key, row)
   }
   return beliefs

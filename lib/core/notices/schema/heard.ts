@@ -4,8 +4,8 @@ export type HeardValue = { readonly part: string; readonly key: string; readonly
 /** The texts that a clerk can copy. */
 export type TextKind = "group" | "unit" | "own"
 
-/** A stored value whose change has not been passed on. */
-export type HeardRow = HeardValue & { readonly round: string; readonly copiedFor: readonly TextKind[] }
+/** A stored value whose change has not been passed on. `unsure`: its message may have arrived although nobody copied it. */
+export type HeardRow = HeardValue & { readonly round: string; readonly copiedFor: readonly (TextKind | "unsure")[] }
 
 /** A message that waits for a person, by hand or in the outbox. */
 export type WaitingMessage = { readonly participationId: string; readonly round: string }

@@ -42,7 +42,7 @@ export const LIST_FAILED = Prisma.sql`
       SELECT jsonb_build_object('text', text) FROM unnest(string_to_array(payload->>'text', E'\n\n')) WITH ORDINALITY paragraph(text, nth)
       WHERE nth > 1 AND position('{@' IN text) = 0 ORDER BY nth))),
     "lastError", "urgentBy" IS NOT NULL, "createdAt"
-  FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND payload->'calendar' IS NULL
+  FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND kind <> 'calendar'
   ON CONFLICT (key) DO UPDATE SET failure = excluded.failure, how = nullif("HandMessage".how, 'sent'),
     "toldAt" = CASE WHEN "HandMessage".how <> 'sent' THEN "HandMessage"."toldAt" END`
 

@@ -1,6 +1,6 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import { factId, type HeardRow, type HeardValue, type TextKind } from "../schema/heard"
+import { factId, type HeardRow, type HeardValue, REMARK_PART, type TextKind } from "../schema/heard"
 
 /** Values by participation id. */
 type ByPerson<Value> = Iterable<readonly [string, readonly Value[]]>
@@ -37,12 +37,23 @@ const update = (tx: Tx, rows: ByPerson<HeardRow>, assignments: Prisma.Sql): Prom
       AND stored."toldAt" IS NULL`
 
 /** A text with these changes was copied, so their people may have heard of them. */
-export const markCopied = (tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind): Promise<number> =>
+export const markCopied = (tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind | "unsure"): Promise<number> =>
   update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
 
 export const markTold = (tx: Tx, rows: ByPerson<HeardRow>, how: string, by: string, now: Date): Promise<number> =>
   update(tx, rows, Prisma.sql`"toldAt" = ${now}, how = ${how}, "toldBy" = ${by}`)
 
-/** These changes are now announced by the message of another round. */
-export const moveToRound = (tx: Tx, rows: ByPerson<HeardRow>, round: string): Promise<number> =>
-  update(tx, rows, Prisma.sql`round = ${round}`)
+/** These changes are now announced by the message of another round. Values in between, which nobody can have heard, are closed. */
+export async function moveToRound(
+  tx: Tx,
+  rows: ReadonlyMap<string, readonly HeardRow[]>,
+  round: string,
+): Promise<void> {
+  await update(tx, rows, Prisma.sql`round = ${round}`)
+  await tx.$executeRaw`
+    UPDATE "HeardFact" SET "toldAt" = "createdAt", how = 'joined' WHERE "copiedFor" = '{}' AND id = ANY(ARRAY(
+      SELECT id FROM (SELECT id, lag("copiedFor") OVER (PARTITION BY "participationId", part, key ORDER BY id) AS earlier
+        FROM "HeardFact" WHERE "participationId" = ANY(${[...rows.keys()]}) AND round = ${round} AND part <> ${REMARK_PART}
+          AND "toldAt" IS NULL) fact
+      WHERE earlier = '{}'))`
+}

@@ -8,6 +8,10 @@ import type { MailTransport } from "@/lib/platform/channels/sender"
 import { db, PREPARED } from "@/lib/platform/db"
 import { copyOfKey } from "../rules/mail-key"
 import { LIST_FAILED } from "./by-hand"
+
+/** SQL condition: the message with this `payload` has replaced that of a copy of a notice. */
+const IS_REPLACED_COPY = Prisma.sql`"participationId" = payload->>'pageOf' AND payload->'derived'->'noticeIds' @> to_jsonb("noticeId")`
+
 /**
  * Gives up the messages that `which` selects. Each that has another channel goes on there as a new message, in the same statement.
  * The others go on the list 待通知. A notice that only such a message carried counts as not sent again.
@@ -20,6 +24,11 @@ export async function giveUp(which: Prisma.Sql, reason: string, now: Date): Prom
     ), unsent AS (
       UPDATE "NoticeRecipient" SET "mailedAt" = NULL FROM failed
       WHERE failed.kind = 'notice' AND "noticeId" = split_part("dedupeKey", ':', 2) AND "participationId" = split_part("dedupeKey", ':', 3)
+    ), replaced AS (
+      UPDATE "NoticeRecipient" SET "mailedAt" = NULL FROM failed WHERE ${IS_REPLACED_COPY}
+    ), doubtful AS (
+      UPDATE "HeardFact" fact SET "copiedFor" = '{unsure}' FROM failed
+      WHERE "unsureAt" IS NOT NULL AND "participationId" = payload->>'pageOf' AND fact.round = failed.round AND "copiedFor" = '{}'
     ), listed AS (${LIST_FAILED})
     INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, channel, fallback, round, "urgentBy", paused, "nextTryAt", "createdAt")
     SELECT id || '-' || fallback[1], kind, "dedupeKey" || ':' || fallback[1], payload, fallback[1], fallback[2:], round, "urgentBy", paused, ${now}, ${now}
@@ -35,7 +44,14 @@ export async function markSent(
 ): Promise<void> {
   const { noticeId = "", participationId = "" } = copyOfKey(dedupeKey) ?? {}
   await db().$executeRaw`
-    ${PREPARED} WITH copy AS (
+    ${PREPARED} WITH derived AS (
+      SELECT round, payload FROM "OutboxMessage" WHERE id = ${id} AND payload->'derived' IS NOT NULL
+    ), replaced AS (
+      UPDATE "NoticeRecipient" SET "mailedAt" = ${now} FROM derived WHERE ${IS_REPLACED_COPY} AND "mailedAt" IS NULL
+    ), joined AS (
+      UPDATE "HandMessage" m SET "toldAt" = ${now}, how = 'sent' FROM derived
+      WHERE "participationId" = payload->>'pageOf' AND m.round = derived.round AND key <> ${dedupeKey} AND "toldAt" IS NULL
+    ), copy AS (
       UPDATE "NoticeRecipient" SET "mailedAt" = ${now} WHERE "noticeId" = ${noticeId} AND "participationId" = ${participationId} AND "mailedAt" IS NULL
     ), listed AS (
       UPDATE "HandMessage" SET "toldAt" = ${now}, how = 'sent' WHERE key = ${dedupeKey} AND "toldAt" IS NULL

@@ -19,6 +19,15 @@ export type TakenMessage = Pick<
   "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "fallback"
 >
 
+const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, number`
+
+/** SQL condition: the message waits, is not paused, and no server is sending it. */
+export const isFree = (now: Date): Prisma.Sql => Prisma.sql`"sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
+  AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, 2 * LOCK_MINUTES)})`
+
+/** SQL condition: a free message may have arrived already. */
+export const IS_IN_DOUBT = Prisma.sql`("unsureAt" IS NOT NULL OR "lockedUntil" IS NOT NULL)`
+
 const counted = (seconds: number): number => seconds + Math.min(seconds, ON_THE_WAY)
 
 /** How many more messages a limit for so many seconds allows. */
@@ -62,17 +71,17 @@ export const takeMessages = (
     return tx.$queryRaw<TakenMessage[]>`
       WITH due AS MATERIALIZED (
         SELECT id FROM "OutboxMessage" own
-        WHERE channel = ${channel} AND "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
+        WHERE channel = ${channel} AND ${isFree(now)}
           AND NOT EXISTS (SELECT FROM "Channel" WHERE kind = ${channel} AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)})
           ${loud ? noneToThatPhone : Prisma.empty}
           AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${addMinutes(now, DAY)})
-          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, 2 * LOCK_MINUTES)})
           AND ("orderKey" IS NULL OR number = (
             SELECT min(number) FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) FROM "OutboxMessage" WHERE "orderKey" = own."orderKey"))
-        ORDER BY "urgentBy" IS NULL, "orderKey" IS NOT NULL, number LIMIT ${Math.max(0, room)} FOR UPDATE SKIP LOCKED)
-      UPDATE "OutboxMessage" SET "lockedUntil" = ${addMinutes(now, LOCK_MINUTES)}, "takenAt" = ${now},
+        ORDER BY ${SENDING_ORDER} LIMIT ${Math.max(0, room)} FOR UPDATE SKIP LOCKED),
+      taken AS (UPDATE "OutboxMessage" SET "lockedUntil" = ${addMinutes(now, LOCK_MINUTES)}, "takenAt" = ${now},
         "unsureAt" = coalesce("unsureAt", CASE WHEN "lockedUntil" IS NOT NULL THEN "takenAt" END)
-      WHERE id IN (SELECT id FROM due) RETURNING id, "dedupeKey", payload, attempts, "urgentBy", "unsureAt", fallback`
+      WHERE id IN (SELECT id FROM due) RETURNING *)
+      SELECT id, "dedupeKey", payload, attempts, "urgentBy", "unsureAt", fallback FROM taken ORDER BY ${SENDING_ORDER}`
   })
 
 /** Keeps messages from other servers for as long as `work` takes, which can be longer than a lock lasts. */

@@ -27,7 +27,9 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { personalEntry } from "@/lib/session/itineraries/templates/calendar"
-import { invitationWords, nextInvitation } from "../rules"
+import { type InvitationState, invitationWords, nextInvitation } from "../rules"
+
+const NEVER_SENT: InvitationState = { sequence: 0, cancelled: true, timing: "", wording: "" }
 
 type Part = readonly [participationId: string, entries: readonly ItineraryEntry[]]
 
@@ -86,6 +88,7 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
         text,
         to: email,
         pageOf: participationId,
+        calendarBefore: before ? pick(before, ["sequence", "cancelled", "timing", "wording"]) : NEVER_SENT,
         calendar: {
           ...pick(line, ["place", "text"]),
           cancelled: state.cancelled,

@@ -13,5 +13,6 @@ export const OWN_STATE = Prisma.sql`concat_ws('|', link."seenVersion", link.lang
   ARRAY(SELECT xmin FROM "Itinerary" WHERE "participationId" = place.id),
   ARRAY(SELECT xmin FROM "NoticeRecipient" WHERE "participationId" = place.id),
   ARRAY(SELECT xmin FROM "Presence" WHERE "participationId" = place.id),
+  (SELECT count(*) FROM "HeardFact" WHERE "participationId" = place.id),
   (SELECT count(*) FROM "RegisterEntry" WHERE "participationId" = place.id),
   ARRAY(SELECT xmin FROM "MeetingState" WHERE "eventId" = e.id))`

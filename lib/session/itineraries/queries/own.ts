@@ -1,4 +1,5 @@
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
+import { PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { holdsBeside } from "@/lib/core/presence/rules/remarks"
@@ -102,16 +103,22 @@ export async function changesSince(delegate: DelegateActor, part: OwnPart, seenV
   })
   const since = await db().itinerary.findMany({
     where: { participationId, version: { eventId, number: { gt: baseline } } },
-    select: { changes: true, version: { select: { lateChangeIds: true } } },
+    select: { changes: true, version: { select: { lateChangeIds: true, publishedAt: true } } },
     orderBy: { version: { number: "asc" } },
   })
+  const changedFacts = await db().heardFact.findMany({
+    where: { participationId, part: { not: PLAN_PART } },
+    select: { part: true, key: true, createdAt: true },
+  })
   // A late change is in a second version only when it has been taken back.
-  const all = since.flatMap(({ changes }, at) => {
+  const all = since.flatMap(({ changes, version: { publishedAt } }, at) => {
+    const changedAgain = changedFacts.filter(({ createdAt }) => publishedAt !== null && createdAt > publishedAt)
     const takenBack = new Set(since.slice(at + 1).flatMap(({ version }) => version.lateChangeIds))
     return changesFormat
       .open(changes)
       .filter((change) => change.code === "late_change")
       .filter(({ changeId }) => !changeId || !takenBack.has(changeId))
+      .filter((line) => !changedAgain.some((fact) => fact.part === line.part && fact.key === line.about))
   })
   const absences = await db().presence.findMany({ where: { participationId, endedAt: null, decision: "APPROVED" } })
   const remarks = all

@@ -11,10 +11,10 @@ import { jobs as tokens } from "@/lib/integration/tokens/store/jobs"
 import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
 import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
 import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
-import { jobs as letters } from "@/lib/session/letters/store/jobs"
 import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
 import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
 import { jobs as veterans } from "@/lib/veterans/store/jobs"
+import { jobs as publishing } from "@/lib/workflows/publishing/store/jobs"
 
 /** The work that the server repeats for each noun. */
 export const JOBS: ByNoun<readonly Job[]> = {
@@ -27,11 +27,11 @@ export const JOBS: ByNoun<readonly Job[]> = {
   tasks,
   invitations,
   units,
-  letters,
   duty,
   veterans,
   materials,
   buses,
   "follow-up": followUp,
   suggestions,
+  publishing,
 }

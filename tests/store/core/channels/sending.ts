@@ -8,6 +8,7 @@ import { sendNotice } from "@/lib/core/notices/store/send"
 import type { UserActor } from "@/lib/kernel/actor"
 import { openChannel } from "@/lib/platform/channels/open"
 import { db } from "@/lib/platform/db"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, type SmallSession } from "@/tests/store/workflows/publishing/session"
 import { makeUser } from "@/tests/support/users"
@@ -23,6 +24,7 @@ export async function switchOn(...channels: object[]): Promise<UserActor> {
 
 /** What the server's pump does at that moment, channel after channel. */
 export async function pumpAt(now: Date): Promise<void> {
+  await rewordOutbox(now)
   for (const [kind, settings] of await openChannels()) {
     if (kind === "mailbox") continue
     const transport = openChannel(kind, settings, () => now)

@@ -10,6 +10,7 @@ import { personText } from "@/lib/workflows/by-hand/rules/texts"
 import { tickInput } from "@/lib/workflows/by-hand/schema"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { accepted } from "../../publishing/flow"
 import { type Message, PEOPLE } from "./cast"
 import type { Office } from "./office"
@@ -60,6 +61,7 @@ export const runJobs = (): Promise<unknown> => remindOfTasks(clock.now())
 /** Sends all mail that waits, and returns it in the order of sending. */
 export async function sendMail(): Promise<Message[]> {
   const mails: Message[] = []
+  await rewordOutbox(clock.now())
   await drainOutbox(() => clock.now(), {
     async send({ to, subject, text }) {
       mails.push({ way: "mail", text: `${subject}\n${text}`, readers: [PEOPLE[Number(/\d+/.exec(to)[0])]] })

@@ -1,0 +1,142 @@
+import { addSeconds } from "date-fns"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { isSame } from "@/lib/kernel/same"
+import { db, type Tx } from "@/lib/platform/db"
+import { inChunks } from "@/lib/platform/in-chunks"
+import { newId } from "@/lib/platform/new-id"
+import { DERIVED_SUBJECT } from "../queries/by-hand"
+import type { Recipient } from "../queries/mail-writer"
+import { copyOfKey, noticeRound } from "../rules/mail-key"
+import type { MailPayload } from "../schema"
+import type { HandMessage } from "../schema/by-hand"
+import type { HeardRow, WaitingMessage } from "../schema/heard"
+import { moveToRound } from "./heard"
+import { IS_IN_DOUBT, isFree } from "./take"
+
+/** Milliseconds for which a wording counts as fresh. */
+const FRESH_FOR = 60_000
+/** A message is worded so many seconds before it is due, because a drain that is under way takes it at once. */
+const LEAD_SECONDS = 10
+
+/** A derived message that waits in the outbox. */
+export type DerivedMail = WaitingMessage &
+  Pick<Prisma.OutboxMessageModel, "id" | "kind" | "dedupeKey" | "urgentBy" | "nextTryAt"> & {
+    readonly subject: string
+    readonly route: Recipient["route"]
+    readonly isInDoubt: boolean
+    readonly payload: MailPayload & { derived: NonNullable<MailPayload["derived"]> }
+  }
+
+/** All that waits for one person about one subject, oldest first. */
+export type Backlog = {
+  readonly participationId: string
+  readonly mails: readonly DerivedMail[]
+  readonly byHand: readonly HandMessage[]
+  readonly heard: readonly HeardRow[]
+}
+
+/** A backlog with the one of its mails that stays, and what that now says. */
+export type Reworded = Backlog & { readonly survivor: DerivedMail; readonly payload: MailPayload }
+
+const waitsOn = (channels: readonly string[], now: Date): Prisma.Sql =>
+  Prisma.sql`${isFree(now)} AND m.kind <> 'calendar' AND channel = ANY(${channels}) AND payload->'derived' IS NOT NULL`
+
+const WORDED_AT = Prisma.sql`(payload->'derived'->>'wordedAt')::numeric`
+
+/** SQL: the derived messages that are about to leave, and are as they were queued, or worded too long ago or before another change. */
+function staleMails(channels: readonly string[], now: Date): Prisma.Sql {
+  const soon = addSeconds(now, LEAD_SECONDS)
+  return Prisma.sql`"OutboxMessage" m WHERE ${waitsOn(channels, now)} AND "nextTryAt" <= ${soon} AND payload->>'pageOf' IS NOT NULL
+    AND NOT EXISTS (SELECT FROM "Channel" own WHERE own.kind = m.channel AND "pausedUntil" > ${soon})
+    AND (${WORDED_AT} <= 1000 * extract(epoch FROM greatest(m."createdAt", ${new Date(now.getTime() - FRESH_FOR)}::timestamptz))
+      OR EXISTS (SELECT FROM "HeardFact" fact
+        WHERE "participationId" = payload->>'pageOf' AND 1000 * extract(epoch FROM fact."createdAt") > ${WORDED_AT}))`
+}
+
+/** The ids of the events that have such messages on these channels. */
+export async function findEventsToReword(channels: readonly string[], now: Date): Promise<string[]> {
+  const rows = await db().$queryRaw<{ id: string }[]>`
+    SELECT DISTINCT payload->>'eventId' AS id FROM ${staleMails(channels, now)}`
+  return rows.map(({ id }) => id)
+}
+
+/** Locks all free derived messages of their readers, due or not, and notes that they were worded `now`. Returns them oldest first. */
+export const takeToReword = (tx: Tx, eventId: string, channels: readonly string[], now: Date): Promise<DerivedMail[]> =>
+  // IS TRUE makes the database hash the readers once, whatever it believes about their number.
+  tx.$queryRaw<DerivedMail[]>`
+    WITH taken AS (
+      UPDATE "OutboxMessage" SET payload = jsonb_set(payload, '{derived,wordedAt}', ${String(now.getTime())}::jsonb)
+      WHERE id = ANY(ARRAY(SELECT id FROM "OutboxMessage" m WHERE ${waitsOn(channels, now)} AND payload->>'eventId' = ${eventId}
+        AND (payload->>'pageOf' IN (SELECT payload->>'pageOf' FROM ${staleMails(channels, now)})) IS TRUE FOR UPDATE SKIP LOCKED))
+      RETURNING *)
+    SELECT m.id, m.kind, m.round, "dedupeKey", "urgentBy", "nextTryAt", payload, payload->>'pageOf' AS "participationId",
+      array_prepend(channel, fallback) AS route, ${IS_IN_DOUBT} AS "isInDoubt", ${DERIVED_SUBJECT} AS subject
+    FROM taken m JOIN "Event" e ON e.id = ${eventId} ORDER BY m.number`
+
+function noticeIdsOf({ mails, byHand }: Backlog): string[] {
+  const keys = [...mails.map(({ dedupeKey }) => dedupeKey), ...byHand.map(({ key }) => key)]
+  const replaced = mails.flatMap(({ payload }) => payload.derived.noticeIds ?? [])
+  return [...new Set([...replaced, ...keys.flatMap((key) => copyOfKey(key)?.noticeId ?? [])])]
+}
+
+/** The new values of the surviving row; none if it stays as it is. */
+function changedRow(backlog: Reworded): object[] {
+  const { mails, survivor, payload: fresh } = backlog
+  const noticeIds = noticeIdsOf(backlog).filter((id) => noticeRound(id) !== survivor.round)
+  const payload = { ...fresh, derived: noticeIds.length > 0 ? { ...fresh.derived, noticeIds } : fresh.derived }
+  if (mails.length === 1 && isSame({ ...survivor.payload, ...payload }, survivor.payload)) return []
+  return [
+    {
+      id: survivor.id,
+      payload,
+      // Under its old id the other side would drop it as a repeat.
+      newId: survivor.isInDoubt && mails.length > 1 ? newId() : null,
+      urgentBy: mails.findLast(({ urgentBy }) => urgentBy !== null)?.urgentBy,
+      nextTryAt: new Date(Math.min(...mails.map(({ nextTryAt }) => nextTryAt.getTime()))),
+    },
+  ]
+}
+
+/** Gives each survivor its new text and all that its backlog announced. A line on 待通知 stays there until the survivor is sent. */
+export async function saveReworded(tx: Tx, backlogs: readonly Reworded[]): Promise<void> {
+  const joined = backlogs.filter(({ mails, byHand, survivor }) =>
+    [...mails, ...byHand].some(({ round }) => round !== survivor.round),
+  )
+  for (const [round, some] of groupedBy(joined, ({ survivor }) => survivor.round)) {
+    const rows = some.map(
+      ({ participationId, heard }) => [participationId, heard.filter((row) => row.round !== round)] as const,
+    )
+    await moveToRound(tx, new Map(rows), round)
+    const keys = some.flatMap(({ byHand }) => byHand.map(({ key }) => key))
+    await tx.$executeRaw`UPDATE "HandMessage" SET round = ${round} WHERE key = ANY(${keys})`
+  }
+  await inChunks<object, object>(
+    backlogs.flatMap(changedRow),
+    (row) => row,
+    (rows) => tx.$executeRaw`
+      UPDATE "OutboxMessage" m SET id = coalesce("newId", m.id), payload = m.payload || fresh.payload,
+        "urgentBy" = fresh."urgentBy", "nextTryAt" = fresh."nextTryAt",
+        "unsureAt" = CASE WHEN "newId" IS NULL THEN "unsureAt" END, "lockedUntil" = CASE WHEN "newId" IS NULL THEN "lockedUntil" END
+      FROM json_to_recordset(${JSON.stringify(rows)}::json) fresh(id text, "newId" text, payload jsonb, "urgentBy" text, "nextTryAt" timestamptz)
+      WHERE m.id = fresh.id`,
+  )
+}
+
+/** Clears up after deleted mails that had nothing left to say. Their readers are up to date, so their notices count as sent. */
+export async function settleVanished(tx: Tx, backlogs: readonly Backlog[], now: Date): Promise<void> {
+  if (backlogs.length === 0) return
+  const keys = backlogs.flatMap(({ byHand }) => byHand.map(({ key }) => key))
+  await tx.$executeRaw`DELETE FROM "HandMessage" WHERE key = ANY(${keys}) AND "toldAt" IS NULL`
+  const copies = backlogs.flatMap((backlog) =>
+    noticeIdsOf(backlog).map((notice) => ({ notice, reader: backlog.participationId })),
+  )
+  await tx.$executeRaw`
+    UPDATE "NoticeRecipient" SET "mailedAt" = ${now} FROM json_to_recordset(${JSON.stringify(copies)}::json) vanished(notice text, reader text)
+    WHERE "noticeId" = notice AND "participationId" = reader AND "mailedAt" IS NULL AND "readAt" IS NULL`
+  await tx.$executeRaw`
+    DELETE FROM "OutboxMessage" robot
+    WHERE channel = 'robot' AND round = ANY(${[...new Set(copies.map(({ notice }) => noticeRound(notice)))]}) AND ${isFree(now)}
+      AND NOT EXISTS (SELECT FROM "OutboxMessage" WHERE round = robot.round AND channel <> 'robot')
+      AND NOT EXISTS (SELECT FROM "HandMessage" WHERE round = robot.round)`
+}
