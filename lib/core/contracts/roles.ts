@@ -46,8 +46,10 @@ type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> & {
    * `change.absence`, and gives those that the person held for their old delegation.
    */
   readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
-  /** Writes one passing with its audit row, and tells nobody. False: `from` does not hold the role, so it stays as it is. */
+  /** Writes one passing with its audit row. False: `from` does not hold the role, so it stays as it is. */
   readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
+  /** The noun whose own facts tell this role, so that `pass` announces it. The notice of the change then only records it. */
+  readonly toldBy?: (key: string) => string | undefined
   /** The meetings as they will be, for roles that are part of them. */
   readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
 }
@@ -110,6 +112,13 @@ function saidOf(key: string, name: Worded, from: Named | null, to: Named | null)
     ],
   }
 }
+
+/** No fact has the key that such a line gets, so no message repeats it. */
+const leftToNoun = ({ toldBy }: Roles, lines: readonly Told[]): Told[] =>
+  lines.map((line) => {
+    const part = line.about && toldBy?.(line.about)
+    return part ? { ...line, part, about: `role ${line.about}` } : line
+  })
 
 function choiceOf({ name, successors, empty }: Role, to: Participant | null): AnswerLine["choice"] {
   const people = [...new Set([...(to ? [to] : []), ...successors])].map(
@@ -211,7 +220,10 @@ export const passingRoles = (roles: Roles): Responder => ({
     const passings = proposals.flatMap((proposal) => proposal.passings)
     return {
       lines: proposals.map(({ line }) => line),
-      told: proposals.flatMap(({ told }) => told),
+      told: leftToNoun(
+        roles,
+        proposals.flatMap(({ told }) => told),
+      ),
       recast: recast?.(change, passings),
       async apply(applying) {
         const stored = passings.map(({ to, ...rest }) => ({ ...rest, to: to && { ...to, id: applying.idOf(to.id) } }))
@@ -240,6 +252,6 @@ export const passingRoles = (roles: Roles): Responder => ({
       lines.unshift(passed.value ? passage.line : { key, words: stays, tone: "warning" })
       if (passed.value) notices.unshift(...passage.told)
     }
-    return accept({ lines, told: notices })
+    return accept({ lines, told: leftToNoun(roles, notices) })
   },
 })

@@ -44,6 +44,7 @@ import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { at, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { undoNewest } from "@/tests/support/row-steps"
+import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf } from "../workflows/publishing/flow"
 
@@ -174,7 +175,7 @@ test("each door has its minutes, a wheelchair and an escort their seats, and onl
   ).toMatchObject({ code: "car_too_small" })
   const told = JSON.stringify([
     await db().outboxMessage.findMany({ select: { payload: true } }),
-    await db().handMessage.findMany({ select: { words: true } }),
+    (await waitingLines(new Date(0))).map(({ words }) => words),
   ])
   expect.soft(told).toContain("在家门口上车")
   expect.soft(told).not.toContain("在和平街上车")

@@ -52,6 +52,7 @@ import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { undoNewest } from "@/tests/support/row-steps"
+import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf, NOW, published } from "../workflows/publishing/flow"
 import { type SmallSession, smallSession } from "../workflows/publishing/session"
@@ -439,7 +440,7 @@ test("somebody who is on the office's list as a car's rider can own a wish", asy
   accepted(await saveWish(administrator, { ...wish, personId: await idOf("周桂芳") }, NOW))
   expect(await place()).toEqual({ category: "STAFF", ownedTasks: [{ title: "换灯泡" }] })
   await remindOfTasks(NOW)
-  const told = (await handMessages(db(), stillWaits(NOW), NOW)).filter(({ kind }) => kind === "task")
+  const told = (await waitingLines(NOW)).filter(({ kind }) => kind === "task")
   expect(told.find(({ personId }) => personId === rider.id)?.words).toMatchObject({
     topic: "机关工作",
     lines: [{ text: expect.stringContaining("换灯泡 · 老干部工作：周桂芳") }],

@@ -1,6 +1,6 @@
 import { planOf } from "@/lib/cars/cars/queries/plan"
 import { holdVehicle, releaseVehicle } from "@/lib/cars/cars/store/holds"
-import { noteFinished, noteSetOut } from "@/lib/cars/cars/store/tell"
+import { noteSetOut } from "@/lib/cars/cars/store/tell"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
 import { renewHolds } from "@/lib/cars/cars/store/write"
 import { writeAudit } from "@/lib/core/audit/store"
@@ -72,8 +72,7 @@ export async function storeRecord({ tx, now }: Writing, trip: TripSheet, values:
   await tx.tripRecord.upsert({ where: { tripId: trip.id }, create: { tripId: trip.id, ...values }, update: values })
   const state = values.inAt ? "DONE" : "UNDER_WAY"
   if (state !== trip.state) await markTrip(tx, trip.id, state, values.inAt ?? values.outAt)
-  if (trip.state === "PLANNED") await noteSetOut(tx, trip.id, values.outAt, now)
-  if (state === "DONE" && trip.state !== "DONE") await noteFinished(tx, trip, now)
+  if (trip.state === "PLANNED") await noteSetOut(tx, trip.id, values.outAt)
   return accept(null)
 }
 

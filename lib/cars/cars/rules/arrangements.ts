@@ -7,9 +7,10 @@ import {
   byPerson,
   type Difference,
   differencesOf,
+  type HeardArrangements,
 } from "@/lib/session/itineraries/rules/arrangements"
 import { PRIVATE_ORIGIN } from "../schema/request"
-import type { CarPlan, ChangeKind, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
+import type { CarPlan, ChangeKind, Draft, PlannedTrip, RideKey, Stop, Trip } from "../schema/trip"
 import { failureNote } from "./breakdown"
 import { rideChanges } from "./effects"
 import { handoverValues } from "./handover"
@@ -127,50 +128,70 @@ export const endOfDayAt = (minute: number, zone: Zone): number =>
   toMinutes(midnightOf(daysLater(fromMinutes(minute), 1, zone), zone))
 
 /** A rider who has lost the car of a request that stands may be waiting for it, so that is news until the day ends. */
-function withRequestKept({ requests, zone }: TripContext, personId: string, difference: Difference): Difference {
-  const { news, key, at, until = at, sentence } = difference
+function withRequestKept({ requests, zone }: TripContext, personId: string, difference: Difference): Difference[] {
+  const { key, at, until = at, sentence } = difference
   const stands = (request: TripContext["requests"][number]): boolean =>
     isLive(request) &&
     request.riderIds.includes(personId) &&
     legsOf(request).some((leg) => keyOf({ requestId: request.id, leg }) === key)
-  if (
-    news !== "lost" ||
-    !["mail.ride", "mail.doorRide", "mail.resumedRide"].includes(sentence.key) ||
-    !requests.some(stands)
-  )
-    return difference
+  if (sentence.key === "mail.stranded" || !requests.some(stands)) return [difference]
+  if (sentence.key === "mail.givenUp") return []
   const kept = { key: "mail.rideSought", values: sentence.values }
-  return { ...difference, news: "changed", until: Math.max(until, endOfDayAt(at, zone)), sentence: kept }
-}
-
-/** A trip that stands without a stop has lost its riders on the road. Its driver is told to turn back. */
-function withTurningBack(trips: readonly PlannedTrip[], difference: Difference): Difference {
-  const isEmptied = trips.some(({ id, stops }) => id === difference.key && stops.length === 0)
-  return isEmptied ? { ...difference, sentence: { ...difference.sentence, key: "mail.turnBack" } } : difference
+  return [{ ...difference, news: "changed", until: Math.max(until, endOfDayAt(at, zone)), sentence: kept }]
 }
 
 /**
- * What each person is told once the trips are these. A ride that still has its trip is over and not cancelled, although it is no longer ahead.
- * The context also has the requests that have lost their trips.
+ * Words differences by what has become of their trips. A ride or a trip that is still the person's is over and not cancelled, although
+ * it is no longer ahead. A trip without a stop has lost its riders on the road, and its driver turns back.
  */
-export function tripNews(
-  before: Arrangements,
+function newsAmong(
+  differences: ReadonlyMap<string, readonly Difference[]>,
   context: TripContext,
   trips: readonly PlannedTrip[],
 ): Map<string, Difference[]> {
   const rides = new Map(
     trips.flatMap(pickUpsOf).map((stop) => [keyOf(stop), requestIn(context, stop.requestId).riderIds]),
   )
-  const all = [...differencesOf(before, tripArrangements(context, trips))].map(
-    ([personId, own]) =>
-      [
-        personId,
-        own
-          .filter(({ news, key }) => news !== "lost" || !rides.get(key)?.includes(personId))
-          .map((difference) => withRequestKept(context, personId, withTurningBack(trips, difference))),
-      ] as const,
-  )
+  const newsFor = (personId: string, difference: Difference): Difference[] => {
+    const { news, key, sentence } = difference
+    if (news !== "lost") return [difference]
+    const driver = context.drivers.find((own) => own.personId === personId)
+    const trip = trips.find(({ id, driverId }) => id === key && driverId === driver?.id)
+    if (trip?.stops.length === 0) return [{ ...difference, sentence: { ...sentence, key: "mail.turnBack" } }]
+    const isOver = (trip && sentence.key !== "mail.broken") || rides.get(key)?.includes(personId)
+    return isOver ? [] : withRequestKept(context, personId, difference)
+  }
+  const all = Array.from(differences, ([id, own]) => [id, own.flatMap((found) => newsFor(id, found))] as const)
   return new Map(all.filter(([, own]) => own.length > 0))
+}
+
+/** What each person is told once the trips are these. The context also has the requests that have lost their trips. */
+export const tripNews = (
+  before: Arrangements,
+  context: TripContext,
+  trips: readonly PlannedTrip[],
+): Map<string, Difference[]> => newsAmong(differencesOf(before, tripArrangements(context, trips)), context, trips)
+
+/** The same for what each person `heard`. A finished trip and its rides are no news, but a ride that was broken off goes on. */
+export function tripNewsSince(
+  heard: HeardArrangements,
+  context: TripContext,
+  trips: readonly Trip[],
+): Map<string, Difference[]> {
+  const present = tripArrangements(context, trips)
+  const finished = new Set(
+    trips.filter(({ state }) => state === "DONE").flatMap(({ id, stops }) => [id, ...stops.map(keyOf)]),
+  )
+  const before = new Map(
+    Array.from(heard, ([id, values]) => [id, [...values].flatMap(([key, value]) => (value ? { ...value, key } : []))]),
+  )
+  const after = new Map(
+    Array.from(heard, ([id, values]) => [id, (present.get(id) ?? []).filter(({ key }) => values.has(key))]),
+  )
+  const isAhead = ({ key, at, until = at }: Difference): boolean => until > context.now && !finished.has(key)
+  return new Map(
+    Array.from(newsAmong(differencesOf(before, after), context, trips), ([id, own]) => [id, own.filter(isAhead)]),
+  )
 }
 
 /** The rides that were broken off earlier, and to which a draft sends a car. */

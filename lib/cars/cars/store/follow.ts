@@ -13,7 +13,7 @@ import { cancelRequest, changeRequest } from "./requests"
 export async function followSlot(
   tx: Tx,
   actor: Actor,
-  { request, slot, untold }: { request: CarRequest; slot: MeetingSlot | null; untold?: readonly string[] },
+  { request, slot }: { request: CarRequest; slot: MeetingSlot | null },
   now: Date,
 ): Promise<Outcome<{ toCall: string[] }>> {
   const requestId = request.id
@@ -21,11 +21,6 @@ export async function followSlot(
   const place = moves ? await placeOfVenue(tx, actor, slot.venueId) : accept({ placeId: request.toId })
   if (!place.ok) return place
   const toId = place.value.placeId
-  if (!slot || toId === request.fromId) return cancelRequest(tx, actor, { requestId, untold }, now)
-  return changeRequest(
-    tx,
-    actor,
-    { requestId, untold, toId, originKey: slotKey(slot), ...timesFollowing(request, slot) },
-    now,
-  )
+  if (!slot || toId === request.fromId) return cancelRequest(tx, actor, { requestId }, now)
+  return changeRequest(tx, actor, { requestId, toId, originKey: slotKey(slot), ...timesFollowing(request, slot) }, now)
 }

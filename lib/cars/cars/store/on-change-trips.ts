@@ -34,7 +34,6 @@ type KeptRequest = z.output<typeof keptRequests>[number]
 export async function vehiclesBack(
   { tx, actor, now }: Writing,
   { requestId, vehicles }: Pick<KeptRequest, "requestId" | "vehicles">,
-  untold: readonly string[] = [],
 ): Promise<boolean> {
   const [request] = await servedRequests(tx, { id: requestId })
   if (!request || !isLive(request)) return true
@@ -44,7 +43,7 @@ export async function vehiclesBack(
     if (tripOf(plan.trips, { requestId, leg })) continue
     const placed = placeRide(plan, { requestId, leg }, { vehicleId })
     const fits = placed.ok && warningsOf(plan, placed.value).length === 0
-    const written = fits ? await writeDraft(tx, actor, plan, placed.value, untold) : null
+    const written = fits ? await writeDraft(tx, actor, plan, placed.value) : null
     if (!written?.ok) isWhole = false
   }
   return isWhole

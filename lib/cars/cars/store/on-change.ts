@@ -1,14 +1,5 @@
 import type { z } from "zod"
-import type {
-  Absence,
-  AnswerLine,
-  Applying,
-  Change,
-  OnChange,
-  Responder,
-  Told,
-  Writing,
-} from "@/lib/core/contracts/change"
+import type { Absence, AnswerLine, Applying, Change, OnChange, Responder, Writing } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -37,24 +28,20 @@ import { changeRequest, planAround, requestById } from "./requests"
 import { changingTrips, withTripsTold } from "./tell"
 import { writeDraft } from "./write"
 
-// Those on the event's list hear of it with the published change. Drivers and other riders are not on that list, and hear at once.
+// A car changes at once, and so its riders and drivers hear at once. The published change does not repeat it.
 
 const say = wordsOf("cars")
 
 type Step = {
   readonly request: CarRequest
   readonly line: AnswerLine
-  readonly told: readonly Told[]
   /** Null: the request stays as it is. */
   readonly run: ((writing: Applying) => Promise<Outcome<{ toCall: string[] }>>) | null
 }
 
-const listedRiders = ({ before, atOnce }: Change, { riderIds }: CarRequest) =>
-  atOnce ? [] : before.participants.filter(({ personId }) => riderIds.includes(personId))
-
 function driven(request: CarRequest): Step {
   const words = say((t) => t("change.driven", { who: whoOf(request) }))
-  return { request, line: { key: request.id, tone: "warning", words }, told: [], run: null }
+  return { request, line: { key: request.id, tone: "warning", words }, run: null }
 }
 
 async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): Promise<MeetingSlot | null> {
@@ -91,14 +78,11 @@ async function following(change: Change, request: ServedRequest, all: readonly C
   const words = say((t, locale) =>
     t(`change.${outcome}`, { who, when: dayAndTime(fromMinutes(after.at), change.event.zone, locale) }),
   )
-  const riders = listedRiders(change, request)
-  const untold = riders.map(({ personId }) => personId)
   return [
     {
       request,
       line: { key, words, ...(loses ? { tone: "warning" as const } : {}) },
-      told: riders.map(({ id }) => ({ id, words, about: `car ${key}` })),
-      run: ({ tx: writing, actor, now }) => followSlot(writing, actor, { request, slot, untold }, now),
+      run: ({ tx: writing, actor, now }) => followSlot(writing, actor, { request, slot }, now),
     },
   ]
 }
@@ -125,7 +109,7 @@ function otherRide(change: Change, absence: Absence, request: ServedRequest): St
       const when = dayAndTime(fromMinutes(request.at), event.zone, locale)
       return t("change.stays", { who: absence.person.name, when, why })
     })
-    return { request, line: { key: `stays ${request.id}`, tone: "warning", words }, told: [], run: null }
+    return { request, line: { key: `stays ${request.id}`, tone: "warning", words }, run: null }
   }
   if (!mayLeaveRide(request, toMinutes(now))) return [stays("arranged")]
   const namesDay = absence.scope.from !== null
@@ -133,7 +117,7 @@ function otherRide(change: Change, absence: Absence, request: ServedRequest): St
   const step = withoutAbsent(change, { ...absence, substitute: null }, request)
   const line = { ...step.line, ticked }
   if (ticked) return [{ ...step, line }]
-  return [{ request, line, told: [], run: null }, stays(namesDay ? "chosen" : "wholeEvent")]
+  return [{ request, line, run: null }, stays(namesDay ? "chosen" : "wholeEvent")]
 }
 
 function withoutAbsent(change: Change, { person, substitute }: Absence, request: CarRequest): Step {
@@ -143,22 +127,16 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
   })
   const run: Step["run"] = async ({ tx, actor, now, idOf }) => {
     const other = substitute && (await tx.participation.findUnique({ where: { id: idOf(substitute.id) } }))
-    const untold = change.atOnce ? [] : [person.personId, ...(other ? [other.personId] : [])]
     const left = await withoutRider(
       tx,
       actor,
       request,
-      { personId: person.personId, substituteId: other?.personId, untold },
+      { personId: person.personId, substituteId: other?.personId },
       now,
     )
     return left.ok || left.refusal.code !== "car_request_driven" ? left : accept({ toCall: [] })
   }
-  const lines = [person, ...(substitute ? [substitute] : [])].map(({ id }) => ({
-    id,
-    words,
-    about: `car ${request.id}`,
-  }))
-  return { request, line: { key: request.id, words }, told: change.atOnce ? [] : lines, run }
+  return { request, line: { key: request.id, words }, run }
 }
 
 /** Changes each request, and returns them as they were. */
@@ -179,8 +157,7 @@ async function runSteps(
       requestId: request.id,
       vehicles: request.rides.map(({ leg, vehicleId }) => ({ leg, vehicleId })),
     }
-    const untold = listedRiders(change, request).map(({ personId }) => personId)
-    if (!change.absence) await vehiclesBack(applying, old, untold)
+    if (!change.absence) await vehiclesBack(applying, old)
     kept.push(old)
   }
   return accept({ kept })
@@ -212,7 +189,6 @@ const rides: Responder = {
       steps.push(...(absence ? leaving(change, request) : await following(change, request, requests, tx)))
     return {
       lines: [...steps, ...untied].map(({ line }) => line),
-      told: steps.flatMap(({ told }) => told),
       async apply(applying) {
         await tellOfUntied(applying, untied)
         const changing = steps.flatMap(({ request, run }) => (run ? { id: request.id, run } : []))
@@ -246,6 +222,7 @@ const rides: Responder = {
 const driving = passingRoles({
   title: () => say((t) => t("title")),
   page: "cars",
+  toldBy: () => "cars",
   async held({ person, covers, others }, { event, now }, tx) {
     const within = {
       gt: now,

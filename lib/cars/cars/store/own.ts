@@ -55,7 +55,7 @@ export function withoutRider(
   tx: Tx,
   actor: Actor,
   request: CarRequest,
-  { personId, substituteId, untold }: { personId: string; substituteId?: string; untold: readonly string[] },
+  { personId, substituteId, untold }: { personId: string; substituteId?: string; untold?: readonly string[] },
   now: Date,
 ): Promise<Outcome<{ toCall: string[] }>> {
   const requestId = request.id

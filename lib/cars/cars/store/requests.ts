@@ -17,12 +17,12 @@ import { planAfter, takeOff } from "../rules/moves"
 import { placesOf } from "../rules/onward"
 import { legsDriven } from "../rules/progress"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
-import { dayIn, isLive, keyOf, leftToCancel, tripOf, whoOf } from "../rules/rides"
+import { dayIn, isLive, leftToCancel, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
 import { lockCars } from "./lock"
-import { noteGivenUp, withTripsTold } from "./tell"
+import { noteGivenUp, noteRidesKnown, withTripsTold } from "./tell"
 import { holdRiders, writeDraft } from "./write"
 
 // These run in the caller's transaction, who has checked the right.
@@ -175,7 +175,7 @@ export async function planAround(tx: Tx, wishes: readonly Wish[], now: Date): Pr
   return planOf(tx, spans, now, wishes.flatMap(placesOf))
 }
 
-/** `untold`: persons who get no message, because they hear it otherwise or have died. */
+/** `untold`: persons who get no message, because it is their own act or they hear it otherwise. */
 type Quietly = { readonly untold?: readonly string[] }
 /** `toCall`: the names of those whom no message reaches. */
 type Changed = Outcome<{ toCall: string[] }>
@@ -222,11 +222,8 @@ async function rewriteRequest(
   const after = (await requestById(tx, requestId)) ?? before
   const record = { action: "car_request.change", subject: requestSubject(after) }
   await writeAudit(tx, actor, { ...record, before: audited(before), after: audited(after) })
-  const left = untold.filter((id) => !after.riderIds.includes(id))
-  await withdrawAbout(tx, [
-    { about: requestId },
-    ...left.flatMap((personId) => LEGS.map((leg) => ({ about: keyOf({ requestId, leg }), personId }))),
-  ])
+  await noteRidesKnown(tx, requestId, untold, now)
+  await withdrawAbout(tx, [{ about: requestId }])
   const draft = refitted(plan, after)
   const next = withRequest(plan, after)
   const written = await writeDraft(tx, actor, next, draft, untold)
@@ -275,7 +272,10 @@ export async function cancelRequest(
     const rides = ways.filter((ride) => !tripOf(plan.trips, ride))
     const given = left === "all" ? request : { ...request, at: request.backAt ?? request.at }
     // A request that is sent back has its own message.
-    const toCall = await noteGivenUp(tx, given, { rides, untold: reason ? request.riderIds : untold }, now)
+    const aware = reason ? request.riderIds : untold
+    await noteRidesKnown(tx, requestId, aware, now)
+    const riderIds = request.riderIds.filter((id) => !aware.includes(id))
+    const toCall = await noteGivenUp({ tx, actor, now }, { ...given, riderIds }, rides)
     return accept({ toCall: [...written.value.toCall, ...toCall] })
   })
 }

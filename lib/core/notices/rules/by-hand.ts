@@ -6,13 +6,10 @@ export function withoutPast(words: HandWords, now: number): HandWords {
   return lines.length > 0 ? { ...words, lines } : words
 }
 
-/**
- * A message without what it says about the things that have `ended`. Null when it says nothing of them. A line about all of a sort
- * ("meal") ends with any of them ("meal 7").
- */
+/** A message without what it says about the things that have `ended`. Null when it says nothing of them. */
 export function withoutVoid(words: HandWords, ended: readonly (string | undefined)[]): HandWords | null {
   const isVoid = ({ about, until }: Pick<HandWords, "about" | "until">): boolean =>
-    Boolean(about) && until !== WITHDRAWN && ended.some((other) => other === about || other?.startsWith(`${about} `))
+    Boolean(about) && until !== WITHDRAWN && ended.includes(about)
   if (!isVoid(words) && !words.lines.some(isVoid)) return null
   const lines = words.lines.map((line) => (isVoid(line) ? { ...line, until: WITHDRAWN } : line))
   return isVoid(words) || lines.every(({ until }) => until === WITHDRAWN)

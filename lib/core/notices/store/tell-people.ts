@@ -2,6 +2,7 @@ import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
+import { actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -10,10 +11,11 @@ import { inChunks } from "@/lib/platform/in-chunks"
 import { loadMailWriter, loadSignature, quietHoursOf } from "../queries/mail-writer"
 import { UNDO_SECONDS } from "../rules/retry"
 import type { HandWords } from "../schema/by-hand"
-import type { HeardValue } from "../schema/heard"
+import { type HeardValue, PLAN_PART } from "../schema/heard"
 import type { ToldWords } from "../schema/words"
 import { listByHand, type NewHandMessage } from "./by-hand"
 import { recordHeard } from "./heard"
+import { markKnown, prolongEarlier } from "./known"
 import type { OutgoingMail } from "./outbox"
 import { enqueue } from "./outbox"
 import { withdrawReplaced } from "./withdraw"
@@ -91,6 +93,21 @@ const oncePerUnit = <P extends { name: string; isPlaceholder: boolean }>(people:
       person === people.find(({ name, isPlaceholder }) => isPlaceholder && name === person.name),
   )
 
+/** Those of these people who have made a change, with their account or by their link. */
+async function makersAmong<P extends { id: string; personId: string; name: string }>(
+  tx: Tx,
+  eventId: string,
+  people: readonly P[],
+  madeBy: readonly string[],
+): Promise<P[]> {
+  const users = await tx.user.findMany({ where: { id: { in: [...madeBy] } }, select: { personId: true } })
+  return people.filter(
+    ({ id, personId, name }) =>
+      users.some((user) => user.personId === personId) ||
+      madeBy.includes(actorId({ kind: "delegate", participationId: id, eventId, name })),
+  )
+}
+
 /** When a round to so many people begins. An urgent one does not wait. */
 export const roundStart = (people: number, now: Date, urgent = false): Date =>
   new Date(now.getTime() + (people >= MASS && !urgent ? UNDO_SECONDS * 1000 : 0))
@@ -111,10 +128,16 @@ export async function tellPeople(
     eventId,
     to.flatMap((id) => id ?? []),
   )
-  const makers = madeBy
-    ? await tx.user.findMany({ where: { id: { in: [...madeBy] } }, select: { personId: true } })
-    : []
-  const people = oncePerUnit(addressed).filter(({ personId }) => !makers.some((user) => user.personId === personId))
+  const makers = madeBy ? await makersAmong(tx, eventId, addressed, madeBy) : []
+  const people = oncePerUnit(addressed).filter((person) => !makers.includes(person))
+  const ownFacts = makers.flatMap(({ id, personId }) =>
+    (heard?.(id) ?? []).map((fact) => ({ ...fact, personId, eventId })),
+  )
+  await markKnown(
+    tx,
+    ownFacts.filter(({ part }) => part !== PLAN_PART),
+    now,
+  )
   const reached = people.filter(({ route }) => route.length > 0)
   await makeMissingLinks(
     tx,
@@ -182,6 +205,7 @@ export async function tellPeople(
       return [...about, whole?.about]
     })
   await inChunks(toCall, byHand, (some) => listByHand(tx, some, now))
+  if (heard && toCall.length > 0 && round.kind !== "notice") await prolongEarlier(tx, key, now)
   const listener = listeners.get(tx)
   if (listener) addAddressees(listener, { open, people })
   return {

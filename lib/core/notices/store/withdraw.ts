@@ -6,7 +6,7 @@ import { withoutVoid } from "../rules/by-hand"
 import { handWords, WITHDRAWN } from "../schema/by-hand"
 
 /** No home says their stored words, and the list joins them when it is read, because it matters what a reader has missed. */
-const JOINED = ["notice", "reminder", "task", "follow-up"]
+const JOINED = ["notice", "reminder", "follow-up"]
 
 type Reader = { readonly participationId: string; readonly personId: string }
 type Row = Reader & { key: string; words: unknown; toldAt: Date | null }

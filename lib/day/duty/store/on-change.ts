@@ -22,6 +22,7 @@ const keyOf = ({ role, to }: Shift): string => `${role} ${to}`
 const shifts = passingRoles({
   title: () => say((t) => t("title")),
   page: "duty",
+  toldBy: () => "duty",
   async held({ person, substitute, others }, { event, after, now }, tx) {
     const facts = await dutyFactsOf(event, tx)
     const away = { ...facts, leave: leaveFromDuty([], [person.id], event, after.presence) }
@@ -61,7 +62,7 @@ const shifts = passingRoles({
             { ...blankShift(NEW_SHIFT, shift.role, { ...shift, from: at }), holderId },
           ]
         : [{ ...shift, holderId, takenAt: null, swapped: back && memo === true }]
-    const written = await writeShifts(open, "duty.assign", { put }, false)
+    const written = await writeShifts(open, "duty.assign", { put })
     return written.ok ? accept(true) : written
   },
 })

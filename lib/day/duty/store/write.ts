@@ -3,7 +3,7 @@ import { writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -15,9 +15,12 @@ import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
+import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import type { EventWorker } from "@/lib/session/tasks/store/worker"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { dutyFactsOf } from "../queries"
+import { shiftArrangements } from "../rules/arrangements"
 import { withShifts } from "../rules/fit"
 import type { ShiftChange } from "../rules/propose"
 import { NEW_SHIFT } from "../rules/propose"
@@ -64,9 +67,6 @@ export const shiftLine = (shift: Shift, { zone }: EventHead, locale: Locale): st
 export const roundsAbout = (what: "late" | "swap", shiftId: string): string =>
   what === "late" ? `duty:${shiftId}:` : `duty:swap:${shiftId}:`
 
-/** With its hours, so that the cancellation of earlier ones is still told. */
-const aboutShift = ({ id, holderId, from, to }: Shift): string => [id, holderId, from, to].join(":")
-
 export const MOST_SHIFTS = 6000
 const audited = (shift?: Shift) =>
   shift && {
@@ -77,14 +77,12 @@ const audited = (shift?: Shift) =>
 
 /**
  * Every change of who has which shift is written here, audited, and told to those who gain or lose one. A request to swap follows
- * a shift that is moved, and ends when one of the two changes hands. `tells` is false for a caller that tells them itself. Refuses
- * too_many_records.
+ * a shift that is moved, and ends when one of the two changes hands. Refuses too_many_records.
  */
 export async function writeShifts(
   open: OpenDuty,
   action: string,
   change: ShiftChange,
-  tells = true,
 ): Promise<Outcome<{ shifts: number; toCall: string[] }>> {
   const { tx, event, facts, actor, now } = open
   const { drop = [] } = change
@@ -126,7 +124,7 @@ export async function writeShifts(
   ])
   await withdrawAbout(
     tx,
-    changes.flatMap(({ was }) => (was ? [{ about: aboutShift(was) }, { about: `swap ${was.id}` }] : [])),
+    changes.flatMap(({ was }) => (was ? { about: `swap ${was.id}` } : [])),
   )
   await writeAudits(
     tx,
@@ -137,25 +135,11 @@ export async function writeShifts(
       after: audited(is),
     })),
   )
-  if (!tells) return accept({ shifts: changes.length, toCall: [] })
-  const words = (locale: Locale, id: string) => {
-    const t = wordsFor(locale, "duty")
-    const line = (key: "lost" | "gained", shift?: Shift) =>
-      shift?.holderId === id ? [{ text: t(`mail.${key}`, { shift: shiftLine(shift, event, locale) }), shift }] : []
-    const own = changes.flatMap(({ was, is }) => [...line("lost", was), ...line("gained", is)])
-    return {
-      title: t("changed"),
-      body: "",
-      lines: own.map(({ text }) => text),
-      about: own.map(({ shift }) => aboutShift(shift)),
-      until: own.map(({ shift }) => shift.to),
-    }
-  }
-  const { toCall } = await tellPeople(
-    tx,
-    event,
-    { key: `duty:${newId()}`, to: changes.flatMap(({ was, is }) => [was?.holderId, is?.holderId]), words },
-    now,
-  )
+  const before = changes.flatMap(({ was }) => was ?? [])
+  const after = changes.flatMap(({ is }) => is ?? [])
+  const differences = differencesOf(shiftArrangements(before, now), shiftArrangements(after, now))
+  const message = differenceMessage("duty", event.zone, differences)
+  const telling = { ...message, key: `duty:${newId()}`, to: [...differences.keys()], madeBy: [actorId(actor)] }
+  const { toCall } = await tellPeople(tx, event, telling, now)
   return accept({ shifts: changes.length, toCall })
 }

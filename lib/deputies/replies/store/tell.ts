@@ -1,9 +1,7 @@
-import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { aboutState, tellSigners } from "@/lib/deputies/suggestions/store/tell"
-import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -85,9 +83,8 @@ export async function tellOfLateOpinions({ tx, now, handling }: OpenHandling, pa
 }
 
 /** A unit that has answered knows what it was asked, so nobody has to tell its liaison any more. */
-export async function noteAnswered({ tx, now, handling: { unitId, followUpId } }: OpenHandling): Promise<void> {
+export async function noteAnswered({ tx, handling: { unitId, followUpId } }: OpenHandling): Promise<void> {
   const unit = unitId ? await tx.unit.findUnique({ where: { id: unitId } }) : null
   if (!unit?.liaisonId || !followUpId) return
-  const ends = [{ about: followUpId, until: toMinutes(now), personId: unit.liaisonId }]
-  await endHandLines(tx, { kind: "suggestions", ends, knownAt: now }, now)
+  await withdrawAbout(tx, [{ about: followUpId, personId: unit.liaisonId }])
 }

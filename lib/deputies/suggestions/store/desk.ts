@@ -59,7 +59,7 @@ export async function changeItems(
   await tx.suggestion.updateMany({ where: { id: { in: items.map(({ id }) => id) } }, data })
   const state = ITEM_STATES.find((known) => known === data.state)
   const settled = items.filter((item) => state && isOpenToSign(item, now) && !isOpenToSign({ ...item, state }, now))
-  await endCallsToSign({ tx, now }, settled)
+  await endCallsToSign(tx, settled)
   await withdrawAbout(
     tx,
     items.flatMap((item) => (state && state !== item.state ? { about: aboutState(item) } : [])),

@@ -126,7 +126,7 @@ export const saveOwnDraft = (author: LinkedAuthor, input: OwnDraftInput, now: Da
     const asked = invited ? await writeInvited(tx, item ?? { id, signers: [] }, invited, deputies) : accept([])
     if (!asked.ok) return asked
     const dropped = item?.signers.filter(({ personId }) => invited?.includes(personId ?? "") === false)
-    await endCallsToSign(writing, [{ id }], { signers: dropped ?? [] })
+    await endCallsToSign(writing.tx, [{ id }], dropped ?? [])
     await callToSign(writing, { id, kind, intake, text }, asked.value, ({ t }) =>
       t("mail.invited", { name: lead.name }),
     )

@@ -61,7 +61,7 @@ const sign: Step = async ({ tx, actor, now }, item, signer, { seen }) => {
   const [deputy] = (await deputiesOf(tx, item.intake, now, personIdsOf([{ signers: [signer] }]))) ?? []
   if (!deputy?.inOffice) return refuse({ code: "author_mandate_ended" })
   await tx.suggestionSigner.updateMany({ where: { id: signer.id }, data: signature(item, now) })
-  await endCallsToSign({ tx, now }, [item], { signers: [signer], haveAnswered: true })
+  await endCallsToSign(tx, [item], [signer])
   const subject = { ...itemSubject(item), ...(item.state === "draft" ? { title: "" } : {}) }
   await writeAudit(tx, actor, { action: "suggestion.sign", subject, after: { version: item.version } })
   return accept(null)
@@ -70,7 +70,7 @@ const sign: Step = async ({ tx, actor, now }, item, signer, { seen }) => {
 const decline: Step = async (writing, item, { id, name, personId }) => {
   const { tx, actor, now } = writing
   await tx.suggestionSigner.updateMany({ where: { id }, data: { answer: "declined", answeredAt: now } })
-  await endCallsToSign(writing, [item], { signers: [{ personId }], haveAnswered: true })
+  await endCallsToSign(tx, [item], [{ personId }])
   const subject = { ...itemSubject(item), ...(item.state === "draft" ? { title: "" } : {}) }
   await writeAudit(tx, actor, { action: "suggestion.decline", subject })
   await tellSigners(writing, item, item.signers.slice(0, 1), ({ t }) => t("mail.declined", { name }))
@@ -116,7 +116,7 @@ const STEPS: Readonly<Record<OwnStep, Step>> = {
   delete: async (writing, item) => {
     const { tx, actor } = writing
     await tx.suggestion.deleteMany({ where: { id: item.id } })
-    await endCallsToSign(writing, [item])
+    await endCallsToSign(writing.tx, [item])
     await writeAudit(tx, actor, { action: "suggestion.delete", subject: { ...itemSubject(item), title: "" } })
     const signers = coSignersOf(item).filter(({ answer }) => answer === "signed")
     await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"), aboutState(item))

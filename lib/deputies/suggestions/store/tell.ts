@@ -1,5 +1,5 @@
-import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -91,13 +91,13 @@ export function callToSign(
 
 /** Takes the calls to sign these items off the homes and the list 待通知: those to these signers, or else all. */
 export async function endCallsToSign(
-  { tx, now }: Moment,
+  tx: Tx,
   items: readonly Pick<Item, "id">[],
-  { signers, haveAnswered }: { signers?: News["signers"]; haveAnswered?: boolean } = {},
+  signers?: News["signers"],
 ): Promise<void> {
   const personIds = signers?.flatMap(({ personId }) => personId ?? []) ?? [undefined]
-  const ends = items.flatMap(({ id }) =>
-    personIds.map((personId) => ({ about: callAbout(id), until: toMinutes(now), personId })),
+  await withdrawAbout(
+    tx,
+    items.flatMap(({ id }) => personIds.map((personId) => ({ about: callAbout(id), personId }))),
   )
-  await endHandLines(tx, { kind: "suggestions", ends, knownAt: haveAnswered ? now : undefined }, now)
 }

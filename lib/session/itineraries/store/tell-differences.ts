@@ -1,15 +1,10 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import type { HeardValue } from "@/lib/core/notices/schema/heard"
-import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { messageOfData } from "@/lib/kernel/sentence"
-import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { type Arranged, differencesToTell, differenceWords } from "../queries/arrangements"
+import { type Arranged, differencesToTell } from "../queries/arrangements"
+import { differenceMessage } from "../queries/difference-message"
 import { latestPublished } from "../queries/versions"
-import { handFactsOf, heardBefore, newsIn } from "../rules/arrangements"
 
 /** `result`: that of the work. `ids`: the participations that were told. `toCall`: the names of those whom no message reaches. */
 export type DifferencesTold<T> = { readonly result: T; readonly ids: string[]; readonly toCall: string[] }
@@ -30,14 +25,7 @@ export async function withDifferencesTold<T>(
   if (!done.ok) return done
   const differences = reading && before ? await differencesToTell(reading, before, await read(reading)) : null
   if (!differences?.size) return accept({ result: done.value, ids: [], toCall: [] })
-  const lineOf = differenceWords(noun, event.zone)
-  const words = (locale: Locale, id: string): ToldWords => ({
-    title: messageOfData(wordsFor(locale, noun), "mail.title", { news: newsIn(differences.get(id)) }),
-    body: "",
-    ...handFactsOf(differences.get(id)),
-    lines: (differences.get(id) ?? []).map((difference) => lineOf(difference, locale)),
-  })
-  const heard = (id: string): HeardValue[] => heardBefore(noun, differences.get(id))
+  const { words, heard } = differenceMessage(noun, event.zone, differences)
   const ids = [...differences.keys()]
   const { toCall } = await tellPeople(tx, event, { key: `${noun}:${newId()}`, to: ids, words, heard }, now)
   return accept({ result: done.value, ids, toCall })

@@ -15,6 +15,13 @@ type Chase<Why extends string> = {
   readonly superior: string | null
 }
 
+/** The same lapse as the owner's superior hears it. */
+export const escalated = <Why extends string>({ why, mark }: Reminder<Why>, superior: string): Reminder<Why> => ({
+  to: superior,
+  why,
+  mark: `${mark} ${superior}`,
+})
+
 /** The reminders that have not been sent yet. The owner always hears of a lapse before their superior does. */
 export function chase<Why extends string>(
   { notes, lapses, superior }: Chase<Why>,
@@ -23,7 +30,7 @@ export function chase<Why extends string>(
 ): Reminder<Why>[] {
   const upwards = lapses.flatMap(({ to, why, mark }) =>
     superior && superior !== to && now.getTime() - (toldAt[mark] ?? now.getTime()) >= ESCALATE
-      ? { to: superior, why, mark: `${mark} ${superior}` }
+      ? escalated({ to, why, mark }, superior)
       : [],
   )
   return [...notes, ...lapses, ...upwards].filter(({ mark }) => toldAt[mark] === undefined)

@@ -1,13 +1,27 @@
+import { z } from "zod"
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
 import type { EventHead } from "@/lib/core/events/schema"
+import { toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, midnightOf } from "@/lib/kernel/zoned"
+import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import type { TaskRecord } from "../schema"
-import { chase, type Reminder, type ToldAt } from "./chase"
+import { chase, escalated, type Reminder, type ToldAt } from "./chase"
 import { isOverdue } from "./key-tasks"
 import { isUnaccepted, taskAssembly } from "./task"
 
-export type TaskReminder = Reminder<"given" | "moved" | "calledOff" | "restored" | "dueSoon" | "unaccepted" | "overdue">
+type Alert = Reminder<"dueSoon" | "unaccepted" | "overdue">
+type TaskEvent = Pick<EventHead, "kind" | "zone" | "settings">
+
+/** A task as it is announced. `label`: its title and what it is for. `marks`: those of what has been announced so far. */
+export type TaskState = TaskRecord & {
+  readonly label: string
+  readonly ownerName: string
+  readonly calledOff: boolean
+  readonly isOver: boolean
+  readonly marks: ToldAt
+}
 
 /** What is due sooner (milliseconds) is told even in the quiet hours. */
 const PRESSING = 2 * 3_600_000
@@ -19,43 +33,117 @@ export const deadlineMark = ({
   dueAt,
 }: Pick<TaskRecord, "ownerId" | "assignedAt" | "dueAt">): string => `due ${ownerId} ${assignedAt} ${dueAt}`
 
-/**
- * Who is told what about a task now, the most pressing last. `toldAt`: the marks of earlier reminders, with their times in
- * milliseconds. The owner always hears before the leading official does. Of a task that is `calledOff` the owner hears only that,
- * if they knew of it.
- */
-export function remindersFor(
-  task: TaskRecord & { readonly calledOff: boolean },
-  toldAt: ToldAt,
-  { kind, zone, settings }: Pick<EventHead, "kind" | "zone" | "settings">,
-  now: Date,
-): TaskReminder[] {
-  const { ownerId, leaderId, dueAt, assignedAt } = task
-  const left = dueAt ? Date.parse(dueAt) - now.getTime() : Number.POSITIVE_INFINITY
-  if (
-    !ownerId ||
-    task.status === "DONE" ||
-    (quietMinutesLeft(settings.limits, zone, now) > 0 && Math.abs(left) > PRESSING)
-  )
-    return []
-  const given = `${ownerId} ${assignedAt}`
-  const toOwner = (why: TaskReminder["why"], mark: string): TaskReminder => ({ to: ownerId, why, mark })
-  const [lastKnown] = Object.entries(toldAt)
-    .filter(([mark]) => mark.startsWith(`due ${given}`))
+/** Stands in the place of the deadline of a task that is called off. */
+const OFF = "off"
+const presentDeadline = ({ calledOff, dueAt }: TaskState): string => (calledOff ? OFF : `${dueAt}`)
+
+/** The deadline that was last announced to the owner, as its mark has it. "": the task was never announced. */
+function announcedDeadline(task: TaskState): string {
+  const prefix = deadlineMark({ ...task, dueAt: "" })
+  const [last] = Object.entries(task.marks)
+    .filter(([mark]) => mark.startsWith(prefix))
     .sort((a, b) => b[1] - a[1])
-  const off = `due ${given} off`
-  const knownOff = lastKnown?.[0] === off
-  if (task.calledOff) return !knownOff && (lastKnown || task.status === "ACCEPTED") ? [toOwner("calledOff", off)] : []
-  const current = deadlineMark(task)
-  const news =
-    lastKnown?.[0] === current ? [] : [toOwner(knownOff ? "restored" : lastKnown ? "moved" : "given", current)]
-  const soon = left >= 0 && dueAt !== null && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1)
-  const lapses = [
-    ...(isUnaccepted(task, midnightOf(now, zone), taskAssembly({ kind, settings }))
-      ? [toOwner("unaccepted", `unaccepted ${given}`)]
-      : []),
-    ...(isOverdue(task, now) ? [toOwner("overdue", `overdue ${given} ${dueAt}`)] : []),
+  return last?.[0].slice(prefix.length) ?? ""
+}
+
+/** Whether the owner may count on having this task. */
+export const isAnnounced = (task: TaskState): boolean => task.status === "ACCEPTED" || announcedDeadline(task) !== ""
+
+/** The marks once the task as it stands has been announced. Those of former owners and deadlines go. */
+export function withDeadlineMark(task: TaskState, now: Date): ToldAt {
+  if (!task.ownerId) return {}
+  const alerts = Object.entries(task.marks).filter(
+    ([mark]) => !mark.startsWith("due ") && mark.includes(` ${task.ownerId} `),
+  )
+  return { ...Object.fromEntries(alerts), [deadlineMark({ ...task, dueAt: presentDeadline(task) })]: now.getTime() }
+}
+
+/** What is true now and worth a reminder to the owner, the most pressing last. */
+function alertsOf(task: TaskState, event: TaskEvent, now: Date): { notes: Alert[]; lapses: Alert[] } {
+  const { ownerId: to, dueAt, assignedAt } = task
+  const notes: Alert[] = []
+  const lapses: Alert[] = []
+  if (!to || task.calledOff) return { notes, lapses }
+  const { zone } = event
+  const given = `${to} ${assignedAt}`
+  if (dueAt && new Date(dueAt) >= now && dayOf(new Date(dueAt), zone) <= dayAfter(dayOf(now, zone), 1))
+    notes.push({ to, why: "dueSoon", mark: `soon ${given} ${dueAt}` })
+  if (isUnaccepted(task, midnightOf(now, zone), taskAssembly(event)))
+    lapses.push({ to, why: "unaccepted", mark: `unaccepted ${given}` })
+  if (isOverdue(task, now)) lapses.push({ to, why: "overdue", mark: `overdue ${given} ${dueAt}` })
+  return { notes, lapses }
+}
+
+/** The task with the marks of what is to be announced now, or null if nothing is. The owner hears before the leading official does. */
+export function withDueMarks(task: TaskState, event: TaskEvent, now: Date): TaskState | null {
+  const left = task.dueAt ? Date.parse(task.dueAt) - now.getTime() : Number.POSITIVE_INFINITY
+  const isQuiet = quietMinutesLeft(event.settings.limits, event.zone, now) > 0 && Math.abs(left) > PRESSING
+  if (!task.ownerId || task.isOver || isQuiet || (task.calledOff && !isAnnounced(task))) return null
+  const alerts = chase({ ...alertsOf(task, event, now), superior: task.leaderId }, task.marks, now)
+  if (alerts.length === 0 && announcedDeadline(task) === presentDeadline(task)) return null
+  const marks = Object.fromEntries(alerts.map(({ mark }) => [mark, now.getTime()]))
+  return { ...task, marks: { ...withDeadlineMark(task, now), ...marks } }
+}
+
+/** What is stored as heard of a task. `deadline`: "" for somebody who does not count on having it. Only add to it, with defaults. */
+const heardValues = z.object({
+  task: z.string().default(""),
+  deadline: z.string().default(""),
+  marks: z.object({ list: z.array(z.string()) }).default({ list: [] }),
+})
+
+/** What had been announced to somebody of a task, before it became `next`. An owner who has accepted it always hears of its end. */
+export function heardOfTask(task: TaskState, next: TaskState | undefined, readerId: string): Arrangement {
+  const ends = next?.ownerId !== readerId || next.calledOff
+  const known = announcedDeadline(task) || (ends && isAnnounced(task) ? `${task.dueAt}` : "")
+  const values = {
+    task: task.label,
+    deadline: task.ownerId === readerId ? known : "",
+    marks: { list: Object.keys(task.marks) },
+  }
+  return { key: task.id, at: 0, sentence: { key: "mail.task", values } }
+}
+
+function changeSince(deadline: string, own: TaskState | undefined): string[] {
+  const countsOnIt = deadline !== "" && deadline !== OFF
+  if (!own || own.calledOff) return countsOnIt ? [own ? "calledOff" : "lost"] : []
+  if (!countsOnIt) return [deadline === OFF ? "restored" : "given"]
+  return deadline === presentDeadline(own) ? [] : ["moved"]
+}
+
+/**
+ * The line, if any, for a reader who `was` told this of a task: how it has changed for them, and the reminders that have been raised
+ * since and are still true. Without `task` it has been deleted.
+ */
+export function taskNews(
+  task: TaskState | undefined,
+  readerId: string,
+  was: Arrangement | undefined,
+  event: TaskEvent,
+  now: Date,
+): Difference[] {
+  const key = task?.id ?? was?.key
+  if (!key || task?.isOver) return []
+  const heard = heardValues.parse(was?.sentence.values ?? {})
+  const isOwner = task?.ownerId === readerId
+  const { notes = [], lapses = [] } = (task && alertsOf(task, event, now)) ?? {}
+  const upwards = task?.leaderId === readerId ? lapses.map((lapse) => escalated(lapse, readerId)) : []
+  const alerts = (isOwner ? [...notes, ...lapses] : upwards).filter(
+    ({ mark }) => task?.marks[mark] !== undefined && !heard.marks.list.includes(mark),
+  )
+  const reasons = [...changeSince(heard.deadline, isOwner ? task : undefined), ...alerts.map(({ why }) => why)]
+  if (reasons.length === 0) return []
+  const isLost = reasons[0] === "lost" || reasons[0] === "calledOff"
+  const due = task?.dueAt && !isLost ? toMinutes(new Date(task.dueAt)) : null
+  const values = {
+    reasons: reasons.length,
+    first: { word: `remind.${reasons[0]}` },
+    last: { word: `remind.${reasons.at(-1)}` },
+    task: task?.label ?? heard.task,
+    due: due === null ? "none" : { dayAndTime: due },
+    owner: task && !isOwner && !isLost ? task.ownerName : "none",
+  }
+  return [
+    { key, at: due ?? toMinutes(now), was, news: isLost ? "lost" : "changed", sentence: { key: "mail.task", values } },
   ]
-  const notes = soon ? [toOwner("dueSoon", `soon ${given} ${dueAt}`)] : []
-  return [...news, ...chase({ notes, lapses, superior: leaderId }, toldAt, now)]
 }

@@ -113,7 +113,8 @@ function saidOf(tasks: readonly CardTask[], zone: string): Said {
         tone: task.owner ? undefined : "warning",
       }),
     ),
-    told: tasks.flatMap((task) => (task.owner ? { id: task.owner.id, words: words(task, "told") } : [])),
+    // For the record of the change. The task announces itself when it is written.
+    told: tasks.flatMap((task) => (task.owner ? { id: task.owner.id, part: "tasks", words: words(task, "told") } : [])),
   }
 }
 
@@ -139,7 +140,7 @@ async function raise(
     priority: 1,
   }))
   const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [], idOf)]))
-  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put, cards })
+  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put, cards, isUrgent: true })
   if (!written.ok) return written
   const ids = put.map(({ id }) => id)
   await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })

@@ -11,9 +11,9 @@ import { areaRoles, taskRoles } from "./task-roles"
 
 const say = wordsOf("tasks")
 const toOwners = (ids: readonly string[]): Told[] =>
-  ids.map((id) => ({ id, words: say((t) => t("onChange.deadlines.told")) }))
+  ids.map((id) => ({ id, part: "tasks", about: "deadlines", words: say((t) => t("onChange.deadlines.told")) }))
 
-/** Deadlines move with their meetings by themselves. This counts them, and tells their owners, whose ids it keeps. */
+/** Deadlines move with their meetings by themselves. This counts them, and keeps the ids of their owners, whom the job tells. */
 const deadlines: Responder = {
   title: () => say((t) => t("title")),
   async answer({ event, moved, before }, tx) {

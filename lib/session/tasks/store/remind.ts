@@ -1,74 +1,25 @@
-import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, OFFICE_ID } from "@/lib/core/events/schema"
+import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { listedPeople } from "@/lib/core/people/queries/participants"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { listed } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "../policy"
-import { taskRecords } from "../queries/tasks"
+import { loadTaskStates } from "../queries/fact-source"
 import { loadUnaddressedTaskIds } from "../queries/unaddressed"
-import { remindersFor } from "../rules/reminders"
-import { dueText, hasLapsed, isCalledOff, peopleOfTask } from "../rules/task"
+import { withDueMarks } from "../rules/reminders"
+import { announceTasks } from "./tell"
 
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
-type Told = Record<string, number>
 
 async function remindIn(tx: Tx, event: EventHead, now: Date, taskIds?: string[]): Promise<number> {
-  const eventId = event.id
-  const rows = await tx.task.findMany({
-    where: { eventId, status: { not: "DONE" }, ...(taskIds && { id: { in: taskIds } }) },
-    select: { id: true, told: true, meeting: { select: { title: true, cancelledAt: true } } },
+  const steps = [...(await loadTaskStates(tx, event.id, taskIds)).values()].flatMap((was) => {
+    const is = withDueMarks(was, event, now)
+    return is ? { was, is } : []
   })
-  const state = new Map(
-    rows.map((row) => [
-      row.id,
-      { told: row.told as Told, meeting: row.meeting?.title, cancelled: Boolean(row.meeting?.cancelledAt) },
-    ]),
-  )
-  const { closedIds } = await closedOf(eventId, tx)
-  const due = (await taskRecords(eventId, tx)).flatMap((task) => {
-    const known = state.get(task.id)
-    if (!known || hasLapsed(task, closedIds)) return []
-    const reminders = remindersFor({ ...task, calledOff: isCalledOff(task, known) }, known.told, event, now)
-    return reminders.map((reminder) => ({ ...reminder, ...known, task }))
-  })
-  if (due.length === 0) return 0
-  const people = await listedPeople(eventId, tx, [...new Set(due.flatMap(({ task }) => peopleOfTask(task)))])
-  const byPerson = groupedBy(due, ({ to }) => to)
-  // A task of the office has no event or meeting to say what it is for, and is no part of the duty after which that list is named.
-  const ofOffice = eventId === OFFICE_ID
-  const head = ofOffice ? { ...event, shortTitle: wordsFor(officeLocale(), "tasks")("remind.ofOffice") } : event
-  const words = (locale: Locale, id: string) => {
-    const t = wordsFor(locale, "tasks")
-    const byTask = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)]
-    const lines = byTask.map(([task, reasons]) => {
-      const owner = task.ownerId === id ? "" : people.find((person) => person.id === task.ownerId)?.name
-      const why = listed(
-        reasons.map((reason) => t(`remind.${reason.why}`)),
-        locale,
-      )
-      return [why, task.title, ofOffice ? task.standard : reasons[0]?.meeting, dueText(task, event.zone, locale), owner]
-        .filter(Boolean)
-        .join(" · ")
-    })
-    return { title: t("remind.title"), body: t("remind.body"), lines, about: byTask.map(([task]) => task.id) }
-  }
-  for (const { told, mark } of due) told[mark] = now.getTime()
-  const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))
-  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
-  return (
-    await tellPeople(tx, head, { key: `task:${eventId}:${now.toISOString()}`, to: [...byPerson.keys()], words }, now)
-  ).mails
+  return announceTasks({ tx, actor: THE_PROGRAM, event, now }, steps)
 }
 
 /** Lists new owners without an address under 待通知 at once, so that the organiser can copy their message. Mails wait for the job. */

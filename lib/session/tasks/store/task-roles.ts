@@ -53,6 +53,7 @@ export const taskRoles = passingRoles({
   title: () => say((t) => t("title")),
   page: "tasks",
   held: taskRolesOf,
+  toldBy: (key) => (postOfKey(key).post === "owner" ? "tasks" : undefined),
   async pass({ tx, actor, event, now }, passing) {
     const { from, to, back } = passing
     const { post, id } = postOfKey(passing.key)
@@ -68,7 +69,7 @@ export const taskRoles = passingRoles({
         : [...task.helperIds, ...was.helperIds.filter((other) => back && other === from?.id)]
     const next = changedTask(task, { ...pick(posts, ["ownerId", "backupId", "leaderId"]), helperIds }, now)
     const put = [back && post === "owner" ? { ...next, ...pick(was, ["status", "assignedAt", "acceptedAt"]) } : next]
-    const written = await writeTasks({ tx, event, tasks, now }, actor, "task.assign", { put })
+    const written = await writeTasks({ tx, event, tasks, now }, actor, "task.assign", { put, isUrgent: true })
     return written.ok ? accept(true) : written
   },
 })

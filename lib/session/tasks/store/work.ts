@@ -4,10 +4,9 @@ import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { eventOrOfficeFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
-import { endHandLines } from "@/lib/core/notices/store/hand-ends"
+import { markKnown } from "@/lib/core/notices/store/known"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
@@ -72,8 +71,11 @@ async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now:
   const ownerId = tasks[0]?.ownerId
   if (!ownerId) return
   const { personId } = await tx.participation.findUniqueOrThrow({ where: { id: ownerId }, select: { personId: true } })
-  const ends = tasks.map(({ id }) => ({ about: id, until: toMinutes(now), personId }))
-  await endHandLines(tx, { kind: "task", ends, knownAt: now }, now)
+  await markKnown(
+    tx,
+    tasks.map(({ id }) => ({ personId, part: "tasks", key: id })),
+    now,
+  )
   const marks = tasks.map(({ id, assignedAt, dueAt }) => {
     const mark = deadlineMark({
       ownerId,
@@ -143,10 +145,6 @@ async function acceptTaskFile(actor: Actor, input: TaskInput, file: File): Promi
   return open.ok ? acceptUpload(file, { limitMb: TASK_FILE_LIMITS.limitMb, kind: "any" }) : open
 }
 
-/** Nobody has to pass on the reminders of these tasks any more. */
-const endReminders = (tx: Tx, ids: readonly string[], now: Date): Promise<unknown> =>
-  endHandLines(tx, { kind: "task", ends: ids.map((about) => ({ about, until: toMinutes(now) })) }, now)
-
 /** 办结, with what the task asks for. Refuses changed_meanwhile, and as `acceptUpload`, `checkResult` and `checkEvidence`. */
 export async function finishTask(
   actor: Actor,
@@ -163,7 +161,6 @@ export async function finishTask(
     const kept = upload && (await keepFile(tx, actor, input, upload.value))
     if (kept && !kept.ok) return kept
     if (isOwner) await markKnownToOwner(tx, [task], now)
-    await endReminders(tx, [input.taskId], now)
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })
 }
@@ -181,7 +178,6 @@ export async function finishTasksIn(
     where: { eventId, id: { in: [...ids] }, status: { not: "DONE" } },
     data: { status: "DONE", doneAt: now, doneBy: actor.name, result, revision: { increment: 1 } },
   })
-  await endReminders(tx, ids, now)
   await writeAudits(
     tx,
     actor,

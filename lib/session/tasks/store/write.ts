@@ -10,6 +10,7 @@ import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { loadTaskStates } from "../queries/fact-source"
 import { taskRecords } from "../queries/tasks"
 import type { TaskCardMove } from "../rules/card-moves"
 import { circleAmong } from "../rules/dependencies"
@@ -17,6 +18,7 @@ import { peopleOfTask } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
 import { resolveOwners } from "./owners"
+import { announceWritten } from "./tell"
 
 /** `put`: new and changed tasks. `drop`: ids of those to delete. `typed`: how the deadline of a new task was given. */
 export type TaskChange = {
@@ -24,6 +26,8 @@ export type TaskChange = {
   readonly drop?: readonly string[]
   readonly reason?: string
   readonly typed?: TypedDue
+  /** New owners hear at once, and not from the next run of the job. */
+  readonly isUrgent?: boolean
   /** The name cards that new tasks ask to move, by task id. */
   readonly cards?: ReadonlyMap<string, TaskCardMove[]>
 }
@@ -86,7 +90,7 @@ export async function writeTasks(
   open: OpenTasks,
   actor: Actor,
   action: string,
-  { put = [], drop = [], reason, typed, cards }: TaskChange,
+  { put = [], drop = [], reason, typed, cards, isUrgent = false }: TaskChange,
 ): Promise<Outcome<number, TaskRefusal>> {
   const {
     tx,
@@ -98,6 +102,9 @@ export async function writeTasks(
   const ids = [...after.map(({ id }) => id), ...drop]
   const sound = await checkChange(open, after)
   if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
+  const announced = await loadTaskStates(tx, eventId, ids)
+  // A deleted task that an undo brings back is announced anew.
+  if (drop.length > 0) await tx.task.updateMany({ where: { eventId, id: { in: [...drop] } }, data: { told: {} } })
   await removeRows(
     tx,
     "Task",
@@ -111,6 +118,7 @@ export async function writeTasks(
   await tx.taskHelper.createMany({
     data: after.flatMap(({ id, helperIds }) => helperIds.map((participationId) => ({ taskId: id, participationId }))),
   })
+  await announceWritten({ ...open, actor }, announced, ids, isUrgent)
   const records = ids.map((id, at): AuditRecord => {
     const was = old.get(id)
     const is = after[at]

@@ -53,7 +53,7 @@ export async function loadUntoldOwners(actor: Actor, now: Date, eventId: string)
   const rounds = await waitingRounds(db(), Prisma.sql`${scope} AND m.kind = 'task'`, now)
   return (await mattersIn(db(), scope, rounds, now))
     .flatMap(({ open }) => open)
-    .filter(({ messages }) => messages.some(({ kind }) => kind === "task"))
+    .filter(({ news, kind }) => (news ? news.lines.some(({ factId }) => factId.startsWith("tasks ")) : kind === "task"))
 }
 
 /** One round, also when all of it is known. Null when it has nothing for this actor. */

@@ -15,6 +15,7 @@ const EXPORTS = {
   calendar: "calendar",
   coverage: "coverage",
   erasure: "erasure",
+  "fact-sources": "factSource",
   handbook: "handbookParts",
   installation: "installation",
   jobs: "jobs",

@@ -7,6 +7,8 @@ import { placeRide, withDelay } from "@/lib/cars/cars/rules/moves"
 import { tripsWith, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { cancelRequest, changeRequest } from "@/lib/cars/cars/store/requests"
+import { handMessages } from "@/lib/core/notices/queries/by-hand"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { recordFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -15,6 +17,7 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { newsOnHome } from "@/tests/support/home-news"
+import { tellEverybody } from "@/tests/support/untold"
 
 freshDatabase()
 
@@ -51,13 +54,15 @@ function morning(day: string) {
 
 test("news of what is over is not told, and a request that is given up promises no other car", async () => {
   const { ride, read, carry, toSay } = morning("2027-03-09")
-  await ride(0, "08:00")
-  const { id, requestId } = await ride(1, "11:00")
-  await ride(0, "15:00")
-  accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
-  expect(await toSay("崔毅", "07:00")).toMatch(/08:00.*15:00/s)
-  expect(await toSay("徐兰毅", "11:05")).toContain("已取消")
   const now = at("2027-03-09", "07:00")
+  const { id, requestId } = await ride(1, "11:00")
+  await tellEverybody(now)
+  accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
+  expect(await toSay("徐兰毅", "11:05")).toContain("已取消")
+  await tellEverybody(now)
+  await ride(0, "08:00")
+  await ride(0, "15:00")
+  expect(await toSay("崔毅", "07:00")).toMatch(/08:00.*15:00/s)
   accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
   expect(await toSay("徐兰毅", "11:05")).toMatch(/^[^\n]*申请已取消，不再另行派车[^\n]*$/)
 
@@ -91,7 +96,7 @@ test("a driver who has set out knows of that trip but not of a later change, and
   await press(trip, "in", 1040, "08:20")
   expect(await toSay(DRIVER, "08:21")).not.toContain("崔毅")
   expect(await toSay("崔毅", "08:21")).toBe("")
-  const record = (await recordFor(office.dispatcher, at("2027-03-11", "08:21"))).flatMap(({ rest }) => rest)
+  const record = await handMessages(db(), Prisma.sql`true`, at("2027-03-11", "08:21"))
   expect(record.filter(({ how }) => how === "receipt").map(({ name }) => name)).toEqual([DRIVER])
 })
 
@@ -125,6 +130,7 @@ test("whoever has lost their car while their request stands is to be told until 
   const day = "2027-06-16"
   const { ride, read, carry, toSay } = morning(day)
   const trips = [await ride(0, "08:00"), await ride(1, "11:00")]
+  await tellEverybody(at(day, "06:00"))
   accepted(await carry(await read(), { ...NO_CHANGE, cancel: trips.map(({ id }) => id) }))
   expect(await toSay("崔毅", "23:50")).toMatch(/^[^\n]*派车已取消。用车申请仍然保留，正在另行安排车辆[^\n]*$/)
   expect(await toSay(DRIVER, "13:00")).toBe("")
@@ -140,6 +146,7 @@ test("news of a ride that is cancelled with its request ends with that ride", as
   const day = "2027-06-17"
   const { ride, toSay } = morning(day)
   const { requestId } = await ride(0, "11:00")
+  await tellEverybody(at(day, "06:00"))
   const now = at(day, "07:00")
   accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
   expect(await toSay("崔毅", "11:05")).toMatch(/^[^\n]*派车已取消。$/)
@@ -176,4 +183,13 @@ test.each([
     "nobody counts as missed",
   ).toEqual([])
   expect(await newsOnHome("崔毅", now)).toBe("")
+})
+
+test("a car that is given and taken away untold is no news, also once its hour has passed", async () => {
+  const { ride, read, carry, toSay } = morning("2027-06-18")
+  const { id } = await ride(0, "08:00")
+  expect(await toSay("崔毅", "07:00")).toContain("已派车")
+  accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
+  for (const time of ["07:00", "13:00"])
+    expect([await toSay("崔毅", time), await toSay(DRIVER, time)]).toEqual(["", ""])
 })

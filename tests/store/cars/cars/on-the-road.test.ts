@@ -27,6 +27,7 @@ import { openSince } from "@/lib/workflows/by-hand/rules/lines"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
+import { waitingLines } from "@/tests/support/untold"
 
 freshDatabase()
 
@@ -235,7 +236,7 @@ test("the relief hears the first driver's words and number, and is called first"
   const sheetIn = (car: string) => sheetOf(db(), trips.find(({ vehicleId }) => vehicleId === carOf(plan, car)).id)
   const [first, relief] = [await sheetIn("1号车"), await sheetIn("2号车")]
   const words = /原车司机 贺志刚 13900009000。现场情况：停在双河口加油站/
-  expect.soft(JSON.stringify(await db().handMessage.findMany({ select: { words: true } }))).toMatch(words)
+  expect.soft(JSON.stringify((await waitingLines(at(day, "09:16"))).map((line) => line.words))).toMatch(words)
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
   expect.soft(JSON.stringify(slipsPaper([relief], wording, new Set()))).toMatch(words)
   expect

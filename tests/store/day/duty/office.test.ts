@@ -7,7 +7,6 @@ import { currentEvents } from "@/lib/core/events/queries/current"
 import { eventTitles } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
-import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
@@ -34,6 +33,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { EVE, staffedSession } from "../run-sheet/session"
 
@@ -208,8 +208,7 @@ test("a shift, and a request to swap it, stay to be told until the shift is over
     db().dutyShift.findFirstOrThrow({ where: { role: "staff", startsAt: at(day, "08:00") } })
   const [own, other] = [await shiftOn("2028-03-14"), await shiftOn("2028-03-17")]
   accepted(await askSwap(organiser, { eventId: OFFICE_ID, shiftId: own.id, otherId: other.id }, EVE))
-  const untold = async (day: string) =>
-    JSON.stringify((await handMessages(db(), stillWaits(at(day, "09:00")), at(day, "09:00"))).map(({ words }) => words))
+  const untold = async (day: string) => JSON.stringify((await waitingLines(at(day, "09:00"))).map(({ words }) => words))
   expect.soft(await untold("2028-03-13")).toContain("换班申请待答复")
   expect(await untold("2028-03-20")).toContain("3月25日")
   expect(await untold("2028-03-20")).not.toMatch(/3月10日|换班/)

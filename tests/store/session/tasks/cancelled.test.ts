@@ -1,16 +1,19 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
 import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { ownTasks, taskPageData } from "@/lib/session/tasks/queries/tasks"
+import { editTasksInput } from "@/lib/session/tasks/schema"
 import { printTasks } from "@/lib/session/tasks/store/papers"
+import { assignOwner, deleteTask, editTasks } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
+import { tellEverybody, waitingLines } from "@/tests/support/untold"
 import { plenaryWithStaff } from "./stage"
 
 freshDatabase()
@@ -86,8 +89,9 @@ test("the owner hears once that a task is called off, and once that it is back",
   let now = Date.parse("2027-01-04T09:00+08:00")
   const news = async () => {
     now += 60_000
+    await db().outboxMessage.deleteMany()
     await remindOfTasks(new Date(now))
-    const dedupeKey = { contains: new Date(now).toISOString(), endsWith: owner.id }
+    const dedupeKey = { startsWith: "task:", endsWith: owner.id }
     return JSON.stringify(await db().outboxMessage.findMany({ where: { dedupeKey }, select: { payload: true } }))
   }
   expect(await news()).toContain("新交办 · 摆放桌牌")
@@ -106,11 +110,56 @@ test("the reminder of a task is not passed on once the task is finished", async 
   await db().person.updateMany({ data: { email: "" } })
   await remindOfTasks(LATER)
   const untold = async () =>
-    JSON.stringify(
-      (await handMessages(db(), stillWaits(LATER), LATER)).filter((message) => message.eventId === eventId),
-    )
+    JSON.stringify((await waitingLines(LATER)).filter((line) => line.eventId === eventId).map(({ words }) => words))
   expect(await untold()).toContain("摆放桌牌")
   accepted(await finishTask(actor, { eventId, taskId: openId, result: "已摆" }, LATER))
   expect(await untold()).not.toContain("摆放桌牌")
   expect(await untold()).toContain("预订车辆")
+})
+
+test.each([
+  { hasHeard: false, steps: [], reasons: ["新交办、已逾期"] },
+  { hasHeard: false, steps: ["postpone"], reasons: ["新交办"] },
+  { hasHeard: false, steps: ["takeAway"], reasons: [] },
+  { hasHeard: false, steps: ["cancel"], reasons: [] },
+  { hasHeard: true, steps: ["postpone"], reasons: ["期限已调整"] },
+  { hasHeard: true, steps: ["postpone", "bringForward"], reasons: [] },
+  { hasHeard: true, steps: ["takeAway"], reasons: ["不再由您办理"] },
+  { hasHeard: true, steps: ["remove"], reasons: ["不再由您办理"] },
+  { hasHeard: true, steps: ["cancel", "restore"], reasons: [] },
+])("after $steps an owner is told $reasons (had heard: $hasHeard)", async ({ hasHeard, steps, reasons }) => {
+  const { eventId, actor, owner, addTask, cancel, restore } = await plenaryWithStaff()
+  const time = vi.spyOn(clock, "now").mockReturnValue(LATER)
+  onTestFinished(() => time.mockRestore())
+  await db().person.updateMany({ data: { email: "" } })
+  const taskIds = [await addTask("摆放桌牌", { dueAt })]
+  const move = (days: number) => async () =>
+    accepted(await editTasks(actor, editTasksInput.parse({ eventId, taskIds, days })))
+  const actions = {
+    cancel,
+    restore,
+    postpone: move(4),
+    bringForward: move(-4),
+    takeAway: async () => accepted(await assignOwner(actor, { eventId, taskIds, ownerId: null })),
+    remove: async () => accepted(await deleteTask(actor, { eventId, taskId: taskIds[0] })),
+  }
+  await remindOfTasks(LATER)
+  if (hasHeard) await tellEverybody(LATER)
+  for (const step of steps) {
+    await actions[step]()
+    await remindOfTasks(LATER)
+  }
+  const lines = (await waitingLines(LATER)).filter(({ participationId }) => participationId === owner.id)
+  expect(lines.flatMap(({ words }) => words.lines.map(({ text }) => text.split(" · ")[0]))).toEqual(reasons)
+})
+
+test("nobody is told of a task that they gave themselves", async () => {
+  const { actor, owner, addTask, addStaff } = await plenaryWithStaff()
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: owner.id } })
+  await db().user.update({ where: { id: actor.id }, data: { personId } })
+  const ids = [owner.id, (await addStaff("吴倩")).id]
+  for (const ownerId of ids) await addTask("摆放桌牌", { ownerId })
+  await remindOfTasks(new Date("2020-01-06T10:00+08:00"))
+  const mailsTo = (id: string) => db().outboxMessage.count({ where: { dedupeKey: { endsWith: id } } })
+  expect(await Promise.all(ids.map(mailsTo))).toEqual([0, 1])
 })

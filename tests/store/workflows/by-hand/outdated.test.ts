@@ -18,6 +18,7 @@ import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { tellEverybody } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { EVE, sessionOnDuty } from "../../day/run-sheet/session"
 
@@ -73,9 +74,10 @@ test("a host who was never told of a visit hears only of its present day, and th
   expect(await toSay(admin, last, hostId, "visit")).toEqual(["此前通知的日程无须参加。"])
 })
 
-test("a shift that was taken away is not assigned again by the message that nobody had passed on", async () => {
+test("a shift that is given and taken away untold is no news", async () => {
   const { eventId, organiser, first } = await sessionOnDuty()
   await db().person.updateMany({ data: { email: "" } })
+  await tellEverybody(EVE)
   const leave = (participationId, minutes) =>
     enterDutyLeave(
       organiser,
@@ -86,8 +88,9 @@ test("a shift that was taken away is not assigned again by the message that nobo
   const { holderId: standIn } = await db().dutyShift.findUniqueOrThrow({ where: { id: first.id } })
   const [assigned] = await toSay(organiser, EVE, standIn, "duty")
   expect(assigned).toMatch(/^安排：/)
+  expect(await toSay(organiser, EVE, first.holderId, "duty")).toContain(assigned.replace("安排", "取消"))
   accepted(await leave(standIn, 2))
   const left = await toSay(organiser, EVE, standIn, "duty")
-  expect(left).toContain(assigned.replace("安排", "取消"))
+  expect(left).not.toContain(assigned.replace("安排", "取消"))
   expect(left).not.toContain(assigned)
 })

@@ -1,0 +1,58 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { actorId } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
+import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
+import { loadTaskStates } from "../queries/fact-source"
+import { heardOfTask, isAnnounced, type TaskState, taskNews, withDeadlineMark } from "../rules/reminders"
+
+/** A task before, and with its new marks. One of the two is missing for a new or a deleted task. */
+type TaskStep = { readonly was?: TaskState; readonly is?: TaskState }
+
+/** Stores the new marks, and gives one message to each person for whom they are news. Returns the number of those in the outbox. */
+export async function announceTasks({ tx, actor, event, now }: Writing, steps: readonly TaskStep[]): Promise<number> {
+  if (steps.length === 0) return 0
+  const marks = JSON.stringify(Object.fromEntries(steps.flatMap(({ is }) => (is ? [[is.id, is.marks]] : []))))
+  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
+  const news = new Map<string, Difference[]>()
+  for (const { was, is } of steps)
+    for (const id of new Set([was?.ownerId, is?.ownerId, is?.leaderId].flatMap((reader) => reader ?? [])))
+      for (const line of taskNews(is, id, was && heardOfTask(was, is, id), event, now))
+        news.set(id, [...(news.get(id) ?? []), line])
+  // The office's list is named after its duty, of which a task is no part.
+  const shortTitle = event.id === OFFICE_ID ? wordsFor(officeLocale(), "tasks")("remind.ofOffice") : event.shortTitle
+  const key = `task:${event.id}:${newId()}`
+  const telling = {
+    ...differenceMessage("tasks", event.zone, news),
+    key,
+    to: [...news.keys()],
+    madeBy: [actorId(actor)],
+  }
+  return (await tellPeople(tx, { ...event, shortTitle }, telling, now)).mails
+}
+
+/**
+ * Announces the new owners and deadlines of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
+ * knows of waits for the job, which gathers an owner's tasks into one message. The actor's own count as announced.
+ */
+export async function announceWritten(
+  writing: Writing,
+  before: ReadonlyMap<string, TaskState>,
+  ids: readonly string[],
+  isUrgent: boolean,
+): Promise<void> {
+  const { tx, actor, event, now } = writing
+  const after = await loadTaskStates(tx, event.id, ids)
+  const where = { eventId: event.id, person: { users: { some: { id: actorId(actor) } } } }
+  const own = await tx.participation.findFirst({ where, select: { id: true } })
+  const steps = ids
+    .map((id) => ({ was: before.get(id), is: after.get(id) }))
+    .filter(({ was, is }) => !(is ?? was)?.isOver && (was?.ownerId !== is?.ownerId || was?.dueAt !== is?.dueAt))
+    .filter(({ was, is }) => isUrgent || (was && isAnnounced(was)) || (own && is?.ownerId === own.id))
+    .map(({ was, is }) => ({ was, is: is && { ...is, marks: withDeadlineMark(is, now) } }))
+  await announceTasks(writing, steps)
+}
