@@ -47,6 +47,11 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
       THEN coalesce(imported->>'category', 'STAFF') ELSE category::text END`,
   },
   "0069": { "OfficeSettings.settings": "settings - 'selfApproval'" },
+  "0100": {
+    // A failed mail had neither a body nor a topic.
+    "HandMessage.words": `words - 'isDerived' - 'fullText' - CASE WHEN words->'body' IS NULL THEN 'topic' ELSE '' END`,
+    "OutboxMessage.payload": "payload - 'derived'",
+  },
 }
 
 /** What the migrations after a back-up's schema have changed. Of two entries for one column the earlier counts, so it undoes both. */
