@@ -2,7 +2,7 @@ import type { MessageKey, Namespace, Translator } from "next-intl"
 import { fromMinutes } from "./interval"
 import { listed } from "./listed"
 import type { Locale } from "./locale"
-import { dayLabel, momentLabel, periodLabel, timeOf, type Zone } from "./zoned"
+import { dayLabel, momentLabel, periodLabel, shortDay, timeOf, type Zone } from "./zoned"
 
 /** A list that each language joins in its own way. */
 export type ListValue = { readonly list: readonly string[] }
@@ -24,6 +24,7 @@ export const plainValues = (
 export type SentenceValue =
   | PlainValue
   | { readonly day: number }
+  | { readonly shortDay: number }
   | { readonly time: number }
   | { readonly dayAndTime: number }
   | { readonly from: number; readonly to: number }
@@ -67,6 +68,7 @@ function written(value: SentenceValue, { locale, zone, word }: Wording): string 
   if ("word" in value) return word(value.word)
   if ("asOf" in value) return sourceLabel(value, word("asOf"), zone, locale)
   if ("day" in value) return dayLabel(fromMinutes(value.day), zone, locale)
+  if ("shortDay" in value) return shortDay(fromMinutes(value.shortDay), zone, locale)
   if ("time" in value) return timeOf(fromMinutes(value.time), zone)
   if ("dayAndTime" in value) {
     const at = fromMinutes(value.dayAndTime)

@@ -10,4 +10,11 @@ export type Arrangement = {
   readonly until?: number
   /** All that the person has to know of it. Its message also gets `news`: given, changed or lost. */
   readonly sentence: Sentence
+  /** The values of that sentence whose change alone is not worth a message. */
+  readonly minorValues?: readonly string[]
+  readonly meetingId?: string
+  /** Its loss is told also to somebody who goes on leave. */
+  readonly isRole?: boolean
+  /** The key of the arrangement that it details, such as the bus of a rider. Only late changes tell it, and only while that one holds. */
+  readonly detailOf?: string
 }

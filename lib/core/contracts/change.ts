@@ -108,9 +108,15 @@ export type Told = {
   readonly about?: string
   /** It takes back a line `about` the same. Somebody who has heard neither is told neither. */
   readonly ends?: boolean
-  /** For a line about an arrangement: its noun, and what the person had heard. The message is then worded from the present facts. */
+  /** The state of that thing before and after. Untold lines that lead back to the first state are dropped. */
+  readonly was?: string
+  readonly is?: string
+  /** It lapses at this minute since the epoch, or when this meeting is over or cancelled. */
+  readonly until?: number
+  readonly meetingId?: string
+  /** For a line about a fact: its part, and the arrangement or version that the person had heard. The message is then worded from the present facts. */
   readonly part?: string
-  readonly heard?: Arrangement
+  readonly heard?: Arrangement | number
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */
@@ -143,6 +149,8 @@ type Undoing = Writing & {
 export type Said = { readonly lines: readonly AnswerLine[]; readonly told?: readonly Told[] }
 
 export type Answer = Said & {
+  /** The people for whom it changes what its noun has `arranged`. They are told the differences, so it needs no `told` for them. */
+  readonly affectedIds?: readonly string[]
   /** Meetings that get another chair, speaker or attendee, as they will be. Only from an answer that comes before the seats. */
   readonly recast?: readonly MeetingPlan[]
   /**

@@ -59,8 +59,6 @@ export type CoverageColumn = {
   readonly area: WorkArea
   /** The page of the event on which it is kept, such as "lodging". */
   readonly page: string
-  /** What the message of a filling is about, so that later news of that replaces it. */
-  readonly about?: string
   label(locale: Locale): string
   /** `facts` are those of all nouns, as the checks read them. */
   read(input: CoverageInput, facts: object): Covered | Promise<Covered>

@@ -18,6 +18,8 @@ export type Role = {
   readonly key: string
   /** As the office calls it: "第一次全体会议主持人". */
   readonly name: Worded
+  /** News of the role lapses with this meeting. */
+  readonly meetingId?: string
   /** Who may take it over, the most suitable first. The first is proposed; a substitute among them goes before all. */
   readonly successors: readonly Participant[]
   /**
@@ -48,7 +50,7 @@ type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> & {
   readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
   /** Writes one passing with its audit row. False: `from` does not hold the role, so it stays as it is. */
   readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
-  /** The noun whose own facts tell this role, so that `pass` announces it. The notice of the change then only records it. */
+  /** The noun whose own facts tell this role. The notice of the change then only records it. */
   readonly toldBy?: (key: string) => string | undefined
   /** The meetings as they will be, for roles that are part of them. */
   readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
@@ -60,6 +62,7 @@ const keptPassings = z.array(
   z.object({
     key: z.string(),
     name: z.record(z.string(), z.string()),
+    meetingId: z.string().optional(),
     from: person,
     to: person.nullable(),
     memo: z.unknown().optional(),
@@ -99,7 +102,11 @@ export function successorOf(
 }
 
 /** The line and the notices of a role that changes hands. */
-function saidOf(key: string, name: Worded, from: Named | null, to: Named | null): { line: AnswerLine; told: Told[] } {
+function saidOf(
+  { key, name, meetingId }: Pick<Role, "key" | "name" | "meetingId">,
+  from: Named | null,
+  to: Named | null,
+): { line: AnswerLine; told: Told[] } {
   const words = (sentence: "passes" | "vacated" | "returns" | "lost" | "gained"): Worded =>
     say((t, locale) =>
       t(`role.${sentence}`, { role: textIn(name, locale), from: from?.name ?? "", to: to?.name ?? "" }),
@@ -107,8 +114,8 @@ function saidOf(key: string, name: Worded, from: Named | null, to: Named | null)
   return {
     line: { key, words: words(from ? (to ? "passes" : "vacated") : "returns") },
     told: [
-      ...(from ? [{ id: from.id, words: words("lost"), about: key }] : []),
-      ...(to ? [{ id: to.id, words: words("gained"), about: key }] : []),
+      ...(from ? [{ id: from.id, words: words("lost"), about: key, meetingId, was: "holder", is: "" }] : []),
+      ...(to ? [{ id: to.id, words: words("gained"), about: key, meetingId, was: "", is: "holder" }] : []),
     ],
   }
 }
@@ -149,12 +156,12 @@ function proposalOf(change: Change, from: Named, role: Role) {
     const tone: AnswerLine["tone"] = change.absence ? "open" : "warning"
     return { line: { key, words, tone, choice }, told: [], passings: [] }
   }
-  const { line, told } = saidOf(key, name, from, to)
+  const { line, told } = saidOf(role, from, to)
   const tone = !to && empty === "allowed" ? ("warning" as const) : undefined
   return {
     line: { ...line, tone, choice },
     told,
-    passings: [{ key, name, from, to: to && named(to), memo, back: false }],
+    passings: [{ key, name, meetingId: role.meetingId, from, to: to && named(to), memo, back: false }],
   }
 }
 
@@ -224,6 +231,7 @@ export const passingRoles = (roles: Roles): Responder => ({
         roles,
         proposals.flatMap(({ told }) => told),
       ),
+      affectedIds: passings.flatMap(({ from, to }) => (to ? [from.id, to.id] : [from.id])),
       recast: recast?.(change, passings),
       async apply(applying) {
         const stored = passings.map(({ to, ...rest }) => ({ ...rest, to: to && { ...to, id: applying.idOf(to.id) } }))
@@ -243,11 +251,11 @@ export const passingRoles = (roles: Roles): Responder => ({
     }
     const lines: AnswerLine[] = []
     const notices: Told[] = []
-    for (const { key, name, from, to, memo } of keptPassings.parse(kept).reverse()) {
+    for (const { key, name, meetingId, from, to, memo } of keptPassings.parse(kept).reverse()) {
       const listed = await undoing.tx.participation.count({ where: { id: from.id } })
       const passed = listed ? await pass(undoing, { key, from: to, to: from, back: true, memo }) : accept(false)
       if (!passed.ok) return passed
-      const passage = saidOf(key, name, to, from)
+      const passage = saidOf({ key, name, meetingId }, to, from)
       const stays = say((t, locale) => t("role.stays", { role: textIn(name, locale) }))
       lines.unshift(passed.value ? passage.line : { key, words: stays, tone: "warning" })
       if (passed.value) notices.unshift(...passage.told)

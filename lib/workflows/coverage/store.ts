@@ -1,19 +1,21 @@
+import type { Told } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { mayEditArea, mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { openDraft } from "@/lib/core/events/store/draft"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { UserActor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { textIn } from "@/lib/kernel/worded"
 import { inTransaction } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
+import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
+import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { rightFor } from "./policy"
 import { readColumns } from "./queries"
 import type { FillInput } from "./schema"
+
+const say = wordsOf("coverage")
 
 /** The columns as they are at this moment, if the actor may fill any. They are read before the transaction, which reads its own again. */
 async function columnsToChange(actor: UserActor, eventId: string, now: Date) {
@@ -52,31 +54,22 @@ export async function fillHoles(
   )
   if (steps.length < chosen.length) return refuse({ code: "coverage_changed" })
   return inTransaction(async (tx) => {
-    const lines: ((locale: Locale) => string)[] = []
+    const lines: Told[] = []
     for (const { column, filling } of steps) {
       const opened = await openDraft(tx, actor, eventId, rightFor(column.area))
       if (!opened.ok) return opened
       if (!filling || !column.fill) return refuse({ code: "coverage_changed" })
-      const filled = await column.fill({ tx, actor, event: opened.value.event, now }, id, filling.key)
+      const writing = { tx, actor, event: opened.value.event, now }
+      const differences = column.area === "logistics" ? await watchArrangements(writing) : null
+      const filled = await column.fill(writing, id, filling.key)
       if (!filled.ok) return filled
-      if (column.area !== "seats")
-        lines.push((locale) =>
-          wordsFor(locale, "coverage")("told.line", {
-            what: column.label(locale),
-            words: textIn(filling.words, locale),
-          }),
-        )
+      const words = say((t, locale) =>
+        t("told.line", { what: column.label(locale), words: textIn(filling.words, locale) }),
+      )
+      if (differences) lines.push(...(await differences()))
+      else if (column.area !== "seats") lines.push({ id, about: column.key, words })
     }
-    // Nobody hears of a bed before the event has been announced.
-    if (lines.length === 0 || snapshot.notices.firstSentAt === null) return accept({ toCall: [] })
-    const words = (locale: Locale) => ({
-      title: wordsFor(locale, "coverage")("told.title"),
-      body: "",
-      lines: lines.map((line) => line(locale)),
-      about: steps.filter(({ column }) => column.area !== "seats").map(({ column }) => column.about),
-    })
-    const { toCall } = await tellPeople(tx, snapshot.event, { key: `coverage:${newId()}`, to: [id], words }, now)
-    return accept({ toCall })
+    return accept({ toCall: await tellLines({ tx, actor, event: snapshot.event, now }, "coverage", lines) })
   })
 }
 
@@ -93,8 +86,11 @@ export async function releaseLeftBehind(
       if (!column.release || !covered.leftBehind?.ids.length) continue
       const opened = await openDraft(tx, actor, eventId, rightFor(column.area))
       if (!opened.ok) return opened
-      const released = await column.release({ tx, actor, event: opened.value.event, now }, covered.leftBehind.ids)
+      const writing = { tx, actor, event: opened.value.event, now }
+      const differences = column.area === "logistics" ? await watchArrangements(writing) : null
+      const released = await column.release(writing, covered.leftBehind.ids)
       if (!released.ok) return released
+      if (differences) await tellLines(writing, "coverage", await differences())
     }
     return accept(null)
   })

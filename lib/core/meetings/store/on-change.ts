@@ -58,6 +58,7 @@ const roles = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "schedule",
   beforeSeats: true,
+  toldBy: () => "meetings",
   held: async (absence, { before, after, now }) =>
     before.meetings
       .filter((meeting) => !meeting.closed)

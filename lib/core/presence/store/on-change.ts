@@ -1,6 +1,7 @@
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveWords } from "../rules/leave-words"
@@ -28,9 +29,10 @@ const confirmation: Responder = {
         if (isRequested && key === "told" && !namesSubstitute) return t("onChange.approved", values)
         return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
       })
+    const lapse = { meetingId: scope.meetingId ?? undefined, until: scope.to ? toMinutes(scope.to) : undefined }
     return {
       lines: [{ key: "away", words: words("line") }],
-      told: bar === "died" ? [] : [{ id: person.id, words: words("told"), about: aboutAbsence(scope) }],
+      told: bar === "died" ? [] : [{ id: person.id, words: words("told"), about: aboutAbsence(scope), ...lapse }],
       ...(bar && { apply: async () => accept(bar) }),
     }
   },

@@ -60,7 +60,14 @@ const parts = passingRoles({
         ? ofCrew((t) => `${meeting.title} · ${t(`posts.${post.post}`)}`)
         : say((t) => t("onChange.role", { title: meeting.title }))
       const successors = preferring(people, [post?.backupId, ...free.map(({ id }) => id)])
-      return { key: meeting.id, name, successors, empty: works ? undefined : ("usual" as const), memo: places }
+      return {
+        key: meeting.id,
+        meetingId: meeting.id,
+        name,
+        successors,
+        empty: works ? undefined : ("usual" as const),
+        memo: places,
+      }
     })
   },
   async pass({ tx, actor, event }, { key: meetingId, from, to, memo }) {

@@ -54,6 +54,7 @@ const tellers = passingRoles({
           const post = list === "tellers" && setup.chiefTellers.includes(own) ? "chiefTellers" : list
           return {
             key: `${list} ${id}`,
+            meetingId: meeting.id,
             name: say((t) => `${title} · ${t(post)}`),
             successors: list === "tellers" ? [...new Set([...fellows, ...members])] : staffAmong(free, person),
             memo: state,

@@ -9,6 +9,8 @@ import { type Arranged, differencesToTell } from "@/lib/session/itineraries/quer
 import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { byPerson } from "@/lib/session/itineraries/rules/arrangements"
+import { leadersArrangements } from "../rules/leader-news"
+import { ridesForGroup } from "../rules/news"
 import type { RidersProposal } from "../rules/propose"
 import { ridesOf, shuttlesOf, withSeats } from "../rules/shuttles"
 import type { Shuttle } from "../schema"
@@ -21,20 +23,13 @@ type Shared = [Arrangement, readonly string[]]
 const ridesIn = (shuttles: readonly Shuttle[], { context }: EventBuses, now: number): Shared[] =>
   ridesOf(shuttles)
     .filter(({ to }) => to > now)
-    .map(({ from, start, end, leg, meeting, riders, run: { bus } }) => {
+    .map(({ from, to, start, end, leg, meeting, riders, run: { bus } }) => {
       const leader = (leg === "out" && bus.leaderId && listedAs(context.participants, bus.leaderId)?.name) || ""
       const way = { time: { dayAndTime: from }, start, end }
       const values = { ...way, bus: vehicleTitle(bus), leader, led: String(leader !== "") }
-      return [{ key: `ride ${meeting.id} ${leg}`, at: from, sentence: { key: "mail.ride", values } }, riders]
+      const ride = { key: `ride ${meeting.id} ${leg}`, at: from, until: to, meetingId: meeting.id }
+      return [{ ...ride, sentence: { key: "mail.ride", values }, minorValues: ["leader", "led"] }, riders]
     })
-
-/** A bus is led until its last run has arrived. */
-const leadersIn = ({ buses: { buses, shuttles } }: EventBuses, now: number): Shared[] =>
-  buses.flatMap(({ id, name, leaderId }): Shared[] => {
-    const own = shuttles.filter(({ runs }) => runs.some(({ busId }) => busId === id))
-    if (!leaderId || (own.length > 0 && own.every(({ endsAt }) => endsAt <= now))) return []
-    return [[{ key: "leads", at: now, sentence: { key: "mail.leads", values: { bus: name } } }, [leaderId]]]
-  })
 
 function pickUpOf({ participationId, at, station }: Arrival, request: ServedRequest | undefined): Shared {
   const [ride] = request?.rides ?? []
@@ -43,22 +38,24 @@ function pickUpOf({ participationId, at, station }: Arrival, request: ServedRequ
     driver: `${ride?.driverName ?? ""} ${ride?.driverPhone ?? ""}`.trim(),
   }
   const values = { time: { dayAndTime: at }, station, ...car, served: String(ride !== undefined) }
-  return [{ key: "pickUp", at, sentence: { key: "mail.pickUp", values } }, [participationId]]
+  return [{ key: "pickUp", at, until: at, sentence: { key: "mail.pickUp", values } }, [participationId]]
 }
 
 /** Each person's rides, the bus that they lead, and their pick-up. */
 export const arranged: Arranged = {
   noun: "buses",
-  async read({ tx, event, plan, now }) {
+  followsMeetings: true,
+  forGroup: ridesForGroup,
+  async read({ tx, event, plan, now, state }) {
     const own = { eventId: event.id }
     if ((await tx.bus.count({ where: own })) + (await tx.arrival.count({ where: { participation: own } })) === 0)
       return new Map()
     const minute = toMinutes(now)
-    const stored = await busesOf(event, tx, await asPublished(tx, plan))
+    const stored = await busesOf(event, tx, await asPublished(tx, plan, state))
     const fetched = stored.buses.arrivals.filter(({ pickUpKey, at }) => pickUpKey !== "" && at > minute)
     const requests = fetched.length > 0 ? await pickUpRequests(event.id, tx) : null
     return byPerson([
-      ...leadersIn(stored, minute),
+      ...leadersArrangements(stored.buses, stored.buses.shuttles, stored.context, event, minute),
       ...fetched.map((arrival) => pickUpOf(arrival, requests?.get(arrival.pickUpKey))),
       ...ridesIn(stored.buses.shuttles, stored, minute),
     ])

@@ -43,7 +43,7 @@ export function withSeats(
   return { ...plan, seats: [...plan.seats.filter((seat) => !replaced.has(seatKey(seat))), ...put] }
 }
 
-const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
+export const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
   absentOf([id], presence, heldOf(meeting)).length > 0
 
 /** When a run is on the road in this direction. Null when it does not drive that way. */
@@ -170,7 +170,7 @@ export const ridesOf = (shuttles: readonly Shuttle[]): Ride[] =>
     .sort((a, b) => a.from - b.from)
 
 /** The rides of each person, earliest first. */
-export function ridesByRider(rides: readonly Ride[]): Map<string, Ride[]> {
+function ridesByRider(rides: readonly Ride[]): Map<string, Ride[]> {
   const byRider = new Map<string, Ride[]>()
   for (const ride of rides)
     for (const id of ride.riders) {

@@ -65,7 +65,7 @@ export function partiesAboard(
 }
 
 /** "1月12日 周二 07:50 1号车，云溪宾馆门前 → 会议中心" */
-export const rideText = ({ from, run, start, end }: Ride, { t, zone, locale }: BusWording): string =>
+const rideText = ({ from, run, start, end }: Ride, { t, zone, locale }: BusWording): string =>
   t("ride", { time: dayAndTime(fromMinutes(from), zone, locale), bus: run.bus.name, start, end })
 
 /** The buses of a meeting that leave together, with their stop and times. */

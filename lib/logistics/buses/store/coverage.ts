@@ -78,7 +78,6 @@ export const coverage: readonly CoverageColumn[] = [
     key: "buses",
     order: 50,
     area: "logistics",
-    about: "ride",
     page: "buses",
     label: (locale) => wordsFor(locale, "buses")("title"),
     read,

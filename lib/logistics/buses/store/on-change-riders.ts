@@ -1,12 +1,14 @@
 import { z } from "zod"
-import type { AnswerLine, Change, Responder, Told } from "@/lib/core/contracts/change"
+import type { AnswerLine, Change, Responder } from "@/lib/core/contracts/change"
 import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
 import { textIn, type Worded } from "@/lib/kernel/worded"
+import { byPerson, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { busesOf } from "../queries/buses"
+import { leadersArrangements } from "../rules/leader-news"
 import { type Offer, offersFor } from "../rules/offers"
 import { type Apart, apartFromParty, wayOfParty } from "../rules/party"
 import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
@@ -24,10 +26,6 @@ const seats = z.array(
 const keptSeats = z.object({
   put: seats,
   replaced: seats,
-  /** Who was told of a change from one bus to another. */
-  told: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
-  /** The leaders who were told that their bus gains or loses somebody who is absent or new. */
-  leaders: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
   /** Who was left without a bus. */
   waiting: z.array(z.string()).default([]),
 })
@@ -118,27 +116,6 @@ function offerLine(
   return { line: { key, choice, words: ridesWords(change, name, offer) }, offer }
 }
 
-/** The leaders of the buses that gain or lose somebody are told. */
-function leadersTold(
-  change: Change,
-  id: string,
-  shuttles: readonly Shuttle[],
-  sentence: "gains" | "loses" | "changes",
-): Told[] {
-  const buses = new Set(
-    shuttles.flatMap(({ runs }) => runs.filter(({ riders: ids }) => ids.includes(id)).map(({ bus }) => bus)),
-  )
-  return [...buses].flatMap(({ name: bus, leaderId }) =>
-    leaderId && leaderId !== id
-      ? {
-          id: leaderId,
-          about: `rider ${id}`,
-          words: say((t) => t(`onChange.${sentence}`, { bus, name: nameOf(change, id) })),
-        }
-      : [],
-  )
-}
-
 /** A newcomer or substitute gets a bus, somebody of another delegation gets its bus, and the seat of somebody who stays away is given up. */
 export const riders: Responder = {
   title: () => say((t) => t("title")),
@@ -151,7 +128,6 @@ export const riders: Responder = {
     const before = stillToCome(shuttlesOf(buses, { ...context, ...change.before }), now)
     let after = stillToCome(buses.shuttles, now)
     const lines: AnswerLine[] = []
-    const notices: Told[] = []
     const put: BusSeat[] = []
     const absent = absence?.person.id ?? ""
     const staysAway = absentRiders(buses, after, context.presence).includes(absent)
@@ -162,24 +138,18 @@ export const riders: Responder = {
     if (staysAway || missed.length > 0) {
       const values = { name: nameOf(change, absent), count: missed.length }
       lines.push({ key: "absent", words: say((t) => t(staysAway ? "onChange.released" : "onChange.misses", values)) })
-      notices.push(...leadersTold(change, absent, missed, "loses"))
     }
-    const take = (id: string, offer: Offer): Told[] => {
+    const take = (offer: Offer): void => {
       put.push(...offer.seats)
       after = stillToCome(shuttlesOf(withSeats(buses, put, drop), context), now)
-      const words = say((t, locale) => t("mail.gained", { ride: offerText(offer, { t, zone: event.zone, locale }) }))
-      return [{ id, words, about: "bus" }, ...leadersTold(change, id, after, "gains")]
     }
     const { id: subjectId } = change.subject
     const apart = kindsOf(change).has("regrouped") ? apartFromParty(subjectId, buses, context, now) : null
     const party = apart && partyLine(change, apart)
-    const ofParty: Told[] = []
     if (party) lines.push(party.line)
     if (apart && party?.offer) {
       drop.push(...apart.seats)
-      const gaining = take(subjectId, party.offer)
-      const losing = leadersTold(change, subjectId, before, "changes")
-      ofParty.push(...losing.filter(({ id }) => gaining.every((other) => other.id !== id)), ...gaining)
+      take(party.offer)
     }
     if (kindsOf(change).has("regrouped") && !apart)
       lines.push(...otherWayLines(change, after, wayOfParty(subjectId, after, context)))
@@ -196,31 +166,32 @@ export const riders: Responder = {
         isOwnWay,
       )
       lines.push(line)
-      if (offer) notices.push(...take(id, offer))
+      if (offer) take(offer)
       else waiting.push(id)
     }
     const overwritten = new Set(put.map(seatKey))
+    const ofLeaders = differencesOf(
+      byPerson(leadersArrangements(buses, before, change.before, event, now)),
+      byPerson(leadersArrangements(withSeats(buses, put, drop), after, change.after, event, now)),
+      true,
+    )
     return {
       lines,
-      told: [...ofParty, ...notices],
+      affectedIds: [...put.map(({ participationId }) => participationId), ...ofLeaders.keys()],
       async apply(applying) {
         const stored = put.map((seat) => ({ ...seat, participationId: applying.idOf(seat.participationId) }))
         await writeSeats(applying, stored, drop)
         return accept({
           put: stored,
           replaced: [...new Set([...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))])],
-          told: ofParty.map(({ id, about }) => ({ id, about })),
-          leaders: notices.filter(({ about }) => about !== "bus").map(({ id, about }) => ({ id, about })),
           waiting: waiting.map(applying.idOf),
         })
       },
     }
   },
   async undo(undoing, kept) {
-    const { put, replaced, told: heard, leaders } = keptSeats.parse(kept)
-    const asBefore = say((t) => t("onChange.asBefore", { name: undoing.subject.name }))
-    const toLeaders = undoing.published ? leaders.map((line) => ({ ...line, words: asBefore })) : []
-    if (put.length + replaced.length === 0) return accept({ lines: [], told: toLeaders })
+    const { put, replaced } = keptSeats.parse(kept)
+    if (put.length + replaced.length === 0) return accept({ lines: [] })
     const { buses, context } = await busesOf(undoing.event, undoing.tx)
     const current = new Map(buses.seats.map((seat) => [seatKey(seat), seat.busId]))
     const unchanged = put.filter((seat) => current.get(seatKey(seat)) === seat.busId)
@@ -234,10 +205,7 @@ export const riders: Responder = {
     )
     await writeSeats(undoing, back, unchanged)
     const words = say((t) => t("onChange.seatsBack"))
-    return accept({
-      lines: [{ key: "back", words }],
-      told: [...heard.map((line) => ({ ...line, words })), ...toLeaders],
-    })
+    return accept({ lines: [{ key: "back", words }] })
   },
   async progress(kept, tx) {
     const id = { in: keptSeats.safeParse(kept).data?.waiting ?? [] }

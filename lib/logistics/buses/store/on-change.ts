@@ -1,20 +1,16 @@
-import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import type { AnswerLine, Change, OnChange, Responder, Told } from "@/lib/core/contracts/change"
+import type { AnswerLine, Change, OnChange, Responder } from "@/lib/core/contracts/change"
 import { passingRoles, preferring, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { clauses } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
-import { oncePer } from "@/lib/kernel/recent"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { busesOf } from "../queries/buses"
-import { changedRides } from "../rules/changes"
 import { stopsAt } from "../rules/propose"
 import { ridesOf, stillToCome } from "../rules/shuttles"
-import { departuresOf, rideText } from "../rules/words"
-import type { Ride } from "../schema"
+import { departuresOf } from "../rules/words"
 import { holdBuses } from "./holds"
 import { riders } from "./on-change-riders"
 import { withdrawArrivals } from "./pick-ups"
@@ -26,6 +22,7 @@ const title = () => say((t) => t("title"))
 const leaders = passingRoles({
   title,
   page: "buses",
+  toldBy: () => "buses",
   async held({ person, substitute, covers, others }, { event, before, now }, tx) {
     if ((await tx.bus.count({ where: { leaderId: person.id } })) === 0) return []
     const { buses } = await busesOf(event, tx, before)
@@ -64,23 +61,18 @@ const leaders = passingRoles({
   },
 })
 
-/** As records of changes store it: only add to it, with defaults. */
-const keptTold = z.array(z.object({ id: z.string(), about: z.string() }))
-
 const runsTo = ({ moved }: Change, tx: Tx): Promise<number> =>
   tx.busRun.count({ where: { meetingId: { in: moved.map(({ id }) => id) } } })
 
-/** Runs are counted from their meeting, so they move with it. Their riders are told, and the ledger follows. */
+/** Runs are counted from their meeting, so they move with it. The ledger follows now, and publishing tells their riders. */
 const runs: Responder = {
   title,
   page: "buses",
   async answer(change, tx) {
-    const { event, now, moved } = change
+    const { event, moved } = change
     const { zone } = event
     if ((await runsTo(change, tx)) === 0) return { lines: [] }
-    const before = (await busesOf(event, tx, change.before)).buses.shuttles
     const after = (await busesOf(event, tx, change.after)).buses.shuttles
-    const changes = [...changedRides(before, after, toMinutes(now))]
     const touched = after.filter(({ meeting }) => moved.some(({ id }) => id === meeting.id))
     const lines = touched.map((shuttle): AnswerLine => {
       const words = say((t, locale) => {
@@ -95,12 +87,6 @@ const runs: Responder = {
       })
       return { key: shuttle.meeting.id, words }
     })
-    const rideWords = oncePer((ride: Ride) =>
-      say((t, locale) => t("mail.gained", { ride: rideText(ride, { t, zone, locale }) })),
-    )
-    const notices = changes.flatMap(([id, { gained }]): Told[] =>
-      gained.map((ride) => ({ id, words: rideWords(ride), about: `ride ${ride.meeting.id} ${ride.leg}` })),
-    )
     const busIds = [...new Set(touched.flatMap((shuttle) => shuttle.runs.map(({ busId }) => busId)))]
     const needless = touched
       .filter(({ venue, runs: own }) => venue !== "" && own.some((run) => stopsAt(run, venue)))
@@ -113,18 +99,13 @@ const runs: Responder = {
       )
     return {
       lines: [...lines, ...needless],
-      told: notices,
       async apply(applying) {
         const holds = await holdBuses(applying, busIds)
-        return holds.ok ? accept(notices.map(({ id, about }) => ({ id, about }))) : holds
+        return holds.ok ? accept(null) : holds
       },
     }
   },
-  async undo(_, kept) {
-    const words = say((t) => t("onChange.movedBack"))
-    const notices = keptTold.parse(kept).map((line) => ({ ...line, words }))
-    return accept({ lines: [{ key: "back", words }], told: notices })
-  },
+  undo: async () => accept({ lines: [{ key: "back", words: say((t) => t("onChange.movedBack")) }] }),
 }
 
 /** Somebody who stays away is taken out of their pick-up. */

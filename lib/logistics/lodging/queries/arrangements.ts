@@ -6,6 +6,8 @@ import { db } from "@/lib/platform/db"
 import { type Arranged, differencesToTell } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
+import { NIGHT_ENDS } from "../rules/arrival"
+import { compareStays, staysForGroup } from "../rules/news"
 import { staysAfter } from "../rules/past-nights"
 import type { Proposal } from "../rules/propose"
 import { tonightOf } from "../rules/situation"
@@ -18,7 +20,12 @@ import { bedsOf } from "./lodging"
 function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["changes"] = new Map()): Arrangements {
   const nameOf = roomNamer(beds)
   const tonight = tonightOf(now, zone)
-  const noonOf = (day: string): number => toMinutes(instantOf(day, "12:00", zone) ?? new Date(day))
+  const noons = new Map<string, number>()
+  const noonOf = (day: string): number => {
+    const noon = noons.get(day) ?? toMinutes(instantOf(day, "12:00", zone) ?? new Date(day))
+    noons.set(day, noon)
+    return noon
+  }
   const had = groupedBy(beds.stays, ({ participationId }) => participationId)
   const stays = new Map<string, readonly Placement[]>(had)
   for (const [id, to] of changes) stays.set(id, staysAfter(had.get(id) ?? [], to, tonight))
@@ -28,7 +35,8 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
       if (!stay || stay.leavesOn <= tonight) return [id, []]
       const at = noonOf(stay.arrivesOn)
       const values = { room: nameOf(stay.roomId), from: { day: at }, to: { day: noonOf(stay.leavesOn) } }
-      return [id, [{ key: "bed", at, sentence: { key: "mail.room", values } }]]
+      const until = noonOf(stay.leavesOn) - (12 - NIGHT_ENDS) * 60
+      return [id, [{ key: "bed", at, until, sentence: { key: "mail.room", values } }]]
     }),
   )
 }
@@ -36,6 +44,8 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
 /** Each person's room and nights. */
 export const arranged: Arranged = {
   noun: "lodging",
+  comparison: compareStays,
+  forGroup: staysForGroup,
   read: async ({ tx, event, now }) => staysIn(await bedsOf(event.id, tx), event, now),
 }
 

@@ -93,7 +93,6 @@ const beds: CoverageColumn = {
   key: "bed",
   order: 60,
   area: "logistics",
-  about: "bed",
   page: "lodging",
   label: (locale) => wordsFor(locale, "lodging")("title"),
   read,

@@ -1,5 +1,5 @@
 import { z } from "zod"
-import type { Answer, AnswerLine, Change, OnChange, Responder, Told } from "@/lib/core/contracts/change"
+import type { Answer, AnswerLine, Change, OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { Participant } from "@/lib/core/people/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
@@ -30,7 +30,6 @@ type Draft = {
   readonly sexes: [string, Sex][]
   readonly changes: Map<string, Placement | null>
   readonly lines: AnswerLine[]
-  readonly told: Told[]
 }
 
 function situationAfter({ change: { event, after, now }, lodging, people, entered, changes }: Draft): Situation {
@@ -88,7 +87,6 @@ function release(draft: Draft, lodger: Lodger): void {
   draft.lines.push({ key, ticked, words: say((t) => t("change.release", { name, room, count: lodger.spare })) })
   if (!ticked) return
   draft.changes.set(id, releasesOf([lodger]).get(id) ?? null)
-  draft.told.push({ id, about: "bed", words: say((t) => t("change.released", { room, count: lodger.spare })) })
 }
 
 /** A substitute is first offered the room of the one they stand in for. */
@@ -122,19 +120,8 @@ function lodge(draft: Draft, id: string): void {
   const { place, because } = wordsOfChoice(chosen)
   const words = say((t, locale) => t("change.lodged", { name, place: place(t, locale), because: because(t, locale) }))
   draft.lines.push({ key, choice, words })
-  for (const [moved, to] of chosen.changes) {
-    draft.changes.set(moved, to)
-    if (to) draft.told.push(toldOf(draft.lodging, moved, to))
-  }
+  for (const [moved, to] of chosen.changes) draft.changes.set(moved, to)
 }
-
-const toldOf = (lodging: Lodging, id: string, to: Placement): Told => ({
-  id,
-  about: "bed",
-  words: say((t, locale) =>
-    t("change.told", { room: roomNamer(lodging)(to.roomId), nights: lodgingWords(t, locale).nights(to) }),
-  ),
-})
 
 async function answer(change: Change, tx: Tx): Promise<Answer> {
   const { event, before, after, renaming } = change
@@ -148,7 +135,6 @@ async function answer(change: Change, tx: Tx): Promise<Answer> {
     sexes: [],
     changes: new Map(),
     lines: [],
-    told: [],
   }
   const known = new Set(before.participants.map(({ id }) => id))
   const newcomer = after.participants.find(({ id }) => !known.has(id))
@@ -165,7 +151,7 @@ async function answer(change: Change, tx: Tx): Promise<Answer> {
   if (draft.changes.size > 0) draft.lines.push({ key: "hotel", words: say((t) => t("change.tellHotel")) })
   return {
     lines: draft.lines,
-    told: draft.told,
+    affectedIds: [...draft.changes.keys()],
     async apply({ idOf, ...writing }) {
       await writeSexes(
         writing,
@@ -195,12 +181,7 @@ const beds: Responder = {
     const restored = await writeBack(open, back)
     if (!restored.ok)
       return accept({ lines: [{ key: "back", tone: "warning", words: say((t) => t("change.notBack")) }] })
-    return accept({
-      lines: [{ key: "back", words: say((t) => t("change.back")) }],
-      told: back.flatMap(({ participationId, to }) =>
-        to && undoing.published ? toldOf(open.lodging, participationId, to) : [],
-      ),
-    })
+    return accept({ lines: [{ key: "back", words: say((t) => t("change.back")) }] })
   },
 }
 

@@ -89,7 +89,6 @@ export const coverage: readonly CoverageColumn[] = [
     key: "meals",
     order: 70,
     area: "logistics",
-    about: "meal",
     page: "meals",
     label: (locale) => wordsFor(locale, "meals")("title"),
     read,

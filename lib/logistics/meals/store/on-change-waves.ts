@@ -21,7 +21,7 @@ function waveOf(id: string, sitting: CountedSitting | undefined, { participants 
   return wavesOf(sitting, participants).find(({ parties }) => parties.includes(partyKey(person)))?.from
 }
 
-/** A wave is one of whole delegations, so it changes with the delegation by itself. This tells the person their new times. */
+/** A wave is one of whole delegations, so it changes with the delegation by itself. This shows the new times. */
 export const waves: Responder = {
   title: () => say((t) => t("title")),
   page: "meals",
@@ -34,17 +34,16 @@ export const waves: Responder = {
       return sitting.from > toMinutes(now) && was !== undefined && is !== undefined && was !== is ? { sitting, is } : []
     })
     if (changed.length === 0) return { lines: [] }
-    const words = (key: "line" | "told") =>
-      say((t, locale) => {
-        const times = changed.map(
-          ({ sitting, is }) => `${sittingTitle(sitting, event.zone, locale)} ${timeOf(fromMinutes(is), event.zone)}`,
-        )
-        return t(`onChange.waves.${key}`, { name, times: listed(times, locale) })
-      })
-    return { lines: [{ key: "waves", words: words("line") }], told: [{ id, about: "waves", words: words("told") }] }
+    const words = say((t, locale) => {
+      const times = changed.map(
+        ({ sitting, is }) => `${sittingTitle(sitting, event.zone, locale)} ${timeOf(fromMinutes(is), event.zone)}`,
+      )
+      return t("onChange.waves.line", { name, times: listed(times, locale) })
+    })
+    return { lines: [{ key: "waves", words }], affectedIds: [id] }
   },
-  async undo({ subject: { id } }) {
+  async undo() {
     const words = say((t) => t("onChange.waves.back"))
-    return accept({ lines: [{ key: "waves", words }], told: [{ id, about: "waves", words }] })
+    return accept({ lines: [{ key: "waves", words }] })
   },
 }

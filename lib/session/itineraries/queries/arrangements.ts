@@ -1,6 +1,6 @@
 import type { Namespace } from "next-intl"
 import { routedPeople } from "@/lib/core/channels/queries"
-import type { Told } from "@/lib/core/contracts/change"
+import type { EventState, Told } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
@@ -9,6 +9,7 @@ import type { Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Arrangements, type Difference, differencesOf, type HeardArrangements } from "../rules/arrangements"
+import type { GroupNews, GroupSentences } from "../rules/group-news"
 import type { PlanSnapshot } from "../schema"
 
 /** An event as its people know it: by the published `plan`, whatever the draft says. */
@@ -17,14 +18,29 @@ export type PublishedReading = {
   readonly event: EventHead
   readonly plan: PlanSnapshot
   readonly now: Date
+  /** The people and their leave, if the caller has read or supposes them. */
+  readonly state?: EventState
 }
 
 /** What a noun arranges for the people of an event, by participation id. Its messages have the sentences and `mail.title`. */
 export type Arranged = {
   readonly noun: Namespace
   readonly read: (reading: PublishedReading) => Promise<Arrangements>
-  /** Finds the sentence for a group, if a difference can be told there. */
-  readonly forGroup?: (present: Arrangements) => (difference: Difference) => Sentence | undefined
+  /** It goes by the meetings that a person attends: it moves with them, and leave ends it without saying. */
+  readonly followsMeetings?: boolean
+  /** Words a change with its former value. */
+  readonly comparison?: (was: Sentence, is: Sentence) => Sentence
+  readonly forGroup?: (news: GroupNews) => GroupSentences
+}
+
+/** Adds to each change the sentence that names its former value, if the noun has one. */
+export function withComparisons({ comparison }: Arranged, all: Map<string, Difference[]>): Map<string, Difference[]> {
+  if (!comparison) return all
+  const compared = (found: Difference): Difference =>
+    found.news === "changed" && found.was
+      ? { ...found, comparison: comparison(found.was.sentence, found.sentence) }
+      : found
+  return new Map(Array.from(all, ([id, own]) => [id, own.map(compared)]))
 }
 
 /** A noun whose facts need no published plan, such as cars. Its messages have the sentences and `mail.title`. */
@@ -41,9 +57,11 @@ export type FactSource = {
 export function differenceWords(
   noun: Namespace,
   zone: Zone,
-): (difference: Pick<Difference, "sentence" | "news">, locale: Locale) => string {
+): (difference: Pick<Difference, "sentence" | "news" | "comparison">, locale: Locale) => string {
   const known = new Map<Sentence, Record<string, string>>()
-  return ({ sentence, news }, locale) => {
+  return (difference, locale) => {
+    const { news } = difference
+    const sentence = difference.comparison ?? difference.sentence
     const texts = known.get(sentence) ?? {}
     known.set(sentence, texts)
     const values = { ...sentence.values, news }

@@ -30,8 +30,8 @@ const scopesOf = (meeting: SnapshotMeeting): MeetingPlan["scopes"] =>
   )
 
 /** The event with only its published meetings, each with the time, room and people that `plan` gives it. Callers check permissions. */
-export async function asPublished(tx: Tx, plan: PlanSnapshot): Promise<EventState> {
-  const state = await stateOfEvent(plan.event.id, tx)
+export async function asPublished(tx: Tx, plan: PlanSnapshot, given?: EventState): Promise<EventState> {
+  const state = given ?? (await stateOfEvent(plan.event.id, tx))
   const drafted = new Map(state.meetings.map((meeting) => [meeting.id, meeting]))
   const minutes = (iso: string | null): number | null => (iso === null ? null : toMinutes(new Date(iso)))
   const meetings = plan.meetings.flatMap((published) => {

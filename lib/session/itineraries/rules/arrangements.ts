@@ -14,6 +14,8 @@ export type Arrangements = ReadonlyMap<string, readonly Arrangement[]>
 export type Difference = Arrangement & {
   readonly news: "given" | "changed" | "lost"
   readonly was?: Arrangement
+  /** Replaces the sentence for somebody who has certainly heard `was`. */
+  readonly comparison?: Sentence
   /** A sentence that tells it in a group without naming anybody, and is true for all who read it there. */
   readonly forGroup?: Sentence
 }
@@ -33,8 +35,21 @@ export function byPerson(shared: Iterable<readonly [Arrangement, Iterable<string
   return found
 }
 
+function saysSame({ sentence, minorValues = [] }: Arrangement, { sentence: other }: Arrangement): boolean {
+  const agrees = (name: string): boolean =>
+    minorValues.includes(name) || isSame(sentence.values[name], other.values[name])
+  return (
+    sentence.key === other.key && Object.keys(sentence.values).every(agrees) && Object.keys(other.values).every(agrees)
+  )
+}
+
 const missingFrom = (others: readonly Arrangement[], own: readonly Arrangement[]): Arrangement[] =>
-  own.filter(({ at, sentence }) => !others.some((other) => other.at === at && isSame(other.sentence, sentence)))
+  own.filter(
+    (item) => !others.some((other) => (other.key === item.key || other.at === item.at) && saysSame(item, other)),
+  )
+
+const appliesAmong = (all: readonly Arrangement[] | undefined, { detailOf }: Arrangement): boolean =>
+  !detailOf || (all ?? []).some(({ key }) => key === detailOf)
 
 function between(before: readonly Arrangement[], after: readonly Arrangement[]): Difference[] {
   const gone = missingFrom(after, before)
@@ -55,9 +70,19 @@ function between(before: readonly Arrangement[], after: readonly Arrangement[]):
 }
 
 /** The people for whom anything differs, each with their differences. */
-export function differencesOf(before: Arrangements, after: Arrangements): Map<string, Difference[]> {
+export function differencesOf(
+  before: Arrangements,
+  after: Arrangements,
+  withDetails = false,
+): Map<string, Difference[]> {
   const ids = [...new Set([...after.keys(), ...before.keys()])]
-  const all = ids.map((id) => [id, between(before.get(id) ?? [], after.get(id) ?? [])] as const)
+  const all = ids.map((id) => {
+    const was = before.get(id) ?? []
+    const is = after.get(id) ?? []
+    const counts = (item: Arrangement): boolean =>
+      withDetails ? appliesAmong(was, item) && appliesAmong(is, item) : !item.detailOf
+    return [id, between(was.filter(counts), is.filter(counts))] as const
+  })
   return new Map(all.filter(([, differences]) => differences.length > 0))
 }
 
@@ -72,7 +97,10 @@ export function differencesFromHeard(
     Array.from(heard, ([id, values]) => {
       const before = [...values.values()].filter((value) => value !== null)
       const after = (present.get(id) ?? []).filter(({ key }) => values.has(key))
-      return [id, between(before, after).filter((difference) => !isOver(difference))]
+      return [
+        id,
+        between(before, after).filter((difference) => !isOver(difference) && appliesAmong(present.get(id), difference)),
+      ]
     }),
   )
 }

@@ -14,8 +14,14 @@ const calendars: Responder = {
   },
 }
 
-const toldOfGroup = (id: string, group: string) => [
-  { id, about: "delegation", words: say((t) => t("onChange.delegation.told", { group: group || "none" })) },
+const toldOfGroup = (id: string, group: string, was?: string) => [
+  {
+    id,
+    about: "delegation",
+    was,
+    is: group,
+    words: say((t) => t("onChange.delegation.told", { group: group || "none" })),
+  },
 ]
 
 /** A person's page names their delegation. This tells them of another, and keeps the name of the old one. */
@@ -33,7 +39,7 @@ const delegation: Responder = {
     }
     return {
       lines: [{ key: "delegation", words: say((t) => t("onChange.delegation.line", values)) }],
-      told: toldOfGroup(id, is.groupName),
+      told: toldOfGroup(id, is.groupName, was.groupName),
       apply: async () => accept(was.groupName),
     }
   },

@@ -8,7 +8,7 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { addresseesOf, movedWithMeetings, stepOf } from "@/lib/workflows/publishing/queries/addressees"
-import { withTold } from "@/lib/workflows/publishing/queries/late-told"
+import { expectedLines, withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { newsOfVersion } from "@/lib/workflows/publishing/rules/addressees"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { recordOf, touchedBy } from "../rules/record"
@@ -72,7 +72,7 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
   const reading = { tx: db(), event, now: clock.now() }
   const moved =
     touched.movedIds.size > 0 ? await movedWithMeetings(reading, base, withLateChanges(base, draft, touched)) : []
-  const answered = [...worked.beforeSeats, ...worked.afterSeats].flatMap(({ told = [] }) => told)
+  const answered = [...worked.beforeSeats, ...worked.afterSeats].flatMap(expectedLines)
   const changes = withTold(diffSnapshots(old, after), [...answered, ...moved])
   return new Set(newsOfVersion(reading.event, { before: old, after, changes }, reading.now).keys())
 }

@@ -12,29 +12,24 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ensureOffice } from "@/lib/core/events/store/office"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
-import type { HeardValue } from "@/lib/core/notices/schema/heard"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
+import type { Said } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { supposeAway } from "@/lib/core/presence/store/say"
 import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
-import type { Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
-import { textIn } from "@/lib/kernel/worded"
 import { dayOf } from "@/lib/kernel/zoned"
 import { beforeCommit } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
-import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
-import { heardOfLines } from "@/lib/workflows/publishing/rules/news"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
 import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
+import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
+import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
 import { stateOf } from "../queries/work-out"
 import { NEWCOMER, newcomer } from "../rules/suppose"
@@ -56,24 +51,9 @@ async function writingIn({ tx, actor, now }: Reporting, eventId: string): Promis
   return access.ok ? { tx, actor: program, event: access.value.event, now } : null
 }
 
-/** No version carries what the answers tell, so it is sent now, unless the event is not announced yet. Returns whom to phone. */
-async function tell({ tx, event, now }: Writing, notices: Done["told"]): Promise<string[]> {
-  if (notices.length === 0) return []
-  const versions = await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })
-  if (versions === 0 && event.id !== OFFICE_ID) return []
-  const byPerson = groupedBy(notices, ({ id }) => id)
-  const words = (locale: Locale, id: string) => ({
-    title: wordsFor(locale, "lateChange")("atOnce.mailTitle"),
-    body: "",
-    lines: (byPerson.get(id) ?? []).map((line) => textIn(line.words, locale)),
-  })
-  const heard = (id: string): HeardValue[] => heardOfLines(byPerson.get(id) ?? [], newId)
-  return (await tellPeople(tx, event, { key: `change:${newId()}`, to: [...byPerson.keys()], words, heard }, now)).toCall
-}
-
 /** Tells people, and has the user agree. Of an event that is not theirs, a user reads only that something follows. */
 async function announce({ tx, actor }: Reporting, writing: Writing, { parts, told }: Done): Promise<void> {
-  const calls = callLines(await tell(writing, told)).map(({ words }) => words)
+  const calls = callLines(await tellLines({ ...writing, actor }, "change", told)).map(({ words }) => words)
   if (parts.length === 0) return
   const { id } = writing.event
   const maySee = id === OFFICE_ID || (await eventFor(actor, id, tx)) !== null
@@ -85,9 +65,11 @@ async function announce({ tx, actor }: Reporting, writing: Writing, { parts, tol
 async function follow(writing: Writing, absent: Absent, place: KeptPlace, among?: readonly string[]): Promise<Done> {
   const answers = await answersToAbsence(writing, absent, among)
   if (answers.length === 0) return { parts: [], told: [] }
+  const absentee = absent.alsoGoing ? undefined : { id: absent.person.id, isLeaving: true }
+  const differences = await watchArrangements(writing, { answers, absentee, state: absent.before })
   const { result: done, touched } = await notedApart(writing.tx, () => carryOut(writing, answers))
   await keepAnswers(writing, place, absent.person, done.kept, touched)
-  return done
+  return { parts: done.parts, told: [...done.told, ...(await differences(absent.after))] }
 }
 
 const withLeave = (state: EventState, participationId: string, scope: PresenceScope, now: Date): EventState => {
@@ -95,6 +77,11 @@ const withLeave = (state: EventState, participationId: string, scope: PresenceSc
   const leave: Said = { ...blank, participationId, scope, answer: "LEAVE", decision: "APPROVED", saidAt: now }
   const own = state.presence.get(participationId) ?? []
   return { ...state, presence: new Map(state.presence).set(participationId, [...own, leave]) }
+}
+
+function withoutLeave(state: EventState, row: PresenceRow): EventState {
+  const others = (state.presence.get(row.participationId) ?? []).filter(({ scope }) => !isSame(scope, scopeOf(row)))
+  return { ...state, presence: new Map(state.presence).set(row.participationId, others) }
 }
 
 const leaveRow = ({ tx }: Reporting, id: string) =>
@@ -114,8 +101,7 @@ async function leaveBegan(reporting: Reporting, presenceId: string): Promise<voi
   const person = listedAs(after.participants, row.participationId)
   if (!person) return
   const scope = scopeOf(row)
-  const others = (after.presence.get(person.id) ?? []).filter((answer) => !isSame(answer.scope, scope))
-  const presence: Presence = new Map(after.presence).set(person.id, others)
+  const { presence } = withoutLeave(after, row)
   const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
   const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
   const done = await follow(writing, absent, placeOfLeave(row))
@@ -135,17 +121,30 @@ async function followOtherLeave(reporting: Reporting, participationId: string): 
   for (const { id } of others) await leaveBegan(reporting, id)
 }
 
-/** True when anything was kept. */
-async function takeBack(reporting: Reporting, eventId: string, places: readonly KeptPlace[]): Promise<boolean> {
+/** True when anything was kept. `leave`: the approval that is about to end. */
+async function takeBack(
+  reporting: Reporting,
+  eventId: string,
+  places: readonly KeptPlace[],
+  leave?: PresenceRow,
+): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
-  const done = writing && (await giveBack(writing, places))
-  if (writing && done) await announce(reporting, writing, done)
+  if (!writing) return false
+  const state = leave && (await stateOfEvent(eventId, writing.tx))
+  const absentee = leave && { id: leave.participationId, isLeaving: false }
+  const differences = await watchArrangements(writing, { absentee, state })
+  const done = await giveBack(writing, places)
+  // People who are put back on the list have not heard that they lost anything.
+  const lines = (await differences(leave && state && withoutLeave(state, leave))).filter(({ id }) =>
+    places.every(({ key }) => key !== id),
+  )
+  await announce(reporting, writing, { parts: done?.parts ?? [], told: [...(done?.told ?? []), ...lines] })
   return done !== null
 }
 
 async function leaveEnds(reporting: Reporting, presenceId: string): Promise<void> {
   const row = await leaveRow(reporting, presenceId)
-  if (row && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)])))
+  if (row && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], row)))
     beforeCommit(reporting.tx, async () => {
       await followOtherLeave(reporting, row.participationId)
       return accept(null)

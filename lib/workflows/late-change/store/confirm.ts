@@ -7,6 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
 import { publish } from "@/lib/workflows/publishing/store/publish"
+import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { writeWaiver } from "@/lib/workflows/readiness/store/waive"
 import { workOut } from "../queries/work-out"
 import { recordOf } from "../rules/record"
@@ -43,6 +44,13 @@ export async function confirmChange(
     const { happened } = input
     const mended = worked.standingLeaveId === null ? worked.lines.halls : worked.lines.meetings
     const hadBlockers = await blockersAt(tx, opened, mended)
+    const isLeaving = happened.what === "leave" || happened.what === "substitute"
+    const watched = {
+      state: worked.before,
+      answers: [...worked.beforeSeats, ...worked.afterSeats],
+      absentee: isLeaving ? { id: worked.subject.id, isLeaving } : undefined,
+    }
+    const differences = await watchArrangements({ tx, actor, event, now }, watched)
     const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
     if (!people.ok) return people
     const places = await writePlaces(tx, actor, event, worked)
@@ -58,7 +66,7 @@ export async function confirmChange(
     const rest = await applyAnswers(applying, worked.afterSeats)
     if (!rest.ok) return rest
     const answers = [...storedProblems(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
-    const remarks = [...first.value.told, ...rest.value.told]
+    const remarks = [...first.value.told, ...rest.value.told, ...(await differences())]
     const { planMarks, before: plansBefore } = places.value
     // A request that names no other approver is approved by the user.
     const decided =

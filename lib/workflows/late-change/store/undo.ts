@@ -16,6 +16,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askAs, askFirst } from "@/lib/platform/editing"
 import { moveSeats } from "@/lib/seating/store/move"
+import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { toldByVersion } from "../queries/told"
 import { type ChangeRecord, recordFormat } from "../schema/record"
 import { undoAnswers } from "./answers"
@@ -49,7 +50,10 @@ export async function undoChange(
     const open = await withoutClosedPlans(tx, eventId, record)
     const published =
       (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED", lateChangeIds: { has: changeId } } })) > 0
-    const undo = await undoAnswers({ tx, actor, event: opened.event, now }, record, published)
+    const writing = { tx, actor, event: opened.event, now }
+    const absentee = record.presenceId ? { id: record.subject.id, isLeaving: false } : undefined
+    const differences = await watchArrangements(writing, { absentee })
+    const undo = await undoAnswers(writing, record, published)
     if (!undo.ok) return undo
     const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
@@ -62,6 +66,7 @@ export async function undoChange(
     const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
     const ranked = await setRanks(tx, actor, opened, ranks)
     if (!ranked.ok) return ranked
+    undo.value.told.push(...(await differences()))
     await tx.lateChange.update({
       where: { id: changeId },
       data: { undoneAt: now, undoneByName: actor.name, record: recordFormat.freeze({ ...record, undo: undo.value }) },

@@ -1,7 +1,6 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { db } from "@/lib/platform/db"
 import { linesOfDifferences } from "@/lib/session/itineraries/queries/arrangements"
@@ -13,21 +12,29 @@ import { newsOfVersion, type VersionStep, withoutMissedOpenSessions } from "../r
 import { expectedAt } from "../rules/meeting-notice"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
+import { loadMissedOnLeave } from "./missed-on-leave"
 
 type Reading = Omit<Writing, "actor">
 
-/** The buses and meals that move with their meetings, or are cancelled with them. Callers check permissions. */
+const timetableOf = ({ meetings, rooms }: PlanSnapshot): object =>
+  Object.fromEntries(
+    meetings.map(({ id, startsAt, endsAt, cancelled, roomId }) => [
+      id,
+      [startsAt, endsAt, cancelled, rooms.find((room) => room.id === roomId)?.venueName],
+    ]),
+  )
+
+/** The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new delegation. Callers check permissions. */
 export async function movedWithMeetings(reading: Reading, before: PlanSnapshot, after: PlanSnapshot): Promise<Told[]> {
-  const earlier = new Map(before.meetings.map((old) => [old.id, pick(old, ["startsAt", "endsAt", "cancelled"])]))
-  const unmoved = { ...after, meetings: after.meetings.map((meeting) => ({ ...meeting, ...earlier.get(meeting.id) })) }
-  if (isSame(unmoved.meetings, after.meetings)) return []
-  const known = new Set(before.people.map(({ id }) => id))
+  const groups = new Map(before.people.map(({ id, groupId }) => [id, groupId]))
+  const staying = after.people.filter(({ id }) => groups.has(id))
+  if (staying.every(({ id, groupId }) => groups.get(id) === groupId) && isSame(timetableOf(before), timetableOf(after)))
+    return []
+  const known = new Set(staying.map(({ id }) => id))
   const lines: Told[][] = []
-  for (const { noun, read } of await arrangedInUse(reading.tx)) {
-    const differences = differencesOf(
-      await read({ ...reading, plan: unmoved }),
-      await read({ ...reading, plan: after }),
-    )
+  for (const { noun, read, followsMeetings } of await arrangedInUse(reading.tx)) {
+    if (!followsMeetings) continue
+    const differences = differencesOf(await read({ ...reading, plan: before }), await read({ ...reading, plan: after }))
     lines.push(linesOfDifferences(noun, reading.event.zone, differences))
   }
   return lines.flat().filter(({ id }) => known.has(id))
@@ -42,9 +49,12 @@ export async function remarksOf(
   { before, after, changeIds, following = [] }: Proposed,
 ): Promise<Told[]> {
   const remarks = [...(await toldByLateChanges(reading.tx, changeIds)), ...following]
-  const moved = before ? await movedWithMeetings(reading, before, after) : []
-  const known = new Set(remarks.map(({ id, about }) => `${id} ${about}`))
-  return [...remarks, ...moved.filter(({ id, about }) => !known.has(`${id} ${about}`))]
+  if (!before) return remarks
+  const moved = await movedWithMeetings(reading, before, after)
+  // Records of earlier releases have words of their own for moved rides.
+  const derived = new Set(moved.map(({ id, about }) => `${id} ${about}`))
+  const others = remarks.filter(({ id, about, part }) => part || !derived.has(`${id} ${about}`))
+  return [...(await loadMissedOnLeave(reading, before, after)), ...others, ...moved]
 }
 
 /** All that a version which is not yet published changes for people. Callers check permissions. */

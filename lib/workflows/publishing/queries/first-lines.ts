@@ -1,3 +1,4 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
@@ -39,12 +40,16 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
   const nouns: { arrangements: Arrangements; lineOf: ReturnType<typeof differenceWords> }[] = []
   for (const { noun, read } of await arrangedInUse(tx))
     nouns.push({ arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
+  const ownOf = (all: Arrangements, id: string): Arrangement[] =>
+    (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)
   return (id, entries, locale) => [
     ...ownPart(id, entries, wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
-      (arrangements.get(id) ?? []).slice(0, most).map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
+      ownOf(arrangements, id)
+        .slice(0, most)
+        .map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
     ),
-    ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > most)
+    ...(nouns.some(({ arrangements }) => ownOf(arrangements, id).length > most)
       ? [wording(locale).t("published.further")]
       : []),
   ]

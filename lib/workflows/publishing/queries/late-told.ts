@@ -1,5 +1,5 @@
 import { z } from "zod"
-import type { Told } from "@/lib/core/contracts/change"
+import type { Answer, Told } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import type { Change } from "@/lib/session/itineraries/schema"
 import { storedLines } from "../schema/told"
@@ -31,10 +31,19 @@ export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise
   return all.filter(({ id }) => listedIds.has(id))
 }
 
+/** What an answer will tell, for counting people before it is applied. Its first line stands in for the differences. */
+export const expectedLines = ({ lines: [first], told = [], affectedIds = [] }: Answer): Told[] => [
+  ...told,
+  ...(first ? [...new Set(affectedIds)].map((id) => ({ id, words: first.words })) : []),
+]
+
 /** Adds these lines to what people are told. */
-export function withTold(known: Map<string, Change[]>, lines: readonly Told[]): Map<string, Change[]> {
-  for (const { id, heard: _heard, ends: _ends, ...line } of lines)
-    known.set(id, [...(known.get(id) ?? []), { ...line, code: "late_change" }])
+export function withTold(
+  known: Map<string, Change[]>,
+  lines: readonly (Told & { changeId?: string })[],
+): Map<string, Change[]> {
+  for (const { id, words, about, part, changeId } of lines)
+    known.set(id, [...(known.get(id) ?? []), { code: "late_change", words, about, part, changeId }])
   return known
 }
 

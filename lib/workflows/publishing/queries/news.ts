@@ -1,11 +1,19 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs } from "@/lib/core/notices/rules/heard"
 import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
+import { scopeOf } from "@/lib/core/presence/rules/scope"
+import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import { differenceWords, type FactSource, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
+import {
+  differenceWords,
+  type FactSource,
+  type PublishedReading,
+  withComparisons,
+} from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
@@ -33,14 +41,15 @@ function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unkno
 
 /** Beds, buses and meals, which follow the published plan. */
 async function arrangedSources(reading: PublishedReading): Promise<FactSource[]> {
-  return (await arrangedInUse(reading.tx)).map(({ noun, read, forGroup }) => ({
-    noun,
+  return (await arrangedInUse(reading.tx)).map((arranged) => ({
+    noun: arranged.noun,
     async compare(_, heard) {
-      const present = await read(reading)
-      const sentenceOf = forGroup?.(present)
-      const all = differencesFromHeard(heard, present, reading.now)
+      const present = await arranged.read(reading)
+      const all = withComparisons(arranged, differencesFromHeard(heard, present, reading.now))
+      const sentences =
+        all.size > 1 ? arranged.forGroup?.({ plan: reading.plan, present, differences: all }) : undefined
       return new Map(
-        Array.from(all, ([id, own]) => [id, own.map((found) => ({ ...found, forGroup: sentenceOf?.(found) }))]),
+        Array.from(all, ([id, own]) => [id, own.map((found) => ({ ...found, forGroup: sentences?.get(found) }))]),
       )
     },
   }))
@@ -63,8 +72,21 @@ async function loadDifferences(
       if (open.length > 0) asked.set(id, new Map(open.map(([key, values]) => [key, values[nth] as Arrangement | null])))
     }
     if (asked.size === 0) return found
-    for (const [id, own] of await compare(reading, asked)) found.set(id, [...(found.get(id) ?? []), ...own])
+    for (const [id, own] of await compare(reading, asked)) {
+      // Somebody who may have heard either of two values is told neither as the former one.
+      const certain = own.map((news) =>
+        beliefs.get(id)?.get(news.key)?.length === 1 ? news : { ...news, comparison: undefined },
+      )
+      found.set(id, [...(found.get(id) ?? []), ...certain])
+    }
   }
+}
+
+/** The approved absences of those for whom a remark waits. */
+async function loadAbsences({ tx }: Reading, heard: Heard): Promise<Map<string, PresenceRow[]>> {
+  const ids = [...heard].filter(([, rows]) => rows.some(({ part }) => part === REMARK_PART)).map(([id]) => id)
+  const where = { participationId: { in: ids }, endedAt: null, decision: "APPROVED" as const }
+  return groupedBy(ids.length > 0 ? await tx.presence.findMany({ where }) : [], (row) => row.participationId)
 }
 
 type NounNews = {
@@ -104,12 +126,16 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       say: differenceWords(noun, event.zone),
     })
   }
+  const absences = await loadAbsences(reading, heard)
   const usualTitle = perLanguage((locale) => wordsFor(locale, "notices")("changes.title"))
   const news = new Map<string, News>()
   for (const [id, rows] of heard) {
     const { opening: openingIn, lines = [] } = ofPlan?.get(id) ?? {}
     const nouns = ofNouns.filter(({ differences }) => differences.get(id)?.length)
-    const remarks = standingRemarks(rows.filter(({ part }) => part === REMARK_PART))
+    const remarks = standingRemarks(
+      rows.filter(({ part }) => part === REMARK_PART),
+      { now: reading.now, meetings: plan?.meetings ?? [], absences: absences.get(id)?.map(scopeOf) ?? [] },
+    )
     const count = lines.length + nouns.length + remarks.length
     const only = count === 1 ? nouns[0] : undefined
     if (!openingIn && count === 0) continue

@@ -42,7 +42,7 @@ function since({ event, plan, now }: PublishedReading, step: VersionStep): Since
   return { before: step.before, changes, occasions: new Map(occasions) }
 }
 
-/** Compares the present plan with each version that somebody has heard of. `step`: the only such comparison, if the caller has it. */
+/** Compares the present plan with each version that somebody has heard of. `step`: the comparison with the last one, if the caller has it. */
 async function loadChanges(
   reading: PublishedReading,
   beliefs: PlanBeliefs,
@@ -55,8 +55,10 @@ async function loadChanges(
       people.set(version, (people.get(version) ?? new Set<string>()).add(id))
   const found = new Map<HeardVersion, Since>()
   for (const [version, ids] of people) {
-    const before = version ? (step?.before ?? (await publishedPlan(tx, event.id, version))) : null
-    const changes = before ? (step?.changes ?? diffSnapshots(before, after, ids)) : new Map()
+    // Somebody who returns from leave has heard of an older version.
+    const known = step?.number && version !== step.number - 1 ? undefined : step
+    const before = version ? (known?.before ?? (await publishedPlan(tx, event.id, version))) : null
+    const changes = before ? (known?.changes ?? diffSnapshots(before, after, ids)) : new Map()
     found.set(version, since(reading, { before, after, changes }))
   }
   return found

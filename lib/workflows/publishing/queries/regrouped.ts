@@ -13,6 +13,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { cardsByPerson, wayBackOf } from "../rules/regrouped"
 import type { CarriedOut, NamedAnswer } from "../store/carry-out"
 import { keptKeys } from "../store/kept-answers"
+import { expectedLines } from "./late-told"
 import { respondersTo } from "./responders"
 
 const say = wordsOf("publishing")
@@ -149,7 +150,7 @@ export async function answersToRegrouping(
     const change = responder.isQuick ? asLast : inTurn
     if (!change) continue
     const answer = await responder.answer(change, tx)
-    if (answer.apply || answer.told?.length) answers.push({ ...answer, by, responder })
+    if (answer.apply || expectedLines(answer).length > 0) answers.push({ ...answer, by, responder })
   }
   return answers
 }
@@ -185,9 +186,10 @@ export async function whatWillFollow(
       notices.push({ id: person.id, words })
       continue
     }
-    for (const { responder, lines, told = [] } of await answersToRegrouping(reading, person, { ...among, done: [] })) {
+    for (const answer of await answersToRegrouping(reading, person, { ...among, done: [] })) {
+      const { responder, lines } = answer
       if (lines.length > 0) parts.push({ title: responder.title(), lines: lines.map(({ words }) => words) })
-      notices.push(...told)
+      notices.push(...expectedLines(answer))
     }
   }
   return { parts, told: notices }

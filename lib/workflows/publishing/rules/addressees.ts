@@ -9,6 +9,8 @@ import { occasionsOf } from "./meeting-notice"
 export type VersionStep = {
   readonly before: PlanSnapshot | null
   readonly after: PlanSnapshot
+  /** That of `after`, once it has one. */
+  readonly number?: number
   readonly changes: ReadonlyMap<string, readonly Change[]>
 }
 

@@ -8,7 +8,11 @@ export const storedLines = z.array(
     words: z.record(z.string(), z.string()),
     about: z.string().optional(),
     ends: z.boolean().optional(),
+    was: z.string().optional(),
+    is: z.string().optional(),
+    until: z.number().optional(),
+    meetingId: z.string().optional(),
     part: z.string().optional(),
-    heard: z.custom<Arrangement>().optional(),
+    heard: z.custom<Arrangement | number>().optional(),
   }),
 )

@@ -41,8 +41,8 @@ async function loadVersionNews(writing: Writing, publishing: Publishing): Promis
     Array.from(addressees, ([id, all]): [string, HeardRow[]] => {
       const changes = unaware.has(id) ? all.filter((change) => !isSeatChange(change)) : all
       const values = [
-        ...heardOfChanges(changes, writing.event, after, number),
         ...heardOfLines(lines.get(id) ?? [], newId),
+        ...heardOfChanges(changes, writing.event, after, number),
       ]
       return [id, values.map((value) => ({ ...value, round: "", copiedFor: [] }))]
     }),

@@ -6,6 +6,7 @@ import { amongListed, answersToRegrouping, type Regrouped, regroupedIn } from ".
 import { regroupingKey } from "../rules/regrouped"
 import { type CarriedOut, carryOut } from "./carry-out"
 import { giveBack, keepAnswers } from "./kept-answers"
+import { watchArrangements } from "./watch-arrangements"
 
 /**
  * Puts each change of delegation that a version carries to the answers of a late change, however it came into the draft. Whoever
@@ -36,6 +37,7 @@ export async function followDelegations(
     await keepAnswers(writing, { area: "regrouping", key: regroupingKey(person) }, person, carried.kept)
     return carried
   }
+  const differences = await watchArrangements(writing)
   const notices: Told[] = []
   for (const person of among.all) {
     const followed = await follow(person)
@@ -45,7 +47,7 @@ export async function followDelegations(
   }
   askFirst(tx, parts)
   const listed = new Set(after.people.map(({ id }) => id))
-  return notices.filter(({ id }) => listed.has(id))
+  return [...notices, ...(await differences())].filter(({ id }) => listed.has(id))
 }
 
 /** When several changes are taken back together, the undo of the earliest says what holds in the end. */

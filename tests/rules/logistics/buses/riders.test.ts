@@ -1,6 +1,5 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { changedRides } from "@/lib/logistics/buses/rules/changes"
 import { spansInUse } from "@/lib/logistics/buses/rules/holds"
 import { offersFor } from "@/lib/logistics/buses/rules/offers"
 import { proposedLoad, proposeRiders, splitParties } from "@/lib/logistics/buses/rules/propose"
@@ -88,19 +87,6 @@ test("leave frees a seat, the substitute is offered it first, and only leave fro
   expect(offersFor("instead", plan, shuttles, after).map(({ key }) => key)).toEqual(["b0", "b1", "ownWay"])
   expect(absentRiders(plan, shuttles, after.presence)).toEqual([absent])
   expect(absentRiders(plan, shuttles, onLeave(absent, { meetingId: "other", from: null, to: null }))).toEqual([])
-})
-
-test("a changed or lost ride is news for its riders, and a first one is not", () => {
-  const context = contextOf([1])
-  const plan = sharedOut(planOf([2]), context)
-  const news = (before: BusPlan, after: BusPlan) =>
-    [...changedRides(shuttlesOf(before, context), shuttlesOf(after, context), 0).values()].map(({ gained, lost }) =>
-      [gained, lost].map((rides) => rides.map(({ leg }) => leg)),
-    )
-  expect(news(planOf([2]), plan)).toEqual([])
-  expect(news(plan, { ...plan, runs: [run("b0", "opening", { before: 50, after: null })] })).toEqual([
-    [["out"], ["back"]],
-  ])
 })
 
 test("a vehicle is in use from its departure to its return, and runs that overlap make one span", () => {

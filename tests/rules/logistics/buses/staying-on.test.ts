@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { ridesByRider, ridesOf, shuttlesOf } from "@/lib/logistics/buses/rules/shuttles"
+import { ridesOf, shuttlesOf } from "@/lib/logistics/buses/rules/shuttles"
 import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
 import { room } from "@/tests/support/plain"
 import { bus, contextOf, onLeave, run } from "./ground"
@@ -12,8 +12,10 @@ function ridesWith(minutesLater: number, { roomId = "大礼堂", runs = [], pres
   const plain = contextOf([2], { rooms, presence })
   const context = { ...plain, meetings: [...plain.meetings, next] }
   const seats = context.participants.map(({ id }) => ({ participationId: id, meetingId: null, busId: "b" }))
-  const rides = ridesByRider(ridesOf(shuttlesOf({ buses: [bus("b", 9)], runs: [run("b"), ...runs], seats }, context)))
-  return ["g0-0", "g0-1"].map((id) => rides.get(id)?.map(({ meeting, leg }) => `${meeting.id} ${leg}`))
+  const rides = ridesOf(shuttlesOf({ buses: [bus("b", 9)], runs: [run("b"), ...runs], seats }, context))
+  return ["g0-0", "g0-1"].map((id) =>
+    rides.filter(({ riders }) => riders.includes(id)).map(({ meeting, leg }) => `${meeting.id} ${leg}`),
+  )
 }
 const BOTH = ["opening out", "opening back"]
 

@@ -75,12 +75,14 @@ test("a deputy changes to the bus of the new delegation, both leaders are told, 
   expect(await linesOf("buses.riders")).toEqual([expect.stringMatching(/^赵四：.*1号车/)])
   const undo = await carryOut()
   expect(await riders()).toEqual([["李龚", "王伟", "赵四"], ["张三"]])
-  expect(await newsOf("赵四")).toMatch(/乘车：[^"]*1号车/)
+  expect(await newsOf("赵四")).toMatch(/乘车改为：[^"]*1号车/)
   expect(await newsOf("李龚")).toContain("1号车增加乘车人员：赵四")
   expect(await newsOf("张三")).toContain("赵四不再乘2号车")
   await undo()
   expect(await riders()).toEqual(AS_BEFORE)
-  for (const name of ["赵四", "李龚", "张三"]) expect(await newsOf(name)).toContain("乘车安排已恢复")
+  expect(await newsOf("赵四")).toMatch(/乘车改为：[^"]*2号车/)
+  expect(await newsOf("李龚")).toContain("赵四不再乘1号车")
+  expect(await newsOf("张三")).toContain("2号车增加乘车人员：赵四")
 })
 
 test.each([
@@ -105,9 +107,9 @@ test("a deputy is told the wave of the new delegation, and is counted at the mea
   expect(await linesOf("meals.waves")).toEqual([expect.stringMatching(/^赵四的用餐批次.*午餐 12:00$/)])
   const undo = await carryOut()
   expect((await mealsFor(organiser, eventId, later(1))).sittings.map(({ planned }) => planned.total)).toEqual([5, 3])
-  expect(await newsOf("赵四")).toMatch(/用餐批次[^"]*午餐 12:00/)
+  expect(await newsOf("赵四")).toMatch(/午餐改为[^"]*12:00/)
   await undo()
-  expect(await newsOf("赵四")).toContain("用餐批次恢复")
+  expect(await newsOf("赵四")).toMatch(/午餐改为[^"]*12:15/)
 })
 
 test("a deputy gets a bed when the new delegation stays at the hotel", async () => {

@@ -108,7 +108,7 @@ test("the form says what follows, the seat follows in the draft, and all else wh
   await published(late.session)
   expect(await holdings()).toEqual(FOLLOWED)
   expect(await newsOf("赵四")).toMatch(/您改编入城关镇代表团.*101.*1号车/)
-  expect(await newsOf("张三")).toMatch(/赵四不再乘2号车.*记录/)
+  expect(await newsOf("张三")).toMatch(/记录.*赵四不再乘2号车/)
   expect(await db().task.count({ where: { eventId, oneOff: true } })).toBe(1)
   const { draftRevision } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
   expect((await publishPageData(late.session.checker, eventId)).published.draftRevision).toBe(draftRevision)
@@ -131,7 +131,7 @@ test("an undo gives the seats back at once and the rest with its version, and a 
   expect([await late.seats(), await holdings()]).toEqual([seats, FOLLOWED])
   await published(late.session)
   expect(await holdings()).toEqual(AS_BEFORE)
-  expect(await newsOf("赵四")).toMatch(/您改编入南坪镇代表团.*乘车安排已恢复/)
+  expect(await newsOf("赵四")).toMatch(/您改编入南坪镇代表团.*乘车改为[^"]*2号车/)
   await turn(true)
   await published(late.session)
   expect([await late.seats(), await holdings()]).toEqual([moved, FOLLOWED])
@@ -250,7 +250,7 @@ test("a page shows the wave of the published delegation", async () => {
   expect(await mealLine()).toEqual(before)
   await published(late.session)
   expect(await mealLine()).not.toEqual(before)
-  expect(await newsOf("赵四")).toMatch(/用餐批次[^"]*午餐 12:00/)
+  expect(await newsOf("赵四")).toMatch(/午餐改为[^"]*12:00/)
 })
 
 test("the preview names the bus that somebody keeps whose new delegation makes its own way", async () => {

@@ -113,8 +113,9 @@ export async function pages(eventId: string): Promise<Record<string, string[]>> 
     for (const { id, name, found } of people)
       for (const minute of [toMinutes(now), ...hours.filter((hour) => hour > toMinutes(now))]) {
         const meetings = entries.get(id).filter(({ endsAt }) => new Date(endsAt) > now)
+        // Another leader alone is not worth a message to the riders.
         for (const { sentence } of await lines(found, { eventId, participationId: id, now: minute, plan, meetings }))
-          shown.push([name, JSON.stringify(sentence)])
+          shown.push([name, JSON.stringify([sentence.key, { ...sentence.values, leader: "", led: "" }])])
       }
   }
   const trips = await db().$queryRaw<{ name: string; line: string }[]>`

@@ -1,0 +1,90 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { isSame } from "@/lib/kernel/same"
+import type { Sentence } from "@/lib/kernel/sentence"
+import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
+import {
+  clockText,
+  type GroupNews,
+  type GroupSentences,
+  holdersOf,
+  isOnSameDay,
+  wordSharedTopics,
+} from "@/lib/session/itineraries/rules/group-news"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+
+const isRide = ({ sentence }: Arrangement): boolean => sentence.key === "mail.ride"
+const isOutward = ({ key }: Arrangement): boolean => key.endsWith(" out")
+const busOf = ({ sentence }: Arrangement): string => String(sentence.values.bus)
+const stopOf = (ride: Arrangement): string => String(ride.sentence.values[isOutward(ride) ? "start" : "end"])
+const venueOf = (ride: Arrangement): string => String(ride.sentence.values[isOutward(ride) ? "end" : "start"])
+
+/** One time for all, or else one for each stop, or else one for each bus. */
+function departuresIn(rides: readonly Arrangement[], plan: PlanSnapshot): string[] {
+  const decidesTime = (labelOf: typeof busOf): boolean =>
+    [...groupedBy(rides, labelOf).values()].every((own) => own.every(({ at }) => at === own[0]?.at))
+  const label = [(): string => "", stopOf].find(decidesTime) ?? busOf
+  return [
+    ...new Set(
+      rides.toSorted((a, b) => a.at - b.at).map((ride) => `${label(ride)} ${clockText(ride.at, plan)}`.trim()),
+    ),
+  ]
+}
+
+/** The values of one sentence about these rides of a meeting. */
+function timetableOf(rides: readonly Arrangement[], first: Arrangement, plan: PlanSnapshot): Sentence["values"] {
+  const outward = rides.filter(isOutward)
+  const back = rides.filter((ride) => !isOutward(ride))
+  const earliest = outward[0] ?? back[0] ?? first
+  const latest = back[0] ?? earliest
+  return {
+    day: { shortDay: earliest.at },
+    out: outward.length > 0 ? { list: departuresIn(outward, plan) } : "none",
+    back: back.length > 0 ? { list: departuresIn(back, plan) } : "none",
+    backDay: isOnSameDay(earliest, latest, plan) ? "none" : { shortDay: latest.at },
+  }
+}
+
+/** One sentence for the buses of each meeting. Whoever gets another bus or stop is told singly. */
+export function ridesForGroup(news: GroupNews): GroupSentences {
+  const { plan, present, differences } = news
+  const rides = [...holdersOf(present).keys()].filter(isRide)
+  const running = new Set(rides.map(({ key }) => key))
+  const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
+  const isShared = (ride: Difference, id: string): boolean => {
+    if (ride.news === "lost") return !running.has(ride.key)
+    const isAlike = (other: Arrangement): boolean => busOf(other) === busOf(ride) && stopOf(other) === stopOf(ride)
+    if (ride.was) return isAlike(ride.was)
+    const known = (present.get(id) ?? []).filter(
+      (other) => isRide(other) && !differences.get(id)?.some(({ key, was }) => key === other.key && !was),
+    )
+    return known.length > 0 && known.every(isAlike)
+  }
+  const topicOf = (ride: Difference, id: string): string | null =>
+    isRide(ride) && isShared(ride, id) ? `${ride.meetingId} ${ride.news}` : null
+  return wordSharedTopics(news, topicOf, (first, shared): Sentence | undefined => {
+    const meeting = meetings.get(first.meetingId ?? "")
+    if (!meeting) return undefined
+    const keys = new Set(shared.map(({ key }) => key))
+    const own =
+      first.news === "lost"
+        ? [...new Map(shared.map((ride) => [ride.key + busOf(ride), ride])).values()]
+        : rides.filter(({ key }) => keys.has(key))
+    const hasNamesake = rides.some(
+      (other) =>
+        other.meetingId !== meeting.id &&
+        meetings.get(other.meetingId ?? "")?.title === meeting.title &&
+        isOnSameDay(other, own[0] ?? first, plan),
+    )
+    const values = {
+      ...timetableOf(own, first, plan),
+      meeting: meeting.title,
+      buses: hasNamesake ? { list: [...new Set(own.map(busOf))] } : "none",
+      venue: shared.some(({ was }) => was && venueOf(was) !== venueOf(first)) ? venueOf(first) : "none",
+      retimed: String(
+        shared.some(({ was, sentence }) => was && !isSame(was.sentence.values.time, sentence.values.time)),
+      ),
+    }
+    return { key: first.news === "lost" ? "mail.groupCancelled" : "mail.groupRides", values }
+  })
+}

@@ -1,0 +1,80 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Sentence } from "@/lib/kernel/sentence"
+import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
+import {
+  clockText,
+  type GroupNews,
+  type GroupSentences,
+  holdersOf,
+  isOnSameDay,
+  wordSharedTopics,
+} from "@/lib/session/itineraries/rules/group-news"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+
+type Servings = readonly (readonly [Arrangement, readonly string[]])[]
+
+const isPacked = ({ sentence }: Arrangement): boolean => sentence.values.packed === "true"
+const dinersOf = (servings: Servings): string =>
+  servings
+    .flatMap(([, ids]) => ids)
+    .sort()
+    .join()
+
+/** The time of each delegation, and one for everybody else. Null if those without a delegation have several. */
+function timesOf(servings: Servings, plan: PlanSnapshot): Sentence["values"] | null {
+  const groupOf = new Map(plan.people.map(({ id, groupShortName, groupName }) => [id, groupShortName || groupName]))
+  const waves = [...groupedBy(servings, ([{ at }]) => at)]
+    .sort(([a], [b]) => a - b)
+    .map(([at, own]) => ({
+      time: clockText(at, plan),
+      groups: new Set(own.flatMap(([, ids]) => ids.map((id) => groupOf.get(id) ?? ""))),
+    }))
+  const unnamed = waves.filter(({ groups }) => groups.has(""))
+  const rest = unnamed[0] ?? waves.at(-1)
+  if (!rest || unnamed.length > 1) return null
+  const list = waves.filter((wave) => wave !== rest).map(({ groups, time }) => `${[...groups].join("/")} ${time}`)
+  return { time: rest.time, waves: { list }, inWaves: String(list.length > 0) }
+}
+
+/** One sentence for each sitting that is added, moved or cancelled. */
+export function mealsForGroup(news: GroupNews): GroupSentences {
+  const { plan } = news
+  const all = [...holdersOf(news.present)]
+  const sittings = groupedBy(all, ([{ key }]) => key)
+  const topicOf = (meal: Difference): string | null =>
+    meal.was && isPacked(meal.was) !== isPacked(meal) ? null : `${meal.key} ${meal.news} ${isPacked(meal)}`
+  return wordSharedTopics(news, topicOf, (first): Sentence | undefined => {
+    const servings = sittings.get(first.key) ?? []
+    const { sitting = "", place = "", packed = "", audience = "some" } = first.sentence.values
+    const was = first.was ?? first
+    const hasNamesake = all.some(
+      ([other]) => other.key !== was.key && other.sentence.values.sitting === sitting && isOnSameDay(other, was, plan),
+    )
+    const named = {
+      sitting,
+      wasDay: { shortDay: was.at },
+      wasPlace: (hasNamesake && was.sentence.values.place) || "none",
+    }
+    if (first.news === "lost") return servings.length === 0 ? { key: "mail.groupCancelled", values: named } : undefined
+    const alike = servings.filter(([meal]) => isPacked(meal) === isPacked(first))
+    const times = timesOf(alike, plan)
+    if (!times || (isPacked(first) && alike.length < servings.length)) return undefined
+    const values = {
+      ...named,
+      ...times,
+      day: { shortDay: alike[0]?.[0].at ?? first.at },
+      place: place || "none",
+      packed,
+    }
+    if (first.news === "changed") return { key: "mail.groupMoved", values }
+    // Readers must know whether an added meal is for them.
+    const diners = dinersOf(servings)
+    const model = [...sittings.values()].find(
+      (other) => (other[0]?.[0].at ?? Infinity) < first.at && other !== servings && dinersOf(other) === diners,
+    )?.[0]?.[0]
+    if (audience !== "everybody" && audience !== "lodged" && !model) return undefined
+    const like = { likeDay: { shortDay: model?.at ?? first.at }, like: model?.sentence.values.sitting ?? "" }
+    return { key: "mail.groupAdded", values: { ...values, ...like, audience } }
+  })
+}

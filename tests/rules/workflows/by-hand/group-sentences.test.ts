@@ -1,0 +1,65 @@
+import { expect, test } from "vitest"
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { sentenceText } from "@/lib/kernel/sentence"
+import { ridesForGroup } from "@/lib/logistics/buses/rules/news"
+import { staysForGroup } from "@/lib/logistics/lodging/rules/news"
+import { mealsForGroup } from "@/lib/logistics/meals/rules/news"
+import { wordsFor } from "@/lib/platform/messages"
+import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+
+const zone = "Asia/Shanghai"
+const people = ["城关镇", "南坪镇", ""].map((groupName, id) => ({ id: `${id}`, groupName }))
+const plan = { event: { zone }, people, meetings: [{ id: "m", title: "开幕会" }] } as unknown as PlanSnapshot
+const minute = (time: string, day = 13): number => Date.parse(`2027-01-${day}T${time}+08:00`) / 60_000
+
+function ride(time: string, start = "东楼", bus = start): Arrangement {
+  const values = { time: { dayAndTime: minute(time) }, start, end: "会堂", bus }
+  return { key: "ride m out", meetingId: "m", at: minute(time), sentence: { key: "mail.ride", values } }
+}
+
+function bed(leaves: number, room = "301"): Arrangement {
+  const values = { room, from: { day: 0 }, to: { day: minute("12:00", leaves) } }
+  return { key: "bed", at: 0, sentence: { key: "mail.room", values } }
+}
+
+function meal(time: string): Arrangement {
+  const values = { sitting: "午餐", time: { dayAndTime: minute(time) }, place: "", packed: "false", audience: "lodged" }
+  return { key: "meal s", at: minute(time), sentence: { key: "mail.meal", values } }
+}
+
+const WORDING = { buses: ridesForGroup, lodging: staysForGroup, meals: mealsForGroup }
+const RIDES = [ride("08:20"), ride("08:20", "西楼")]
+const LUNCH = [meal("12:00"), meal("12:00")]
+const oneEach = (all: Arrangement[]) => new Map(all.map((own, id) => [`${id}`, [own]]))
+
+test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
+  ["buses", "1月13日开幕会的班车，各驻地发车时间改为8:50。", RIDES, [ride("08:50"), ride("08:50", "西楼")]],
+  [
+    "buses",
+    "1月13日开幕会的班车，各驻地发车时间改为西楼 8:40、东楼 8:50。",
+    RIDES,
+    [ride("08:50"), ride("08:40", "西楼")],
+  ],
+  ["buses", "原定1月13日开幕会的班车，去程8:20，现已取消。", RIDES, []],
+  ["buses", "", RIDES, RIDES.toReversed()],
+  ["lodging", "原定1月14日 周四 退房的人员，改为1月15日 周五 退房，房间不变。", [bed(14), bed(14)], [bed(15), bed(15)]],
+  ["lodging", "", [bed(14), bed(14), bed(14)], [bed(15), bed(15), bed(14)]],
+  ["lodging", "", [bed(14), bed(14)], [bed(14, "302"), bed(14, "302")]],
+  ["meals", "1月13日为住会人员安排午餐，12:00用餐。", [], LUNCH],
+  [
+    "meals",
+    "原定1月13日的午餐，改在1月13日分批用餐：城关镇 12:30，其他人员 12:45。",
+    LUNCH,
+    [meal("12:30"), meal("12:45")],
+  ],
+  ["meals", "原定1月13日的午餐，现已取消。", LUNCH, []],
+  ["meals", "", [...LUNCH, meal("12:00")], [meal("12:00")]],
+])("%s, case %#: the group reads %j", (noun, expected, before, after) => {
+  const present = oneEach(after)
+  const sentences = WORDING[noun]({ plan, present, differences: differencesOf(oneEach(before), present) })
+  const texts = Array.from(sentences, ([{ news }, { key, values }]) =>
+    sentenceText(wordsFor("zh-CN", noun), { key, values: { ...values, news } }, { locale: "zh-CN", zone }),
+  )
+  expect([...new Set(texts)].join()).toBe(expected)
+})
