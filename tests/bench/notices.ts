@@ -24,7 +24,7 @@ import { middleOf } from "./timed"
 const NOW = new Date("2027-01-11T02:05:00Z")
 const LATER = new Date("2027-01-11T02:10:00Z")
 
-/** A plenary of 3,000 is moved, and all are told by mail and by an invitation. */
+/** A plenary of 3,000 is moved, and all are told by one mail with its calendar entry. */
 async function telling(actor: UserActor, { eventId, plenaries }: LargeEvent): Promise<BenchLine[]> {
   const smtp = await startMailServer({ reads: false })
   await switchOn({ kind: "mail", url: smtp.url, sign: "huiwu@example.cn" })
@@ -49,7 +49,7 @@ async function telling(actor: UserActor, { eventId, plenaries }: LargeEvent): Pr
   )
   const drained = await middleOf(1, () => pumpAt(LATER))
   await smtp.stop()
-  if (smtp.received.length !== 6000) throw new Error(`${smtp.received.length} mails arrived`)
+  if (smtp.received.length !== 3000) throw new Error(`${smtp.received.length} mails arrived`)
   return [
     ms(
       "Publishing a change to 3,000, with invitations",
@@ -59,11 +59,11 @@ async function telling(actor: UserActor, { eventId, plenaries }: LargeEvent): Pr
     ),
     {
       name: "Outbox drained over 4 connections",
-      value: 6_000_000 / drained,
+      value: 3_000_000 / drained,
       unit: "mails/s",
       limit: 200,
       least: true,
-      note: "6,000 mails; the mail server shares the process",
+      note: "3,000 mails, each worded anew and with its calendar entry; the mail server shares the process",
     },
   ]
 }

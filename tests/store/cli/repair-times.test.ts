@@ -140,8 +140,12 @@ describe.each([
     expect(await calendarOf("预算审查会")).toMatch(AT_NINE)
     const { matters } = await untoldFor(await admin(), clock.now(), (await eventCalled("预算审查会")).id)
     expect((await groupTextOf(matters[0])).text).toContain("09:00–10:30")
-    const waiting = await db().handMessage.findMany({ where: { kind: "meals", toldAt: null } })
-    expect(new Set(waiting.map(({ words }) => words.lines[0].text.includes("12:00")))).toEqual(new Set([true]))
+    const waiting = (await untoldFor(await admin(), clock.now(), (await eventCalled(SESSION)).id)).matters
+      .flatMap(({ open }) => open)
+      .filter(({ messages }) => messages.some(({ kind }) => kind === "meals"))
+    expect(new Set(waiting.map(({ words }) => words.lines.some(({ text }) => text.includes("12:00"))))).toEqual(
+      new Set([true]),
+    )
     const visit = await db().outboxMessage.findFirstOrThrow({
       where: { kind: "visit" },
       orderBy: { createdAt: "desc" },

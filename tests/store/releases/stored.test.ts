@@ -158,6 +158,21 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
       ])
     })
 
+    it("words a waiting notice and a waiting cancellation from the present facts", async () => {
+      const { id, displayName: name, role } = await db().user.findUniqueOrThrow({ where: { loginName } })
+      for (const [eventId, text] of [
+        [ids.smallEventId, "第一会议室"],
+        [ids.cancelledEventId, "取消"],
+      ]) {
+        const { matters } = await untoldFor({ kind: "user", id, name, role }, RECORDED_AT, eventId)
+        expect(matters[0].open[0].news.opening.body).toContain(text)
+      }
+      const informed = await db().participation.findMany({ where: { person: { name: "孟春华" } } })
+      expect(
+        await db().heardFact.count({ where: { participationId: { in: informed.map((place) => place.id) } } }),
+      ).toBe(0)
+    })
+
     it("can redo and undo its steps", async () => {
       await actAs(loginName)
       await act("undoOrRedo", { eventId: ids.eventId, stepId: ids.undoneStep, redo: true })

@@ -1,26 +1,22 @@
-import type { Namespace } from "next-intl"
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
-import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
-import type { Locale } from "@/lib/kernel/locale"
-import { sentenceText } from "@/lib/kernel/sentence"
+import type { CopyContext, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { textIn, type Worded } from "@/lib/kernel/worded"
-import type { Zone } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { handWords } from "../schema/by-hand"
 
-type StoredFact = {
-  part: Namespace
-  value: Arrangement | { words: Worded }
-  createdAt: Date
-  eventId: string
-  zone: Zone
-}
+type StoredFact = { value: Arrangement | { words: Worded }; createdAt: Date; participationId: string }
 
-function wordFact({ part, value, zone }: StoredFact, locale: Locale): string {
-  if ("words" in value) return textIn(value.words, locale)
-  const { key, values } = value.sentence
-  return sentenceText(wordsFor(locale, part), { key, values: { ...values, news: "given" } }, { locale, zone })
+/** Values that only choose a branch of a message. */
+const SWITCHES = ["true", "false", "none"]
+
+function textsOfFact({ value, participationId }: StoredFact, { locale, stamp }: CopyContext): string[] {
+  if ("words" in value) return [textIn(value.words, locale)]
+  const texts = Object.values(value.sentence.values).filter((text) => typeof text === "string")
+  return [
+    value.at > 0 ? stamp(fromMinutes(value.at), participationId) : "",
+    ...texts.filter((text) => !SWITCHES.includes(text)),
+  ]
 }
 
 export const personalCopy: PersonalCopy = {
@@ -35,12 +31,16 @@ export const personalCopy: PersonalCopy = {
     })
   },
   // Rows of the plan hold only the number of a version.
-  HeardFact: async ({ ids, t, locale, stamp }) => {
+  HeardFact: async (context) => {
+    const { ids, t, stamp, joined } = context
     const facts = await db().$queryRaw<StoredFact[]>`
-      SELECT fact.part, fact.value, fact."createdAt", e.id AS "eventId", e.zone
-      FROM "HeardFact" fact JOIN "Participation" place ON place.id = fact."participationId" JOIN "Event" e ON e.id = place."eventId"
-      WHERE place.id = ANY(${ids}) AND jsonb_typeof(fact.value) = 'object' ORDER BY fact.id`
-    return facts.map((fact) => [t("sections.notices"), stamp(fact.createdAt, fact.eventId), wordFact(fact, locale)])
+      SELECT value, "createdAt", "participationId" FROM "HeardFact"
+      WHERE "participationId" = ANY(${ids}) AND jsonb_typeof(value) = 'object' ORDER BY id`
+    return facts.map((fact) => [
+      t("sections.notices"),
+      stamp(fact.createdAt, fact.participationId),
+      joined(...textsOfFact(fact, context)),
+    ])
   },
   HandMessage: async ({ ids, t, stamp, joined }) => {
     const messages = await db().handMessage.findMany({

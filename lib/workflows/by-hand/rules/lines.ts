@@ -53,7 +53,7 @@ function derivedLine(
 /** A reminder does not replace the notice that it asks about. A letter that a changed plan has replaced is never said. */
 function storedLine(all: readonly HandMessage[]): HandLine | undefined {
   const messages = all.filter(
-    ({ kind, subject, words }) => !words.isDerived && !(subject === "plan" && kind === "notice"),
+    ({ kind, subject, words, isWhole }) => !words.isDerived && !(subject === "plan" && kind === "notice" && isWhole),
   )
   const notices = messages.filter(({ kind }) => kind !== "reminder")
   const newest = notices.at(-1) ?? messages.at(-1)

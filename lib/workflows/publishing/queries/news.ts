@@ -132,8 +132,13 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
   for (const [id, rows] of heard) {
     const { opening: openingIn, lines = [] } = ofPlan?.get(id) ?? {}
     const nouns = ofNouns.filter(({ differences }) => differences.get(id)?.length)
+    // A loss that waited at an upgrade is a remark under the id of its fact, and gives way to any news of that fact.
+    const hasNews = (fact: string): boolean =>
+      nouns.some(({ noun, differences }) =>
+        differences.get(id)?.some(({ key }) => factId({ part: noun, key }) === fact),
+      )
     const remarks = standingRemarks(
-      rows.filter(({ part }) => part === REMARK_PART),
+      rows.filter(({ part, key }) => part === REMARK_PART && !hasNews(key)),
       { now: reading.now, meetings: plan?.meetings ?? [], absences: absences.get(id)?.map(scopeOf) ?? [] },
     )
     const count = lines.length + nouns.length + remarks.length

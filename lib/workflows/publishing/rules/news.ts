@@ -84,6 +84,9 @@ export function messageOf({ title, opening, lines }: NewsWords): ToldWords {
     title,
     body: opening?.body ?? "",
     wanted: opening?.wanted,
-    lines: [...details.lines, ...lines.map(({ text }) => text)],
+    lines: [
+      ...details.lines,
+      ...lines.map(({ text }) => text).filter((text) => !details.lines.some((line) => line === text)),
+    ],
   }
 }

@@ -159,10 +159,11 @@ it("leaves one file for each message in the export folder", async () => {
   ])
 })
 
-it("an urgent change takes older ones along, so that none arrives after it", async () => {
+it("an urgent change replaces an older one that waits for the morning", async () => {
   await published(session)
+  await db().handMessage.updateMany({ data: { toldAt: minute(0), how: "direct" } })
   await use("wecom")
-  const night = at("2027-01-06", "23:10")
+  const night = at("2027-01-12", "23:10")
   for (const time of ["15:00", "16:00"]) {
     await db().meeting.update({ where: { id: session.debate }, data: { startsAt: at("2027-01-13", time) } })
     const { id, event } = await uncheckedVersion(session.organiser, session.eventId)
@@ -170,8 +171,8 @@ it("an urgent change takes older ones along, so that none arrives after it", asy
     await db().$transaction((tx) => publish(tx, session.organiser, event, id, night, null))
     await pumpAt(night)
   }
-  await pumpAt(at("2027-01-07", "08:10"))
-  expect(vendors.received.map(({ text }) => text.includes("16:00"))).toEqual([false, false, true, true])
+  expect(vendors.received.map(({ text }) => /14:30.*16:00/.test(text))).toEqual([true, true])
+  expect(await arrivedAt(at("2027-01-13", "08:10"))).toBe(2)
 })
 
 it("forgets what a messenger said of a number when its person is erased, and the rest after 30 days", async () => {

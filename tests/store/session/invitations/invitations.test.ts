@@ -10,10 +10,12 @@ import { raiseDraft } from "@/lib/core/events/store/draft"
 import { GIVEN_UP } from "@/lib/core/notices/queries/notices"
 import { noticeSettingsInput } from "@/lib/core/notices/schema"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
-import type { Prisma } from "@/lib/generated/prisma/client"
+import { giveUp } from "@/lib/core/notices/store/settle"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
 import { readOfficeMailbox } from "@/lib/session/invitations/store/receive"
 import { inviteEverybody } from "@/lib/session/invitations/store/send"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { minute, pumpAt, switchOn } from "@/tests/store/core/channels/sending"
 import { startImapServer } from "@/tests/store/core/notices/mail/imap-server"
 import type { MailServer } from "@/tests/store/core/notices/mail/mail-server"
@@ -60,7 +62,7 @@ async function arrived(later = 0) {
   await pumpAt(minute(later))
   const read = await Promise.all(
     smtp.received
-      .filter(({ subject }) => subject.includes("代表团审议"))
+      .filter(({ raw }) => raw.includes("text/calendar"))
       .map(async ({ raw, to }) => {
         const { attachments } = await PostalMime.parse(raw, { attachmentEncoding: "utf8" })
         const text = String(attachments[0]?.content)
@@ -74,10 +76,10 @@ async function arrived(later = 0) {
         expect(organizer).toBe("mailto:huiwu@example.cn")
         const other = Object.values(nodeIcal.sync.parseICS(text)).find((one) => one?.type === "VEVENT")
         expect(other).toMatchObject({ uid, summary, start, method })
-        return { to: to.join(), text, uid, start, step: `${method} ${sequence}` }
+        return { to: to.join(), text, uid, start, summary, step: `${method} ${sequence}` }
       }),
   )
-  return read
+  return read.filter(({ summary }) => summary.includes("代表团审议"))
 }
 
 it("invites only those concerned, and raises the sequence for a time but not for words", async () => {
@@ -92,19 +94,39 @@ it("invites only those concerned, and raises the sequence for a time but not for
     start: MOVED.startsAt,
     text: expect.stringMatching(/TZOFFSETTO:\+0800.*TZID=Asia\/Shanghai:20270113T150000.*TRIGGER:-PT1H/s),
   })
-  expect(smtp.received.filter(({ subject }) => subject.includes("第一次全体会议"))).toHaveLength(2)
+  // 张三 has one meeting and one mail. 李龚 has a notice, two invitations, and one mail for each change.
+  expect(smtp.received).toHaveLength(1 + 3 + 4)
   expect(accepted(await inviteEverybody(session.organiser, session, minute(0)))).toBe(0)
 })
 
-it("a cancellation does not overtake an invitation that has to be tried again", async () => {
+it("an update replaces an invitation that has to be tried again", async () => {
   expectConsole(/mail_server/)
   reply = () => 451
   await arrived()
   reply = () => 250
-  await changeDebate({ cancelledAt: minute(0) })
-  expect(await arrived(0.5)).toEqual([])
+  await changeDebate(MOVED)
   await arrived(2)
-  expect((await arrived(2)).map(({ step }) => step)).toEqual(["REQUEST 0", "CANCEL 1"])
+  expect((await arrived(2)).map(({ step }) => step)).toEqual(["REQUEST 1"])
+})
+
+it("a move that is taken back sends nothing, and the calendar's sequence stays valid", async () => {
+  await arrived()
+  await changeDebate(MOVED)
+  await rewordOutbox(minute(0))
+  await changeDebate({ startsAt: at("2027-01-13", "14:30") })
+  await arrived()
+  expect(smtp.received).toHaveLength(4)
+  expect(await db().invitation.findMany({ where: { meetingId: session.debate } })).toMatchObject([{ sequence: 0 }])
+})
+
+it("a notice that fails with its entry is listed to be told by hand", async () => {
+  await arrived()
+  await changeDebate(MOVED)
+  await rewordOutbox(minute(0))
+  await giveUp(Prisma.sql`"sentAt" IS NULL AND payload->'calendar' IS NOT NULL`, "550", minute(0))
+  expect(await db().handMessage.findMany({ where: { failure: "550" } })).toMatchObject([
+    { participationId: session.people.李龚, kind: "notice" },
+  ])
 })
 
 it.runIf(isInstalled("khal"))("a real calendar moves the entry and calls it off [needs khal]", async () => {

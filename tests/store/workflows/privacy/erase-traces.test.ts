@@ -104,10 +104,7 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
     },
     async () => accepted(await eraseUnlisted(administrator, { personId })),
   )
-  expect(await tablesWith("市肿瘤医院"), "only the driver was told where to go").toEqual([
-    "HandMessage",
-    "OutboxMessage",
-  ])
+  expect(await tablesWith("市肿瘤医院"), "only the driver was told where to go").toEqual(["OutboxMessage"])
   expect(await tablesWith("和平街40号")).toEqual(expect.arrayContaining(["CarRequest", "Veteran"]))
   expect([await db().place.count({ where: { name: "城关镇和平街" } }), await db().trip.count()]).toEqual([1, trips])
 })
