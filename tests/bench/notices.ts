@@ -159,7 +159,7 @@ export async function bench(): Promise<BenchLine[]> {
     others.push(`${page} ${(await timeOfPage(`${desk}/${page}`)).toFixed(0)}`)
   const receipts = ms(
     "Receipt desk of 3,000, last byte",
-    await timeOfPage(desk),
+    await timeOfPage(`${desk}?tab=receipts`),
     150,
     `${others.join(", ")}; a page without data ${(await timeOfPage("/my-account")).toFixed(0)}`,
   )

@@ -44,21 +44,30 @@ export type UnitOfMatter = SharedText & {
   readonly contact: { readonly name: string; readonly phone: string } | null
 }
 
+/** A tick that told somebody all or part of a message. */
+export type Tick = Pick<HandMessage, "participationId" | "round" | "how"> & { readonly at: Date }
+
 const round = z.string().min(1).max(200)
 export const lineInput = z.object({ round, participationId: idInput })
-/** The text for a unit, or else for the group. */
-export const copyInput = z.object({ round, unit: z.string().min(1).max(500).optional() })
+/** The text for a unit, or else for the group. `isSelection`: it was copied by hand, from a page that showed `round`. */
+export const copyInput = z.object({
+  round,
+  unit: z.string().min(1).max(500).optional(),
+  isSelection: z.boolean().optional(),
+})
 export const callInput = lineInput.extend({ result: z.enum(["calling", "noAnswer"]) })
-/** Ticks one person, all of a unit, or with neither all for whom the group's text is enough. */
+/** Ticks one person, all of a unit, or with neither what the group's text says. */
 export const tickInput = z
   .object({
     round,
     participationId: idInput.optional(),
     unit: z.string().min(1).max(500).optional(),
+    /** The page showed only what the group's text leaves for this person. */
+    isBesideGroup: z.boolean().optional(),
     how: z.enum(HAND_WAYS),
     via: z.string().trim().max(50).default(""),
   })
   .refine(({ how, participationId, unit }) => (how === "group") === (!participationId && !unit), { path: ["how"] })
   .refine(({ how, via, unit }) => how !== "via" || via !== "" || unit !== undefined, { path: ["via"] })
-/** Without a person: all who were ticked for the group. */
+/** Without a person: the last tick for the group. */
 export const untickInput = lineInput.partial({ participationId: true })

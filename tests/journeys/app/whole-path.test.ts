@@ -281,7 +281,7 @@ test("an office with its own spreadsheets: from the files to a published session
   await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
   await page.getByText("草稿已更新").waitFor()
   const change = page.url()
-  await page.goto(`${event}/notices`)
+  await page.goto(`${event}/notices?tab=receipts`)
   await page.getByText("请假 1 人").waitFor()
   await phone.goto(link)
   await phone.getByText("请假已批准").first().waitFor()

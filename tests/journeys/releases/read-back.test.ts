@@ -26,7 +26,7 @@ const SHOWN: readonly (readonly [address: string, ...texts: string[]])[] = [
   [`${EVENT}/schedule`, "主席团第一次会议", "城关镇代表团审议"],
   [`${EVENT}/seating/[meetingId]`, "崔毅", "池座"],
   [`${EVENT}/tasks`, "布置会场", "苏波"],
-  [`${EVENT}/notices`, "丁一", "因病住院"],
+  [`${EVENT}/notices?tab=receipts`, "丁一", "因病住院"],
   [`${EVENT}/publish`, "第一版"],
   ["/rooms/bookings/[bookingId]", "代表建议座谈会"],
   ["/rooms/closures", "音响检修"],

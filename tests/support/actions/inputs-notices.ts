@@ -32,6 +32,7 @@ export const noticeInputs: Record<string, Trial> = {
   tickLinesAction: { input: { ...line, how: "direct" } },
   untickLinesAction: { input: { ...line, participationId: otherPersonId } },
   noteLineCallAction: { input: { ...line, result: "noAnswer" } },
+  copySharedTextAction: { input: { round: line.round, isSelection: true } },
   ownTextAction: { input: line },
   draftLetterAction: { input: { eventId, kind: "meeting", meetingId: null } },
   editLetterAction: { input: { ...letter, edit: "refill" }, mayRefuse },

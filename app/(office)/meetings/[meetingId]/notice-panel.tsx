@@ -18,6 +18,7 @@ import type { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { noticePageData, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
 import { MatterRows } from "../../today/untold/matter-rows"
+import { ShownText } from "../../today/untold/shared-text"
 import { CheckNoticeButtons, SendNoticeButton } from "./notice-buttons"
 
 const TONES = { unsent: "amber", changed: "amber", checking: "blue", sent: "pine" } as const
@@ -67,6 +68,7 @@ export async function NoticePanel({ meetingId, untold }: Props) {
   const isOver = phase === "closed" || (meeting.endsAt !== null && meeting.endsAt <= clock.now())
   const maySend = mayRun && !isOver && !room && (state === "changed" || (state === "unsent" && count > 0))
   const isUnreached = (await eventsWithUnreached([event.id], clock.now())).has(event.id)
+  const waiting = untold.matters.find(({ open }) => open.some(({ news }) => news?.opening))
   const label = checkerName ? t("sendToChecker", { name: checkerName }) : count > 0 ? t("send", { count }) : t("apply")
   return (
     <Panel
@@ -82,7 +84,9 @@ export async function NoticePanel({ meetingId, untold }: Props) {
       }
       actions={
         <>
-          {state === "sent" ? <LinkButton href={`/events/${event.id}/notices`}>{t("receipts")}</LinkButton> : null}
+          {state === "sent" ? (
+            <LinkButton href={`/events/${event.id}/notices?tab=receipts`}>{t("receipts")}</LinkButton>
+          ) : null}
           {pageData.versionToCheck ? <CheckNoticeButtons versionId={pageData.versionToCheck} /> : null}
           {maySend ? <SendNoticeButton meetingId={meetingId} label={label} /> : null}
         </>
@@ -125,13 +129,10 @@ export async function NoticePanel({ meetingId, untold }: Props) {
             <p className="m-0 text-[14px]">
               <span className="text-ink-2">{t("to", { count: names.length })}</span> {listed(names, locale)}
             </p>
-            <div
-              lang={officeLocale()}
-              className="whitespace-pre-line break-words rounded-md border border-line-2 bg-paper-2 px-4 py-3"
-            >
+            <ShownText lang={officeLocale()} round={state === "sent" ? waiting?.round : undefined}>
               <p className="m-0 mb-1 font-semibold">{title}</p>
               {body}
-            </div>
+            </ShownText>
           </div>
         ))}
         {texts.length > 0 ? <p className="m-0 text-[13px] text-ink-2">{t("ownPart")}</p> : null}

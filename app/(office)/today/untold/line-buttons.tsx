@@ -9,12 +9,22 @@ import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { noteLineCallAction, ownTextAction, tickLinesAction } from "./actions"
 
-type Props = { round: string; participationId: string; who: string; phone: string; compact?: boolean }
+type Props = {
+  round: string
+  participationId: string
+  who: string
+  phone: string
+  compact?: boolean
+  /** A private text was copied and has not been ticked. */
+  isCopied?: boolean
+  isBesideGroup?: boolean
+}
 
 /** The presses of one line. A tick after copying is recorded as a message, and any other as told in person or by telephone. */
-export function LineButtons({ who, phone, compact, ...line }: Props): ReactNode {
+export function LineButtons({ who, phone, compact, isCopied, isBesideGroup, ...line }: Props): ReactNode {
   const t = useTranslations("byHand")
-  const [how, setHow] = useState<"direct" | "message">("direct")
+  const [lastUsed, setHow] = useState<"direct" | "message" | null>(null)
+  const how = lastUsed ?? (isCopied ? "message" : "direct")
   const call = useAction(noteLineCallAction, { quiet: true })
   const ownText = useAction(ownTextAction, { previews: true })
   const dial = (): void => {
@@ -29,12 +39,18 @@ export function LineButtons({ who, phone, compact, ...line }: Props): ReactNode 
   const copyAndTick = (
     <>
       <CopyButton label={t("copyOwn")} {...button} text={text} done={t("copied")} onCopied={() => setHow("message")} />
-      <ActionButton label={t("tick")} {...button} action={tickLinesAction} input={{ ...line, how }} />
+      <ActionButton
+        label={t("tick")}
+        {...button}
+        action={tickLinesAction}
+        input={{ ...line, how, isBesideGroup }}
+        onDone={() => setHow(null)}
+      />
     </>
   )
   if (compact) return copyAndTick
   return (
-    <div className="grid shrink-0 grid-cols-3 gap-2 lg:flex">
+    <div className="grid w-full grid-cols-3 gap-2 lg:flex lg:w-auto lg:flex-wrap">
       {phone ? (
         <a href={`tel:${phone}`} className={buttonClass()} aria-label={`${t("dial")} · ${who}`} onClick={dial}>
           {t("dial")}
@@ -54,7 +70,7 @@ export function LineButtons({ who, phone, compact, ...line }: Props): ReactNode 
         about={who}
         submit={t("tick")}
         action={tickLinesAction}
-        fixed={{ ...line, how: "via" }}
+        fixed={{ ...line, how: "via", isBesideGroup }}
       >
         <TextField name="via" label={t("viaWhom")} required autoFocus maxLength={50} />
       </FormDialog>

@@ -6,7 +6,7 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { namerOf } from "@/lib/workflows/by-hand/rules/lines"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
-import { addressOf, GroupButtons, MatterHead, ROW, titleOf } from "./parts"
+import { GroupButtons, MatterHead, matterKey, peopleAddressOf, ROW, titleOf } from "./parts"
 
 const NAMED = 8
 
@@ -26,7 +26,7 @@ export async function MatterRows({ matters }: { matters: readonly Matter[] }): P
         const left = open.length - (shared?.covers.length ?? 0)
         const label = t(open.length > 0 ? "oneByOne" : "seeRecord")
         return (
-          <li key={round} className={`${ROW} flex flex-wrap items-center gap-x-3 gap-y-2`}>
+          <li key={matterKey(matter)} className={`${ROW} flex flex-wrap items-center gap-x-3 gap-y-2`}>
             <MatterHead matter={matter}>
               {names ? <span className="block">{t("names", { names, more: String(open.length > NAMED) })}</span> : null}
               {left > 0 && open.length > 1 ? (
@@ -35,7 +35,7 @@ export async function MatterRows({ matters }: { matters: readonly Matter[] }): P
             </MatterHead>
             <div className="flex flex-wrap gap-2">
               {shared ? <GroupButtons matter={matter} shared={shared} /> : null}
-              <LinkButton href={addressOf(round)} aria-label={`${label} · ${titleOf(matter)}`}>
+              <LinkButton href={peopleAddressOf(round)} aria-label={`${label} · ${titleOf(matter)}`}>
                 {label}
               </LinkButton>
             </div>

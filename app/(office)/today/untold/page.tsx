@@ -30,7 +30,13 @@ export default async function UntoldPage({ searchParams }: Props) {
     return (
       <>
         <KeepFresh seconds={FRESH.people} />
-        <MatterPage actor={actor} matter={matter} search={String(asked.search ?? "")} now={now} />
+        <MatterPage
+          actor={actor}
+          matter={matter}
+          search={String(asked.search ?? "")}
+          isUnfolded={asked.view === "people"}
+          now={now}
+        />
       </>
     )
   }

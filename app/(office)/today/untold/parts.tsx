@@ -2,16 +2,24 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { CopyButton } from "@/components/ui/copy-button"
+import type { ButtonTone } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import { isKnown, isLapsed } from "@/lib/workflows/by-hand/rules/lines"
-import type { Matter, SharedText } from "@/lib/workflows/by-hand/schema"
-import { tickLinesAction } from "./actions"
+import { isKnown, isLapsed, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
+import { lastPress, toldByText } from "@/lib/workflows/by-hand/rules/settle"
+import type { Matter, SharedText, Tick } from "@/lib/workflows/by-hand/schema"
+import { untickLinesAction } from "./actions"
+import { SharedTextControls } from "./shared-text"
 
 export const ROW = "border-line-2 border-b px-4 py-2.5 last:border-b-0"
 export const addressOf = (round: string): string => `/today/untold?${new URLSearchParams({ round })}`
+/** The same page with everybody's line unfolded. */
+export const peopleAddressOf = (round: string): string => `${addressOf(round)}&view=people`
+/** Stays the same when a newer change joins the matter, so that its buttons remember what was copied. */
+export const matterKey = ({ round, open: [line] }: Matter): string => (line?.news ? subjectKey(line) : round)
 export const titleOf = ({ topic, title }: Matter): string => [topic, title].filter(Boolean).join(" · ")
 
 /** The title of a round as a link to its people, and how far it has got. */
@@ -35,23 +43,34 @@ export function MatterHead({ matter, children }: { matter: Matter; children?: Re
   )
 }
 
+type GroupProps = { matter: Matter; shared: SharedText; tone?: ButtonTone; showsText?: boolean }
+
 /** Copying is not telling, so the tick is a press of its own. */
-export function GroupButtons({ matter, shared }: { matter: Matter; shared: SharedText }): ReactNode {
-  const t = useTranslations("byHand")
-  const about = titleOf(matter)
-  const count = shared.covers.length
+export function GroupButtons({ matter, shared, tone = "primary", showsText }: GroupProps): ReactNode {
+  const { round, open } = matter
+  const signature = open[0]?.words.signature.join("\n") ?? ""
   return (
-    <>
-      <CopyButton tone="primary" label={t("copyGroup")} about={about} text={shared.text} done={t("copiedGroup")} />
-      {count > 0 ? (
-        <ActionButton
-          label={t("tickGroup", { count })}
-          about={about}
-          done={t("ticked", { count })}
-          action={tickLinesAction}
-          input={{ round: matter.round, how: "group" }}
-        />
-      ) : null}
-    </>
+    <SharedTextControls
+      round={round}
+      about={titleOf(matter)}
+      count={toldByText(open, shared.leftFor).length}
+      tone={tone}
+      shown={showsText ? { text: shared.text, signature, lang: officeLocale() } : undefined}
+    />
   )
 }
+
+/** Takes back the last 已发到群 among these ticks, if there is one. */
+export function UndoGroup({ round, ticks }: { round: string; ticks: readonly Tick[] }): ReactNode {
+  const t = useTranslations("byHand")
+  const count = new Set(lastPress(ticks).map(({ participationId }) => participationId)).size
+  return count > 0 ? (
+    <ActionButton label={t("undoGroup", { count })} action={untickLinesAction} input={{ round }} />
+  ) : null
+}
+
+/** So many people are shown in each part of a round's page. The search finds the others. */
+export const SHOWN_PEOPLE = 50
+
+export const matching = <T extends HandMessage>(all: readonly T[], search: string): T[] =>
+  all.filter(({ name, unit, groupName }) => `${name} ${unit} ${groupName}`.includes(search.trim()))

@@ -2,33 +2,61 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { CopyButton } from "@/components/ui/copy-button"
 import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
 import { callUnderWay, isKnown, lastNoAnswer } from "@/lib/workflows/by-hand/rules/lines"
+import { toldByCopy } from "@/lib/workflows/by-hand/rules/settle"
 import type { HandLine, UnitOfMatter } from "@/lib/workflows/by-hand/schema"
-import { tickLinesAction, untickLinesAction } from "./actions"
+import { untickLinesAction } from "./actions"
 import { LineButtons } from "./line-buttons"
 import { ROW } from "./parts"
+import { SharedTextControls } from "./shared-text"
 
 const unitOf = ({ groupName, unit }: HandMessage): string => [...new Set([groupName, unit])].filter(Boolean).join(" ")
 /** Tells namesakes apart for a screen reader too. */
 const whoIs = (message: HandMessage): string => `${message.name} ${unitOf(message)}`.trim()
 
-/** Somebody who does not know yet. `say`: what the text above the list does not tell them. */
-export function OpenRow({ line, say, now }: { line: HandLine; say: string; now: Date }): ReactNode {
+type OpenProps = {
+  line: HandLine
+  say: string
+  now: Date
+  /** `say` is only what the group's text leaves out. */
+  isBesideGroup?: boolean
+  /** Without the number and the buttons for calls. */
+  compact?: boolean
+  /** A tick has told them a part, and can be undone. */
+  isPartlyTold?: boolean
+}
+
+function UndoTick({ message }: { message: HandMessage }): ReactNode {
+  const t = useTranslations("byHand")
+  const { round, participationId } = message
+  return (
+    <ActionButton
+      tone="quiet"
+      size="sm"
+      label={t("undo")}
+      about={whoIs(message)}
+      action={untickLinesAction}
+      input={{ round, participationId }}
+    />
+  )
+}
+
+/** Somebody who does not know yet, and what to say to them. */
+export function OpenRow({ line, say, now, isBesideGroup, compact, isPartlyTold }: OpenProps): ReactNode {
   const t = useTranslations("byHand")
   const { round, participationId, name, phone, zone } = line
   const missed = lastNoAnswer(line)
   const call = callUnderWay(line, now)
   const count = line.calls.filter(({ result }) => result === "noAnswer").length
   return (
-    <li className={`${ROW} flex flex-col gap-2 lg:flex-row lg:items-center`}>
-      <div className="min-w-0 flex-1 break-words">
+    <li className={`${ROW} flex flex-wrap items-center gap-2`}>
+      <div className="min-w-0 flex-1 basis-56 break-words">
         <b>{name}</b> <span className="text-ink-2">{unitOf(line)}</span>{" "}
-        {phone ? (
+        {compact ? null : phone ? (
           <span className="whitespace-nowrap tabular-nums">{phone}</span>
         ) : (
           <Badge tone="amber">{t("noPhone")}</Badge>
@@ -40,7 +68,16 @@ export function OpenRow({ line, say, now }: { line: HandLine; say: string; now: 
         {call ? <Badge tone="blue">{t("calling", { name: call.by })}</Badge> : null}
         {say ? <p className="m-0 whitespace-pre-line text-[15px]">{say}</p> : null}
       </div>
-      <LineButtons {...{ round, participationId, phone }} who={whoIs(line)} />
+      <LineButtons
+        round={round}
+        participationId={participationId}
+        phone={phone}
+        who={whoIs(line)}
+        compact={compact}
+        isBesideGroup={isBesideGroup}
+        isCopied={toldByCopy([line], "own").length > 0}
+      />
+      {isPartlyTold ? <UndoTick message={line} /> : null}
     </li>
   )
 }
@@ -49,7 +86,7 @@ export function OpenRow({ line, say, now }: { line: HandLine; say: string; now: 
 export function RecordRow({ message }: { message: HandMessage }): ReactNode {
   const t = useTranslations("byHand")
   const locale = useLocale() as Locale
-  const { round, participationId, how, knownAt, via, toldBy, zone } = message
+  const { how, knownAt, via, toldBy, zone } = message
   const words =
     how && knownAt
       ? `${dayAndTime(knownAt, zone, locale)} ${t(`how.${how === "via" && via === message.name ? "message" : how}`, { via })}`
@@ -62,27 +99,12 @@ export function RecordRow({ message }: { message: HandMessage }): ReactNode {
       <span className="min-w-0 flex-1 break-words">
         {whoIs(message)} <span className="text-[14px] text-ink-2">{[words, toldBy].filter(Boolean).join(" · ")}</span>
       </span>
-      {HAND_WAYS.some((way) => way === how) ? (
-        <ActionButton
-          tone="quiet"
-          size="sm"
-          label={t("undo")}
-          about={whoIs(message)}
-          action={untickLinesAction}
-          input={{ round, participationId }}
-        />
-      ) : null}
+      {HAND_WAYS.some((way) => way === how) ? <UndoTick message={message} /> : null}
     </li>
   )
 }
 
-export function UnitRow({
-  round,
-  unit: { unit, contact, covers, text },
-}: {
-  round: string
-  unit: UnitOfMatter
-}): ReactNode {
+export function UnitRow({ round, unit: { unit, contact, covers } }: { round: string; unit: UnitOfMatter }): ReactNode {
   const t = useTranslations("byHand")
   const locale = useLocale() as Locale
   return (
@@ -101,14 +123,19 @@ export function UnitRow({
           )}
         </span>
       </div>
-      <CopyButton label={t("copyUnit")} about={unit} text={text} done={t("copiedUnit")} />
-      <ActionButton
-        label={t("tickUnit")}
-        about={unit}
-        done={t("ticked", { count: covers.length })}
-        action={tickLinesAction}
-        input={{ round, unit, how: "via" }}
-      />
+      <SharedTextControls round={round} unit={unit} about={unit} count={covers.length} />
     </li>
+  )
+}
+
+/** The first rows of `count`, and how many are left out. */
+export function PeopleList({ count, children }: { count: number; children: ReactNode[] }): ReactNode {
+  const t = useTranslations("byHand")
+  const hidden = count - children.length
+  return (
+    <ul className="m-0 list-none p-0">
+      {children}
+      {hidden > 0 ? <li className={`${ROW} text-ink-2`}>{t("more", { count: hidden })}</li> : null}
+    </ul>
   )
 }

@@ -8,12 +8,12 @@ import { MatterRows } from "./matter-rows"
 
 const SHOWN = 4
 
-type Props = { actor: Actor; now: Date; eventId?: string }
+type Props = { actor: Actor; now: Date }
 
-/** 待通知 on Today, for those who have ever had something to pass on, or on the page of an event while it has somebody to tell. */
-export async function UntoldPanel({ actor, now, eventId }: Props): Promise<ReactNode> {
-  const [t, { matters, people }] = await Promise.all([getTranslations("byHand"), untoldFor(actor, now, eventId)])
-  const record = people === 0 && !eventId ? await recordSummaryFor(actor, now) : null
+/** 待通知 on Today, for those who have ever had something to pass on. */
+export async function UntoldPanel({ actor, now }: Props): Promise<ReactNode> {
+  const [t, { matters, people }] = await Promise.all([getTranslations("byHand"), untoldFor(actor, now)])
+  const record = people === 0 ? await recordSummaryFor(actor, now) : null
   if (people === 0 && !record) return null
   const more = (
     <Link href="/today/untold" className="text-[14px] text-blue">

@@ -22,7 +22,7 @@ export async function loadUnawareOfSeats(tx: Tx, ids: readonly string[]): Promis
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT "participationId" AS id FROM "HeardFact"
     WHERE "participationId" = ANY(${ids}) AND part = ${PLAN_PART} AND key = ${INVITATION}
-    GROUP BY 1 HAVING (array_agg(how = 'group' AND "copiedFor" <@ '{group}' ORDER BY id))[1]
+    GROUP BY 1 HAVING (array_agg(how = 'group' AND "copiedFor" <@ '{group,general}' ORDER BY id))[1]
     EXCEPT SELECT "participationId" FROM "PersonalLink" WHERE "participationId" = ANY(${ids}) AND "lastOpenedAt" IS NOT NULL
     EXCEPT SELECT "participationId" FROM "NoticeRecipient" WHERE "participationId" = ANY(${ids}) AND "mailedAt" IS NOT NULL`
   return new Set(rows.map(({ id }) => id))

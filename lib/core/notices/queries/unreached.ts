@@ -1,6 +1,6 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
-import { eventsOfMessages, stillWaits } from "./by-hand"
+import { eventsOfMessages, IS_DERIVED, stillWaits } from "./by-hand"
 import { REACH } from "./receipts"
 import { saidAbout } from "./said-about"
 
@@ -19,7 +19,12 @@ export async function eventsWithUnreached(eventIds: readonly string[], now: Date
       FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id
       WHERE n."eventId" = ANY(${[...eventIds]}) AND n.kind = 'PUBLISHED' ORDER BY r."participationId", n.id DESC) newest
     WHERE "isUnreached"`
-  const waiting = await eventsOfMessages(db(), Prisma.sql`e.id = ANY(${[...eventIds]}) AND ${stillWaits(now)}`)
+  // Any other derived message may have nothing left to say.
+  const hasText = Prisma.sql`(m.kind = 'notice' OR NOT ${IS_DERIVED})`
+  const waiting = await eventsOfMessages(
+    db(),
+    Prisma.sql`e.id = ANY(${[...eventIds]}) AND ${hasText} AND ${stillWaits(now)}`,
+  )
   return new Set([...rows.map(({ eventId }) => eventId), ...waiting])
 }
 

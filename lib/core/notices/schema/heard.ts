@@ -4,8 +4,14 @@ export type HeardValue = { readonly part: string; readonly key: string; readonly
 /** The texts that a clerk can copy. */
 export type TextKind = "group" | "unit" | "own"
 
+/** What else shows people the plan: a personal slip, which has their seats, or a letter or picture for all. */
+export type PaperKind = "slip" | "general"
+
 /** A stored value whose change has not been passed on. `unsure`: its message may have arrived although nobody copied it. */
-export type HeardRow = HeardValue & { readonly round: string; readonly copiedFor: readonly (TextKind | "unsure")[] }
+export type HeardRow = HeardValue & {
+  readonly round: string
+  readonly copiedFor: readonly (TextKind | PaperKind | "unsure")[]
+}
 
 /** A message that waits for a person, by hand or in the outbox. */
 export type WaitingMessage = { readonly participationId: string; readonly round: string }

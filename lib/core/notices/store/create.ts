@@ -25,7 +25,7 @@ export type NoticeDraft = {
   words: (locale: Locale) => { title: string; body: string }
   wantsAnswer: boolean
   answerBy: Date | null
-  /** For a published version: who has news, with what they had heard. The others get a copy, but no message. */
+  /** For a published version: each reader's news, with what they had heard. */
   news?: ReadonlyMap<string, { heard: readonly HeardValue[]; words: (locale: Locale) => ToldWords }>
   /** The accounts that made the change, whose own people get no message. */
   madeBy?: readonly string[]
@@ -98,7 +98,7 @@ export async function createNotice(
     event,
     {
       key,
-      to: [...byPerson.keys()].filter((id) => news?.has(id) ?? true),
+      to: [...byPerson.keys()],
       heard: news && ((id) => news.get(id)?.heard ?? []),
       madeBy: draft.madeBy,
       words,

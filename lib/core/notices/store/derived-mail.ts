@@ -12,6 +12,7 @@ import type { MailPayload } from "../schema"
 import type { HandMessage } from "../schema/by-hand"
 import type { HeardRow, WaitingMessage } from "../schema/heard"
 import { moveToRound } from "./heard"
+import { dropNeedlessCopies } from "./needless-copies"
 import { IS_IN_DOUBT, isFree } from "./take"
 
 /** Milliseconds for which a wording counts as fresh. */
@@ -123,13 +124,17 @@ export async function saveReworded(tx: Tx, backlogs: readonly Reworded[]): Promi
   )
 }
 
-/** Clears up after deleted mails that had nothing left to say. Their readers are up to date, so their notices count as sent. */
+/** Clears up after deleted mails that had nothing left to say. Their readers are up to date, so the copies that remain count as sent. */
 export async function settleVanished(tx: Tx, backlogs: readonly Backlog[], now: Date): Promise<void> {
   if (backlogs.length === 0) return
   const keys = backlogs.flatMap(({ byHand }) => byHand.map(({ key }) => key))
   await tx.$executeRaw`DELETE FROM "HandMessage" WHERE key = ANY(${keys}) AND "toldAt" IS NULL`
   const copies = backlogs.flatMap((backlog) =>
     noticeIdsOf(backlog).map((notice) => ({ notice, reader: backlog.participationId })),
+  )
+  await dropNeedlessCopies(
+    tx,
+    copies.map(({ notice, reader }) => ({ noticeId: notice, participationId: reader })),
   )
   await tx.$executeRaw`
     UPDATE "NoticeRecipient" SET "mailedAt" = ${now} FROM json_to_recordset(${JSON.stringify(copies)}::json) vanished(notice text, reader text)

@@ -1,6 +1,15 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import { factId, type HeardRow, type HeardValue, REMARK_PART, type TextKind } from "../schema/heard"
+import {
+  factId,
+  type HeardRow,
+  type HeardValue,
+  INVITATION,
+  type PaperKind,
+  PLAN_PART,
+  REMARK_PART,
+  type TextKind,
+} from "../schema/heard"
 
 /** Values by participation id. */
 type ByPerson<Value> = Iterable<readonly [string, readonly Value[]]>
@@ -57,3 +66,16 @@ export async function moveToRound(
           AND "toldAt" IS NULL) fact
       WHERE earlier = '{}'))`
 }
+
+/** These people may have read the plan on a paper, as of `version` or else as it is now. A slip also adds seats to an invitation that was told. */
+export const markShownOnPaper = (
+  tx: Tx,
+  ids: readonly string[],
+  kind: PaperKind,
+  version: number | null,
+): Promise<number> =>
+  tx.$executeRaw`
+    UPDATE "HeardFact" SET "copiedFor" = array_append("copiedFor", ${kind}::text)
+    WHERE "participationId" = ANY(${ids}) AND part = ${PLAN_PART} AND ${kind}::text <> ALL("copiedFor")
+      AND (key = ${INVITATION} OR "toldAt" IS NULL AND (${kind}::text = 'slip' OR key LIKE 'meeting %'))
+      AND coalesce(value < to_jsonb(${version}::int), true)`

@@ -1,4 +1,5 @@
 import { type AuditRecord, writeAudit } from "@/lib/core/audit/store"
+import { markShownOnPaper } from "@/lib/core/notices/store/heard"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
@@ -11,6 +12,8 @@ export type PrintToRecord = {
   versionNumber: number | null
   releaseNumber: number | null
   contents: PrintedContents | null
+  /** Who may learn of the plan from this print. */
+  readerIds?: readonly string[]
 }
 
 /** Records a print with its version or release and its contents, so that outdated prints can be found. */
@@ -21,7 +24,7 @@ export const recordPrint = (
   now: Date,
 ): Promise<{ ok: true; value: null }> =>
   inTransaction(async (tx) => {
-    const { contents, ...row } = print
+    const { contents, readerIds, ...row } = print
     await tx.printRecord.create({
       data: {
         ...row,
@@ -31,6 +34,8 @@ export const recordPrint = (
         createdAt: now,
       },
     })
+    if (readerIds && row.versionNumber !== null)
+      await markShownOnPaper(tx, readerIds, row.kind === "slips" ? "slip" : "general", row.versionNumber)
     await writeAudit(tx, actor, audit)
     return accept(null)
   })

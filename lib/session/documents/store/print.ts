@@ -135,12 +135,14 @@ async function recordHandedOut(
   })
   if (!isFinal(paper)) return writeAudit(db(), actor, handedOut)
   const removed = stale?.remove.map(({ id }) => id) ?? []
+  const isForAttendees = kind === "slips" || kind === "schedule-picture"
   const print = {
     eventId,
     kind,
     meetingId: ask.meeting ?? null,
     versionNumber: version,
     releaseNumber: release?.number ?? null,
+    readerIds: isForAttendees ? [...(people ?? paper.plan.people.map(({ id }) => id))] : undefined,
     // A spreadsheet of cards is a list. No cards in the hall come from it.
     contents: kind === "name-cards" && format !== "pdf" ? null : contentsOf(kept, ask, facts, removed),
   }

@@ -37,6 +37,6 @@ export async function unitsOf(matter: Matter, tx: Tx = db()): Promise<UnitOfMatt
     ...agents.map(({ unit, participation }) => [unit, participation.person] as const),
   ])
   return texts
-    .map((text) => ({ ...text, contact: contacts.get(text.unit) ?? null }))
+    .map((text) => Object.assign(text, { contact: contacts.get(text.unit) ?? null }))
     .filter(({ contact, covers }) => contact !== null || covers.length > 1)
 }

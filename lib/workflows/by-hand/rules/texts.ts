@@ -113,17 +113,26 @@ export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string 
       ...(line.news?.opening?.details().lines ?? []),
       ...shared.leftFor(line).map(({ text }) => text),
     ]
-    const text = joined([
-      t("text.greeting", { name: unit }),
-      headOf(words, t),
-      bodyOf(words),
-      ...shared.sentences,
-      t("text.passOn", { names: namesOf(covers, nameOf), count: covers.length }),
-      ...byName(covers, textsTo, nameOf, t),
-      askFor(words, "unit", t),
-      ...words.signature,
-    ])
-    return { unit, text, covers, leftFor: () => [] }
+    const write = (): string =>
+      joined([
+        t("text.greeting", { name: unit }),
+        headOf(words, t),
+        bodyOf(words),
+        ...shared.sentences,
+        t("text.passOn", { names: namesOf(covers, nameOf), count: covers.length }),
+        ...byName(covers, textsTo, nameOf, t),
+        askFor(words, "unit", t),
+        ...words.signature,
+      ])
+    return {
+      unit,
+      covers,
+      leftFor: () => [],
+      // A page lists all units, and only the one that is copied needs its people's schedules.
+      get text() {
+        return write()
+      },
+    }
   })
 }
 

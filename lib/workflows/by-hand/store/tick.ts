@@ -1,17 +1,30 @@
 import type { z } from "zod"
 import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { handMessages, IS_DERIVED } from "@/lib/core/notices/queries/by-hand"
-import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { TextKind } from "@/lib/core/notices/schema/heard"
-import { markCopied, markTold } from "@/lib/core/notices/store/heard"
+import { markCopied, markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { matterFor } from "../queries/list"
+import { scopeOf } from "../queries/scope"
 import { groupTextOf, unitsOf } from "../queries/texts"
-import { finishedMessages, rowsByPerson, type ToldPart, toldByCopy, toldByText } from "../rules/settle"
+import { loadTicks } from "../queries/ticks"
+import {
+  finishedMessages,
+  lastPress,
+  messagesOf,
+  reopenedBy,
+  rowsByPerson,
+  type ToldPart,
+  toldBesideGroup,
+  toldByCopy,
+  toldByText,
+  upToRound,
+} from "../rules/settle"
 import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
 
 /** So many calls to one person are kept with a message. */
@@ -32,6 +45,12 @@ const recordOf = (action: string, message: HandMessage, facts: Record<string, st
   after: { title: message.words.title, ...facts },
 })
 
+const matterRecord = (action: string, { eventId, round, title }: Matter): AuditRecord => ({
+  eventId,
+  action,
+  subject: { kind: "notice", id: round, title },
+})
+
 /** A receipt counts the person as informed exactly as long as the tick stands. */
 const markCopies = (tx: Tx, keys: readonly string[], from: Date | null, to: Date | null): Promise<number> =>
   tx.$executeRaw`
@@ -39,15 +58,24 @@ const markCopies = (tx: Tx, keys: readonly string[], from: Date | null, to: Date
     WHERE m.key = ANY(${keys}) AND m.kind = 'notice' AND r."noticeId" = split_part(m.key, ':', 2)
       AND r."participationId" = m."participationId" AND r."readAt" IS NOT DISTINCT FROM ${from}::timestamptz`
 
-type Choice = { round: string; participationId?: string; unit?: string }
+type Choice = z.output<typeof tickInput>
 type Chosen = { kind: TextKind; readers: readonly HandLine[]; shown: ToldPart[]; contact: string }
 
 /** The text for a person, a unit or the group. `shown`: what it tells, unless it has changed since the page showed `round`. */
-async function chosenIn(tx: Tx, matter: Matter, { round, participationId, unit }: Choice): Promise<Chosen> {
+async function chosenIn(
+  tx: Tx,
+  matter: Matter,
+  { round, participationId, unit, isBesideGroup }: Choice,
+): Promise<Chosen> {
   const isShown = (line: HandLine): boolean => round === matter.round || round === line.round
   if (participationId) {
     const readers = matter.open.filter((line) => line.participationId === participationId)
-    return { kind: "own", readers, shown: toldByText(readers.filter(isShown)), contact: "" }
+    const group = isBesideGroup ? await groupTextOf(matter, tx) : null
+    const lines = readers.filter(isShown)
+    const shown = group
+      ? lines.filter((line) => !group.covers.includes(line)).map((line) => toldBesideGroup(line, group.leftFor))
+      : toldByText(lines)
+    return { kind: "own", readers, shown, contact: "" }
   }
   if (unit) {
     const { covers = [], contact } = (await unitsOf(matter, tx)).find((own) => own.unit === unit) ?? {}
@@ -59,21 +87,16 @@ async function chosenIn(tx: Tx, matter: Matter, { round, participationId, unit }
 }
 
 /** The present text for a unit or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
-export const copySharedText = (actor: Actor, { round, unit }: z.output<typeof copyInput>, now: Date) =>
+export const copySharedText = (actor: Actor, { round, unit, isSelection }: z.output<typeof copyInput>, now: Date) =>
   withMatter<string>(actor, round, now, async (tx, matter) => {
     const shared = unit ? (await unitsOf(matter, tx)).find((own) => own.unit === unit) : await groupTextOf(matter, tx)
-    if (!shared) return refuse({ code: "line_gone" })
-    await markCopied(
-      tx,
-      rowsByPerson(toldByText(unit ? shared.covers : matter.open, shared.leftFor)),
-      unit ? "unit" : "group",
-    )
-    await writeAudit(tx, actor, {
-      eventId: matter.eventId,
-      action: "hand.copy",
-      subject: { kind: "notice", id: round, title: matter.title },
-    })
-    return accept(shared.text)
+    if (!shared && !isSelection) return refuse({ code: "line_gone" })
+    const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)
+    const parts = isSelection ? upToRound(present, round, messagesOf(matter)) : present
+    // A small meeting shows its notice also where that is no text for a group.
+    await markCopied(tx, rowsByPerson(parts), !shared ? "unsure" : unit ? "unit" : "group")
+    await writeAudit(tx, actor, matterRecord("hand.copy", matter))
+    return accept(shared?.text ?? "")
   })
 
 /**
@@ -86,7 +109,13 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
     const { kind, readers, shown, contact } = await chosenIn(tx, matter, input)
     const copied = how === "direct" ? [] : toldByCopy(readers, kind)
     const parts = copied.length > 0 ? copied : shown
-    if (parts.length === 0) return refuse({ code: "line_gone" })
+    if (parts.length === 0) {
+      // A stored message cannot be told in part, so its text for a group may settle nothing.
+      const isPosted = how === "group" && input.round === matter.round && (await groupTextOf(matter, tx)) !== null
+      if (!isPosted) return refuse({ code: "line_gone" })
+      await writeAudit(tx, actor, matterRecord("hand.group", matter))
+      return accept({ count: 0 })
+    }
     const via = input.via || contact
     await markTold(tx, rowsByPerson(parts), how, actor.name, now)
     const keys = parts.flatMap(finishedMessages).map(({ key }) => key)
@@ -96,6 +125,8 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
         how = CASE WHEN ${IS_DERIVED} OR key = ANY(${lineKeys}) THEN ${how} ELSE 'joined' END
       WHERE key = ANY(${keys})`
     await markCopies(tx, keys, null, now)
+    const withLetter = parts.filter(({ line }) => line.isWhole).map(({ line }) => line.participationId)
+    if (withLetter.length > 0) await markShownOnPaper(tx, withLetter, "general", null)
     await writeAudits(
       tx,
       actor,
@@ -104,39 +135,28 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
     return accept({ count: parts.length })
   })
 
-/** Takes ticks back, with those of the messages that were replaced. Refusals: no_such_notice, line_gone, line_replaced. */
+/** Takes back the last press for a person or the group, also one that told only a part. Refusals: no_such_notice, line_gone, line_replaced. */
 export const untickLines = (actor: Actor, { round, participationId }: z.output<typeof untickInput>, now: Date) =>
   withMatter<{ count: number }>(actor, round, now, async (tx, matter) => {
-    const ticked = matter.rest.filter((message) =>
-      participationId
-        ? message.participationId === participationId && HAND_WAYS.some((way) => way === message.how)
-        : message.how === "group",
-    )
-    if (ticked.length === 0) return refuse({ code: "line_gone" })
-    const ids = ticked.map((message) => message.participationId)
-    const all = groupedBy(
-      await handMessages(tx, Prisma.sql`m."participationId" = ANY(${ids})`, now),
-      (message) => `${message.participationId} ${message.subject}`,
-    )
-    const undone: HandMessage[] = []
-    const together: HandMessage[] = []
-    for (const message of ticked) {
-      const own = all.get(`${message.participationId} ${message.subject}`) ?? []
-      const isSameTick = ({ knownAt }: HandMessage): boolean => Number(knownAt) === Number(message.knownAt)
-      // They have heard something newer since, and must not be told the older.
-      if (own.some((other) => other.createdAt > message.createdAt && other.how !== null && !isSameTick(other))) continue
-      undone.push(message)
-      together.push(...own.filter(isSameTick))
-    }
+    // Beside somebody who still waits, the button is for what they were told in private.
+    const isOpen = matter.open.some((line) => line.participationId === participationId)
+    const all = (await loadTicks(matter, tx)).filter(({ how }) => !isOpen || how !== "group")
+    const ticks = lastPress(all, participationId, round)
+    const [press] = ticks
+    if (!press) return refuse({ code: "line_gone" })
+    const ticksOf = groupedBy(ticks, (tick) => tick.participationId)
+    const which = Prisma.sql`m."participationId" = ANY(${[...ticksOf.keys()]}) AND ${await scopeOf(tx, actor)}`
+    const messages = groupedBy(await handMessages(tx, which, now), (message) => message.participationId)
+    const reopened = Array.from(ticksOf, ([id, own]) => reopenedBy(own, messages.get(id) ?? []))
+    const undone = reopened.flatMap((own) => own.slice(-1))
     if (undone.length === 0) return refuse({ code: "line_replaced" })
-    for (const [at, some] of groupedBy(together, ({ knownAt }) => Number(knownAt))) {
+    for (const [at, some] of groupedBy(reopened.flat(), ({ knownAt }) => Number(knownAt))) {
       const keys = some.map(({ key }) => key)
       await markCopies(tx, keys, new Date(at), null)
       await tx.$executeRaw`UPDATE "HandMessage" SET "toldAt" = NULL, how = NULL, via = '', "toldBy" = '' WHERE key = ANY(${keys})`
-      const readers = participationId ? Prisma.sql`"participationId" = ${participationId}` : Prisma.sql`how = 'group'`
       await tx.$executeRaw`
-        UPDATE "HeardFact" SET "toldAt" = NULL, how = NULL, "toldBy" = ''
-        WHERE ${readers} AND "toldAt" = ${new Date(at)} AND round = ANY(${[...new Set(some.map((message) => message.round))]})`
+        UPDATE "HeardFact" fact SET "toldAt" = NULL, how = NULL, "toldBy" = '' FROM "HandMessage" m
+        WHERE m.key = ANY(${keys}) AND (fact."participationId", fact.round) = (m."participationId", m.round) AND fact."toldAt" = ${press.at}`
     }
     await writeAudits(
       tx,

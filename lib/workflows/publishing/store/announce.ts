@@ -3,9 +3,11 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { handMessages, IS_DERIVED, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { loadHeard, loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
+import { copyOfKey } from "@/lib/core/notices/rules/mail-key"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
 import { createNotice, type NoticeDraft } from "@/lib/core/notices/store/create"
+import { dropNeedlessCopies } from "@/lib/core/notices/store/needless-copies"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
@@ -97,9 +99,13 @@ async function dropCancelledOut(writing: Writing, ids: readonly string[]): Promi
   const news = await loadNews(writing, await loadHeard(tx, waiting))
   const keys = waiting.filter(({ participationId }) => !news.has(participationId)).map(({ key }) => key)
   await tx.$executeRaw`DELETE FROM "HandMessage" WHERE key = ANY(${keys})`
+  await dropNeedlessCopies(
+    tx,
+    keys.flatMap((key) => copyOfKey(key) ?? []),
+  )
 }
 
-/** Records a version's notices, and gives one message to each person for whom it has news. Returns the number of those in the outbox. */
+/** Records a version's notices, and gives one copy and one message to each person for whom it has news. Returns the number of those in the outbox. */
 export async function announceVersion(writing: Writing, publishing: Publishing): Promise<number> {
   const { tx, actor, event, now } = writing
   const { versionId, answerBy, addressees, madeBy } = publishing
@@ -115,14 +121,26 @@ export async function announceVersion(writing: Writing, publishing: Publishing):
     news,
     madeBy,
   } as const
+  const isMaker = { eventId: event.id, person: { users: { some: { id: { in: [...madeBy] } } } } }
+  const invitedMakers = await tx.participation.findMany({
+    where: { ...isMaker, receipts: { some: { notice: { kind: "PUBLISHED", wantsAnswer: true } } } },
+    select: { id: true },
+  })
+  const needsCopy = (id: string): boolean => news.has(id) && !invitedMakers.some((maker) => maker.id === id)
   let mails = 0
   for (const { ids, ...notice } of await noticesOf(writing, publishing)) {
-    const copies = ids.map((participationId) => ({
+    const copies = ids.filter(needsCopy).map((participationId) => ({
       participationId,
       changes: [...(addressees.get(participationId) ?? [])],
     }))
-    mails += (await createNotice(tx, actor, { ...draft, ...notice }, copies)).mails
+    if (copies.length > 0) mails += (await createNotice(tx, actor, { ...draft, ...notice }, copies)).mails
   }
+  // Somebody who has added themselves needs a copy to answer, and knows what it says.
+  if (madeBy.length > 0)
+    await tx.noticeRecipient.updateMany({
+      where: { notice: { versionId }, participation: isMaker },
+      data: { readAt: now },
+    })
   await dropCancelledOut(writing, [...news.keys()])
   return mails
 }

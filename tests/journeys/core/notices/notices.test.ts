@@ -11,7 +11,7 @@ useBrowser()
 const heightOf = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollHeight)
 
 test("the notices of 368 people are short, say who was reached, and hand out links for the rest", async () => {
-  const path = `/events/${await sample.eventId()}/notices`
+  const path = `/events/${await sample.eventId()}/notices?tab=receipts`
   const page = await signedIn("zuzhi", path)
   await page.getByText("已知悉 0 人，已查看 0 人，已发消息 0 人，尚未送达 368 人").waitFor()
   expect(await heightOf(page)).toBeLessThan(2200)

@@ -114,8 +114,8 @@ it("without a channel everybody is listed, a move replaces the notice, and one t
   expect([others, matter.open.map(({ earlier }) => earlier)]).toEqual([[], [[], [], []]])
   expect(await tick({ ...meng, how: "direct" })).toMatchObject({ refusal: { code: "line_gone" } })
   const { text } = await groupTextOf(matter)
-  expect(text).toContain("15:00")
-  expect(text).not.toMatch(/http|13800000001|座位|14:00/)
+  expect(text).toMatch(/15:00.*康永敏 13800000001/s)
+  expect(text).not.toMatch(/http|座位|14:00/)
   const first = accepted(await ownTextOf(clerk, await line("孟凡宁"), now()))
   expect(first).toMatch(/会议通知.*定于.*15:00.*您的座位.*县人大常委会办公室$/s)
   expect(first).not.toMatch(/原定|调整/)
@@ -195,6 +195,18 @@ it("the home says a cancelled trip, in the place of the older news of it, and no
   expect(home.slice(0, home.indexOf("改为十点上车"))).not.toContain("另有")
   await putNewsAway(participationId)
   expect([(await openLinkIn(text)).includes("改为十点上车"), await trips()]).toEqual([false, 0])
+})
+
+it("a wrong time that is corrected before anybody is told leaves answers, receipts and the list as they were", async () => {
+  const { eventId, untold, move } = await called("2027-03-17", "秦川\n许诺")
+  const receipts = () => receiptRows(db(), eventId, null, false)
+  for (const { recipientId } of await receipts())
+    accepted(await enterAnswer(clerk, recipientId, answerFields.parse({ answer: "ATTEND" }), now()))
+  const before = await receipts()
+  await move("14:00", "16:00")
+  expect(await untold()).toHaveLength(2)
+  await move("09:00", "11:00")
+  expect([await untold(), await receipts()]).toEqual([[], before])
 })
 
 it("a colleague who is asked sees the list of that meeting", async () => {

@@ -1,86 +1,142 @@
 import { expect, test } from "vitest"
+import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { documentInput } from "@/lib/session/documents/schema"
+import { printDocument } from "@/lib/session/documents/store/print"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { personText, sayTo } from "@/lib/workflows/by-hand/rules/texts"
+import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
+import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import { tickInput } from "@/lib/workflows/by-hand/schema"
-import { tickLines } from "@/lib/workflows/by-hand/store/tick"
+import { copySharedText, tickLines, untickLines } from "@/lib/workflows/by-hand/store/tick"
 import { freshDatabase } from "@/tests/support/database"
-import { addBus, lodge, move, session } from "../coverage/ground"
+import { addBus, move, session, when } from "../coverage/ground"
 import { ontoRostrum } from "../coverage/steps"
 import { later } from "../late-change/desk"
 import { accepted, published } from "../publishing/flow"
 
 freshDatabase()
 
-/** A published session without a channel. Two deputies ride a bus, which a member of the staff leads. */
-async function announced() {
+const t = wordsFor("zh-CN", "byHand")
+
+/** A published session without a channel, in which two deputies ride a bus. `isPosted`: its first notice went to the group. */
+async function announced(isPosted = true) {
   const s = await session()
   await db().person.updateMany({ data: { email: "" } })
-  await lodge(s)
   await addBus(s, ["王伟", "张三"])
-  await db().bus.updateMany({ where: { eventId: s.eventId }, data: { leaderId: s.people.周海燕 } })
   await published(s)
-  const matters = async () => (await untoldFor(s.organiser, later(30), s.eventId)).matters
-  const newest = async () => (await matters()).toSorted((a, b) => +b.createdAt - +a.createdAt)[0]
-  return { s, newest }
+  let minutes = 0
+  const now = () => later(++minutes)
+  const waiting = async () => (await untoldFor(s.organiser, now(), s.eventId)).matters[0]
+  const tick = async (input: object = { how: "group" }) => {
+    const { round } = await waiting()
+    accepted(await tickLines(s.organiser, tickInput.parse({ round, ...input }), now()))
+    return round
+  }
+  const moveTo = async (time: string) => {
+    await move(s, s.opening, "2027-01-13", time)
+    await published(s, now())
+  }
+  const textTo = async (name: string) =>
+    ((await waiting())?.open ?? [])
+      .filter((line) => line.name === name)
+      .map((line) => sayTo(line, t))
+      .join()
+  const print = async (input: object) =>
+    accepted(await printDocument(s.organiser, s.eventId, documentInput.parse(input), when))
+  const versionOf = async (name: string) =>
+    (await receiptRows(db(), s.eventId, null, false, [s.people[name]]))[0].noticeVersion
+  if (isPosted) await tick()
+  return { s, now, waiting, tick, moveTo, textTo, print, versionOf }
 }
 
-test.each([true, false])(
-  "a moved meeting is one line for all, above the buses (first notice told: %s)",
-  async (told) => {
-    const { s, newest } = await announced()
-    const { round } = await newest()
-    if (told) accepted(await tickLines(s.organiser, tickInput.parse({ round, how: "group" }), later(1)))
-    await move(s, s.opening, "2027-01-13", "09:30")
-    await published(s, later(2))
-    const matter = await newest()
-    const { text, covers } = await groupTextOf(matter)
-    expect(text).toMatch(/如下：\n1月13日[^\n]*→ 09:30[^\n]*\n乘车改为：[^\n]*08:45 1号车/)
-    expect(text).not.toMatch(/王伟|赵四|301|座位|另行告知/)
-    expect(text.includes("会期")).toBe(!told)
-    expect([covers.length, matter.open.length]).toEqual([5, 5])
-  },
-)
-
-test("whoever has missed the first notice hears each seat and ride once, as it is now", async () => {
-  const { s, newest } = await announced()
-  await ontoRostrum(s)
-  await move(s, s.opening, "2027-01-13", "09:30")
-  await published(s, later(2))
-  const { open } = await newest()
-  const said = (name: string) =>
-    sayTo(
-      open.find((line) => line.name === name),
-      wordsFor("zh-CN", "byHand"),
-    )
-  expect.soft(said("王伟").match(/座位/g)).toHaveLength(1)
-  expect.soft(said("王伟").match(/1号车/g)).toHaveLength(2)
-  expect.soft(said("赵四")).toMatch(/您的座位：.*（第一次全体会议）/)
+test("a moved meeting and its buses are one text in a clerk's words, which one tick settles", async () => {
+  const { waiting, tick, moveTo } = await announced()
+  await moveTo("09:15")
+  await moveTo("09:30")
+  const { text } = await groupTextOf(await waiting())
+  expect(text).toMatch(/一、1月13日第一次全体会议由8:30推迟至9:30，地点不变。\n二、[^\n]*8:45/)
+  expect(text).not.toMatch(/王伟|座位|→|版|接龙|9:15/)
+  await tick()
+  expect(await waiting()).toBeUndefined()
 })
 
-test.each([
-  ["another meeting", "debate", "2027-01-14", /定于1月13日[^\n]*08:30在[^\n]+召开/],
-  ["the opening", "opening", "2027-01-13", /定于1月13日[^\n]*09:30在[^\n]+召开/],
-])(
-  "whoever has missed the first notice hears when and where it opens, after %s has moved",
-  async (_, key, day, opens) => {
-    const { s, newest } = await announced()
-    await db().notice.updateMany({
-      where: { eventId: s.eventId },
-      data: { answerBy: new Date("2027-01-12T17:00+08:00") },
-    })
-    for (const [at, time] of ["09:15", "09:30"].entries()) {
-      await move(s, s[key], day, time)
-      await published(s, later(2 + at))
-    }
-    const matter = await newest()
-    const own = matter.open.map((line) => personText(line, null, wordsFor("zh-CN", "byHand")))
-    for (const text of [(await groupTextOf(matter)).text, ...own]) {
-      expect.soft(text).toMatch(opens)
-      expect.soft(text).toMatch(/请于 1月12日[^\n]*17:00 前/)
-      expect.soft(text.match(/定于|会期/g)).toEqual(["定于", "会期"])
-    }
+test("whoever has missed the first notice gets it with today's facts, and no changes", async () => {
+  const { s, waiting, moveTo, textTo } = await announced(false)
+  await ontoRostrum(s)
+  await moveTo("09:30")
+  const own = await textTo("王伟")
+  expect(own.match(/座位/g)).toHaveLength(1)
+  for (const text of [own, (await groupTextOf(await waiting())).text]) {
+    expect(text).toMatch(/定于1月13日[^\n]*9:30在/)
+    expect(text).not.toMatch(/推迟|改为|8:30/)
+  }
+})
+
+test.each([false, true])(
+  "a tick settles what was copied, and not a later change (by selection: %s)",
+  async (isSelection) => {
+    const { s, now, waiting, tick, moveTo, textTo } = await announced()
+    await moveTo("09:00")
+    const { round } = await waiting()
+    const copy = async () => accepted(await copySharedText(s.organiser, { round, isSelection }, now()))
+    if (!isSelection) await copy()
+    await moveTo("09:30")
+    // The page still shows the older text.
+    if (isSelection) await copy()
+    expect(await textTo("赵四")).toMatch(/9:30.*请以本通知为准/)
+    await tick()
+    expect(await textTo("赵四")).toContain("由9:00推迟至9:30")
   },
 )
+
+test.each([false, true])("a reversed move is news only if its picture was downloaded (%s)", async (isDownloaded) => {
+  const { moveTo, textTo, print, versionOf } = await announced()
+  await moveTo("09:30")
+  if (isDownloaded) await print({ kind: "schedule-picture", format: "png" })
+  await moveTo("08:30")
+  expect(await textTo("赵四")).toMatch(isDownloaded ? /8:30.*请以本通知为准/ : /^$/)
+  expect(await versionOf("赵四")).toBe(isDownloaded ? 3 : 1)
+})
+
+test("after slips a new seat is told beside the group's text, and each tick and its undo keep to their part", async () => {
+  const { s, now, tick, moveTo, textTo, print } = await announced()
+  await print({ kind: "slips" })
+  await ontoRostrum(s)
+  await moveTo("09:30")
+  const left = async () => (await textTo("王伟")).match(/推迟|座位/g)?.sort() ?? []
+  const participationId = s.people.王伟
+  const beside = { participationId, how: "direct", isBesideGroup: true }
+  const round = await tick(beside)
+  expect(await left()).toEqual(["推迟"])
+  accepted(await untickLines(s.organiser, { round, participationId }, now()))
+  await tick()
+  expect(await left()).toEqual(["座位"])
+  expect(accepted(await untickLines(s.organiser, { round }, now()))).toEqual({ count: 4 })
+  expect(await left()).toEqual(["座位", "推迟"])
+  await tick()
+  await tick(beside)
+  expect(await left()).toEqual([])
+  accepted(await untickLines(s.organiser, { round }, now()))
+  expect(await left()).toEqual(["推迟"])
+})
+
+test("a seat that somebody never heard of is no news, on the list or in the receipts", async () => {
+  const { s, now, waiting, versionOf } = await announced()
+  await ontoRostrum(s)
+  await published(s, now())
+  expect([await waiting(), await versionOf("王伟"), await loadQuietlyReseated(s.eventId)]).toEqual([
+    undefined,
+    1,
+    ["王伟"],
+  ])
+})
+
+test("nobody is to be told of their own change", async () => {
+  const { s, moveTo, textTo, versionOf } = await announced()
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: s.people.赵四 } })
+  await db().user.update({ where: { id: s.organiser.id }, data: { personId } })
+  await moveTo("09:30")
+  expect([await textTo("赵四"), await versionOf("赵四"), await versionOf("王伟")]).toEqual(["", 1, 2])
+})

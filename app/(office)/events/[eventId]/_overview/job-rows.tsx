@@ -184,7 +184,7 @@ async function NoticesRow({
       >
         {untoldLink}
         <JobLink href={`${base}/change`}>{t("change")}</JobLink>
-        <JobLink href={`${base}/notices`}>{t("replies")}</JobLink>
+        <JobLink href={`${base}/notices?tab=receipts`}>{t("replies")}</JobLink>
       </JobRow>
     )
   return (

@@ -18,7 +18,7 @@ export function ReceiptsPanel({
     <Panel
       title={t("receipts")}
       actions={
-        <Link href={`${base}/notices`} className="text-[14px] text-blue">
+        <Link href={`${base}/notices?tab=receipts`} className="text-[14px] text-blue">
           {t("look")}
         </Link>
       }

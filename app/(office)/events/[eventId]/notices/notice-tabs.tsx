@@ -75,7 +75,7 @@ export async function NoticeTabPage({
         lead={lead}
         actions={
           <>
-            <LinkButton href={`/events/${access.event.id}/notices`}>
+            <LinkButton href={`/events/${access.event.id}/notices?tab=receipts`}>
               {(await titleOfTab("receipts")()).title}
             </LinkButton>
             <NoticeMenu access={access} here={here} />

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
 import { FailedMails } from "@/components/core/notices/failed-mails"
 import { ReachLine } from "@/components/core/notices/reach-line"
 import { ReceiptBars } from "@/components/core/notices/receipt-bars"
@@ -8,11 +9,13 @@ import { RequestList } from "@/components/core/notices/request-list"
 import { SentList } from "@/components/core/notices/sent-list"
 import { RemindButton } from "@/components/core/notices/small-buttons"
 import { LinkButton } from "@/components/ui/button"
+import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { Tabs } from "@/components/ui/tabs"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
-import { eventFor } from "@/lib/core/events/queries/access"
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
@@ -22,7 +25,7 @@ import { recipientNames } from "@/lib/core/notices/rules/names"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
 import { reminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
-import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
+import { type ReceiptView, receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -30,9 +33,10 @@ import type { Locale } from "@/lib/kernel/locale"
 import { isInChina } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { requestsForDesk } from "@/lib/workflows/late-change/queries/requests"
 import { StepButtons } from "../../../history/step-buttons"
-import { UntoldPanel } from "../../../today/untold/untold-panel"
+import { EventUntold } from "../../../today/untold/event-untold"
 import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
@@ -67,17 +71,18 @@ async function ChainButton({ href }: { href: string }) {
   )
 }
 
-export default async function NoticesPage({ params, searchParams }: Props) {
-  const actor = await requireActor()
-  const { eventId } = await params
-  const view = receiptView.parse(await searchParams)
-  const [access, board, asked, pageData] = await Promise.all([
-    eventFor(actor, eventId),
-    noticeBoard(actor, eventId),
-    askedIn(actor, eventId),
-    receiptPageData(actor, eventId, view),
-  ])
-  if (!access || !board || !asked || !pageData) notFound()
+type Loaded<Load extends (...input: never[]) => unknown> = NonNullable<Awaited<ReturnType<Load>>>
+type ReceiptsProps = {
+  actor: UserActor
+  access: EventAccess
+  board: Loaded<typeof noticeBoard>
+  asked: Loaded<typeof askedIn>
+  pageData: Loaded<typeof receiptPageData>
+  view: ReceiptView
+}
+
+async function Receipts({ actor, access, board, asked, pageData, view }: ReceiptsProps): Promise<ReactNode> {
+  const eventId = access.event.id
   const { noticeId, receipts, answering, page } = pageData
   const t = await getTranslations("notices")
   const { zone } = board.event
@@ -89,7 +94,6 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const isSmall = isSmallMeeting(access.event)
   const nameOf = recipientNames(receipts)
   const list = { ...page, rows: page.rows.map((row) => listed({ ...row, name: nameOf(row) }, asked, words, isSmall)) }
-  const requests = await requestsFor(actor, access, asked, words)
   const phones = maySeePersonalData(actor, access.membership)
   const asking = selected ?? board.notices.find(({ wantsAnswer }) => wantsAnswer)
   const noticeTitle = selected?.kind !== "EXPLICIT" && !isSmall ? null : (asking?.title ?? null)
@@ -100,34 +104,119 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const links = mayIssueLinks(actor, access.membership) && (await loadLinkAddress()) ? linksPath : null
   return (
     <>
+      <Panel
+        title={t("receipts")}
+        aside={selected?.title ?? t("ofPlan")}
+        actions={
+          receipts.length > 0 ? (
+            <>
+              {board.maySend && reminder.count > 0 ? (
+                <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
+              ) : null}
+              {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
+            </>
+          ) : null
+        }
+      >
+        {receipts.length === 0 ? (
+          <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
+        ) : (
+          <>
+            <ReachLine reached={tallyReach(answering)} links={links} />
+            <ReceiptBars
+              tallies={tallies}
+              names={groupNames}
+              addressOf={(id) =>
+                `${base}${receiptQuery({ ...view, list: "all", group: id ?? "-", search: "", page: 1 })}#people`
+              }
+            />
+          </>
+        )}
+      </Panel>
+      {receipts.length > 0 ? (
+        <div id="people">
+          <Panel title={t("list.title")}>
+            <ReceiptList
+              view={view}
+              list={list}
+              groups={groups}
+              eventId={eventId}
+              reveal={phones ? revealPhoneAction : null}
+              mayEnter={board.maySend}
+              enter={enterAnswerAction}
+            />
+          </Panel>
+        </div>
+      ) : null}
+      {board.notices.length > 0 ? <SentList eventId={eventId} zone={zone} notices={board.notices} /> : null}
+    </>
+  )
+}
+
+export default async function NoticesPage({ params, searchParams }: Props) {
+  const [actor, { eventId }, query] = await Promise.all([requireActor(), params, searchParams])
+  const view = receiptView.parse(query)
+  const [access, board, asked, pageData] = await Promise.all([
+    eventFor(actor, eventId),
+    noticeBoard(actor, eventId),
+    askedIn(actor, eventId),
+    receiptPageData(actor, eventId, view),
+  ])
+  if (!access || !board || !asked || !pageData) notFound()
+  const { noticeId, receipts, answering } = pageData
+  const [t, byHand] = await Promise.all([getTranslations("notices"), getTranslations("byHand")])
+  const now = clock.now()
+  // An address that chooses among receipts shows them, whatever waits.
+  const asksForReceipts = query.tab === "receipts" || Object.keys(view).some((key) => key in query)
+  const { matters, people } = asksForReceipts ? { matters: [], people: 0 } : await untoldFor(actor, now, eventId)
+  const tab = people > 0 || (board.maySend && query.tab === "untold") ? "untold" : "receipts"
+  const requests = await requestsFor(actor, access, asked, {
+    t,
+    zone: board.event.zone,
+    locale: (await getLocale()) as Locale,
+  })
+  const base = `/events/${eventId}/notices`
+  const ofNotice = noticeId ? `?notice=${noticeId}` : ""
+  const tabs = [
+    { href: `${base}?tab=untold`, label: byHand("title"), here: tab === "untold" },
+    { href: `${base}?tab=receipts`, label: t("tabs.receipts"), here: tab === "receipts" },
+  ]
+  return (
+    <>
       <PageHead
         title={t("title")}
         lead={
-          receipts.length > 0
-            ? t("lead", sumOf(tallies))
-            : board.notices.length > 0
-              ? t("leadSent", { count: board.notices.length })
-              : t("leadNone")
+          tab === "untold" && people > 0
+            ? byHand("left", { count: people, lapsed: 0 })
+            : receipts.length > 0
+              ? t("lead", sumOf(tallyByGroup(answering)))
+              : board.notices.length > 0
+                ? t("leadSent", { count: board.notices.length })
+                : t("leadNone")
         }
         actions={
           <>
             <NoticeMenu access={access} here="receipts">
-              {phones && receipts.length > 0 ? (
+              {maySeePersonalData(actor, access.membership) && receipts.length > 0 ? (
                 <a href={`${base}/phone-list${ofNotice}`} download>
                   {t("export")}
                 </a>
               ) : null}
+              {board.maySend ? <Link href="/today/untold">{byHand("record")}</Link> : null}
               <StepButtons area="leave" eventId={eventId} />
             </NoticeMenu>
             {board.maySend ? (
-              <LinkButton tone="primary" href={`/events/${eventId}/notices/new`}>
+              <LinkButton
+                tone={tab === "untold" && people > 0 ? "plain" : "primary"}
+                href={`/events/${eventId}/notices/new`}
+              >
                 {t("write")}
               </LinkButton>
             ) : null}
           </>
         }
       />
-      <UntoldPanel actor={actor} now={clock.now()} eventId={eventId} />
+      {board.maySend || people > 0 ? <Tabs label={t("receipts")} tabs={tabs} /> : null}
       <div className="flex flex-col gap-4">
         <UndoSending eventId={eventId} />
         {requests.length > 0 ? (
@@ -135,52 +224,14 @@ export default async function NoticesPage({ params, searchParams }: Props) {
             <RequestList eventId={eventId} requests={requests} mayDecide={board.mayDecide} decide={decideAction} />
           </Panel>
         ) : null}
-        <Panel
-          title={t("receipts")}
-          aside={selected?.title ?? t("ofPlan")}
-          actions={
-            receipts.length > 0 ? (
-              <>
-                {board.maySend && reminder.count > 0 ? (
-                  <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
-                ) : null}
-                {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
-              </>
-            ) : null
-          }
-        >
-          {receipts.length === 0 ? (
-            <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
-          ) : (
-            <>
-              <ReachLine reached={tallyReach(answering)} links={links} />
-              <ReceiptBars
-                tallies={tallies}
-                names={groupNames}
-                addressOf={(id) =>
-                  `${base}${receiptQuery({ ...view, list: "all", group: id ?? "-", search: "", page: 1 })}#people`
-                }
-              />
-            </>
-          )}
-        </Panel>
-        {receipts.length > 0 ? (
-          <div id="people">
-            <Panel title={t("list.title")}>
-              <ReceiptList
-                view={view}
-                list={list}
-                groups={groups}
-                eventId={eventId}
-                reveal={phones ? revealPhoneAction : null}
-                mayEnter={board.maySend}
-                enter={enterAnswerAction}
-              />
-            </Panel>
-          </div>
+        {tab === "untold" && people === 0 ? <EmptyState title={byHand("none")} /> : null}
+        {!asksForReceipts && (board.maySend || people > 0) ? (
+          <EventUntold actor={actor} eventId={eventId} matters={matters} now={now} />
+        ) : null}
+        {tab === "receipts" ? (
+          <Receipts actor={actor} access={access} board={board} asked={asked} pageData={pageData} view={view} />
         ) : null}
         {board.failed.length > 0 && <FailedMails eventId={eventId} failed={board.failed} retry={retryMailAction} />}
-        {board.notices.length > 0 ? <SentList eventId={eventId} zone={zone} notices={board.notices} /> : null}
       </div>
     </>
   )

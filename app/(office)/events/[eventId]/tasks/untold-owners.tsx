@@ -20,9 +20,9 @@ export async function UntoldOwners({
     loadUnaddressedTaskIds(eventId),
   ])
   const buttons = Object.fromEntries(
-    lines.map(({ key, round, participationId, name }) => [
+    lines.map(({ round, participationId, name }) => [
       participationId,
-      <LineButtons key={key} compact round={round} participationId={participationId} who={name} phone="" />,
+      <LineButtons key={participationId} compact round={round} participationId={participationId} who={name} phone="" />,
     ]),
   )
   return (

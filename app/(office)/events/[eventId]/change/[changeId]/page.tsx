@@ -1,5 +1,6 @@
 import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { EventUntold } from "@/app/(office)/today/untold/event-untold"
 import { buttonClass, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
@@ -8,8 +9,10 @@ import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { printedCards } from "@/lib/session/documents/queries/prints"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
@@ -39,6 +42,12 @@ export default async function ChangeRecordPage({ params }: Props) {
   const { zone } = found.event
   const { record, at, byName, undoneAt, undoneByName, version } = change
   const lines = await progressOf(found.event, change)
+  const now = clock.now()
+  const matters = version?.publishedAt
+    ? (await untoldFor(actor, now, eventId)).matters.filter(({ open }) =>
+        open.some(({ news, createdAt }) => news && createdAt >= at),
+      )
+    : []
   // The list of cards to change is made by comparing with the printed ones.
   const printed = await printedCards(eventId)
   const paper = (meeting: string, kind: "card-changes" | "sign-in") =>
@@ -60,7 +69,7 @@ export default async function ChangeRecordPage({ params }: Props) {
             ) : null}
             {undoneAt ? null : (
               <a
-                className={buttonClass("primary")}
+                className={buttonClass(matters.length > 0 ? "plain" : "primary")}
                 href={`/api/events/${eventId}/documents/change/${changeId}`}
                 target="_blank"
                 rel="noreferrer"
@@ -79,6 +88,7 @@ export default async function ChangeRecordPage({ params }: Props) {
             {t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })}
           </Callout>
         ) : null}
+        {version?.publishedAt ? <EventUntold actor={actor} eventId={eventId} matters={matters} now={now} /> : null}
         {lines.length > 0 ? (
           <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} small={isSmallMeeting(found.event)} />
         ) : null}

@@ -24,7 +24,10 @@ export default async function ChainPage({ params, searchParams }: Props) {
     <ChainImporter
       title={t("chain.title")}
       lead={t("chain.lead", { title: notice.title })}
-      back={{ href: `/events/${eventId}/notices${noticeId ? `?notice=${noticeId}` : ""}`, label: t("chain.back") }}
+      back={{
+        href: `/events/${eventId}/notices${noticeId ? `?notice=${noticeId}` : "?tab=receipts"}`,
+        label: t("chain.back"),
+      }}
       preview={previewChainAction}
       confirm={importChainAction}
       to={{ eventId, noticeId }}

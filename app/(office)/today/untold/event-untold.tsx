@@ -1,0 +1,48 @@
+import { getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
+import { FoldedNames } from "@/components/ui/folded-names"
+import { Panel } from "@/components/ui/panel"
+import type { Actor } from "@/lib/kernel/actor"
+import { loadJustPosted, loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
+import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
+import type { Matter } from "@/lib/workflows/by-hand/schema"
+import { MatterDesk } from "./matter-desk"
+import { matterKey, UndoGroup } from "./parts"
+
+type Props = { actor: Actor; eventId: string; matters: readonly Matter[]; now: Date }
+
+/** An event's waiting matters within one of its pages. Callers check access to the event. */
+export async function EventUntold({ actor, eventId, matters, now }: Props): Promise<ReactNode> {
+  const [t, reseated, posted] = await Promise.all([
+    getTranslations("byHand"),
+    loadQuietlyReseated(eventId),
+    loadJustPosted(actor, eventId, now),
+  ])
+  const needless =
+    reseated.length > 0 ? (
+      <Panel padded title={t("needless")}>
+        <FoldedNames names={reseated} sentence={(names) => t("unheardSeats", { names })} />
+      </Panel>
+    ) : null
+  return (
+    <div className="no-print flex min-w-0 flex-col gap-4 empty:hidden">
+      {matters.map((matter, at) => (
+        <MatterDesk
+          key={matterKey(matter)}
+          actor={actor}
+          matter={matter}
+          now={now}
+          tone={at === 0 ? "primary" : "plain"}
+        >
+          {at === 0 ? needless : null}
+        </MatterDesk>
+      ))}
+      {matters.length === 0 ? needless : null}
+      {posted ? (
+        <div>
+          <UndoGroup round={posted.round} ticks={await loadTicks(posted)} />
+        </div>
+      ) : null}
+    </div>
+  )
+}

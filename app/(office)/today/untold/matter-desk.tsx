@@ -1,0 +1,124 @@
+import { getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
+import type { ButtonTone } from "@/components/ui/button"
+import { classNames } from "@/components/ui/class-names"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import type { Actor } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { wordsFor } from "@/lib/platform/messages"
+import { groupTextOf, unitsOf } from "@/lib/workflows/by-hand/queries/texts"
+import { loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
+import { toldBesideGroup, toldByText } from "@/lib/workflows/by-hand/rules/settle"
+import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
+import type { HandLine, Matter } from "@/lib/workflows/by-hand/schema"
+import { noteNumbersShown } from "@/lib/workflows/by-hand/store/own-text"
+import { GroupButtons, matching, peopleAddressOf, SHOWN_PEOPLE, titleOf } from "./parts"
+import { OpenRow, PeopleList, UnitRow } from "./people"
+
+/** So many people are shown within another page. */
+const SHOWN_EMBEDDED = 10
+const SUMMARY = "cursor-pointer px-4 py-2.5 text-blue"
+
+type Props = {
+  actor: Actor
+  matter: Matter
+  now: Date
+  tone?: ButtonTone
+  /** Only the matter's own page shows numbers and lists everybody. Others link to it. */
+  page?: { search: string; isUnfolded: boolean }
+  /** Stands below the people. */
+  children?: ReactNode
+}
+
+/** What waits in one matter: the text for the group, and beside it the people for whom that is not enough. */
+export async function MatterDesk({ actor, matter, now, tone, page, children }: Props): Promise<ReactNode> {
+  const { round, open } = matter
+  const [t, shared, units, ticks] = await Promise.all([
+    getTranslations("byHand"),
+    groupTextOf(matter),
+    unitsOf(matter),
+    loadTicks(matter),
+  ])
+  const covered = new Set(shared?.covers)
+  const lines = matching(open, page?.search ?? "")
+  const singles = lines.filter((line) => !covered.has(line))
+  const others = lines.filter((line) => covered.has(line))
+  const limit = page ? SHOWN_PEOPLE : SHOWN_EMBEDDED
+  if (page) await noteNumbersShown(actor, matter, [...singles.slice(0, limit), ...others.slice(0, limit)], now)
+  const ownTicks = ticks.filter(({ how }) => how !== "group")
+  const rowOf = (line: HandLine): ReactNode => {
+    const { participationId, messages } = line
+    const left = shared && !toldBesideGroup(line, shared.leftFor).isWhole ? shared.leftFor(line) : []
+    const say = covered.has(line)
+      ? ""
+      : left.map(({ text }) => text).join("\n") || sayTo(line, wordsFor(officeLocale(), "byHand"))
+    const isPartlyTold = ownTicks.some(
+      (tick) => tick.participationId === participationId && messages.some((own) => own.round === tick.round),
+    )
+    return (
+      <OpenRow
+        key={participationId}
+        line={line}
+        say={say}
+        now={now}
+        compact={!page}
+        isBesideGroup={left.length > 0}
+        isPartlyTold={isPartlyTold}
+      />
+    )
+  }
+  const access = open.some(({ groupName }) => groupName !== "") ? await eventFor(actor, matter.eventId) : null
+  const isByDelegation = access !== null && assemblyOf(access.event) === "congress"
+  const link = page ? null : (
+    <Link
+      href={peopleAddressOf(round)}
+      aria-label={`${t("oneByOne")} · ${titleOf(matter)}`}
+      className="text-blue text-sm"
+    >
+      {t("oneByOne")}
+    </Link>
+  )
+  return (
+    <div className={classNames("grid items-start gap-4", shared !== null && "lg:grid-cols-2")}>
+      {shared ? (
+        <Panel
+          title={t("forGroup")}
+          aside={t("people", { count: toldByText(open, shared.leftFor).length || open.length })}
+        >
+          <div className="p-4">
+            <GroupButtons matter={matter} shared={shared} tone={tone} showsText />
+          </div>
+          {units.length > 0 ? (
+            <details className="border-line-2 border-t">
+              <summary className={SUMMARY}>{t(isByDelegation ? "byDelegation" : "byUnit")}</summary>
+              <ul className="m-0 list-none p-0">
+                {units.map((unit) => (
+                  <UnitRow key={unit.unit} round={round} unit={unit} />
+                ))}
+              </ul>
+            </details>
+          ) : null}
+        </Panel>
+      ) : null}
+      <div className="flex min-w-0 flex-col gap-4">
+        <Panel title={t("besides")} aside={t("people", { count: singles.length })} actions={link}>
+          {covered.size === open.length ? (
+            <p className="m-0 px-4 py-2.5 text-ink-2">{t("groupIsEnough")}</p>
+          ) : (
+            <PeopleList count={singles.length}>{singles.slice(0, limit).map(rowOf)}</PeopleList>
+          )}
+          {page && others.length > 0 ? (
+            <details open={page.isUnfolded} className="border-line-2 border-t">
+              <summary className={SUMMARY}>{t("others", { count: others.length })}</summary>
+              <PeopleList count={others.length}>{others.slice(0, limit).map(rowOf)}</PeopleList>
+            </details>
+          ) : null}
+        </Panel>
+        {children}
+      </div>
+    </div>
+  )
+}
