@@ -163,3 +163,6 @@ export const instantOfField = (value: string, zone: Zone): Date | null =>
 
 /** What such a field shows for an instant. */
 export const fieldOfInstant = (instant: Date, zone: Zone): string => stampOf(instant, zone).replace(" ", "T")
+
+/** `shortDay` for an ISO day. */
+export const shortIsoDay = (day: string, locale: Locale): string => shortDay(new Date(day), "UTC", locale)

@@ -20,7 +20,7 @@ export const LOSSES = [...OF_HALL, ...OF_FLEET] as const
 export const CHANGE_KINDS = [...OF_PERSON, ...OF_MEETING, ...DAYS, ...LOSSES] as const
 export type ChangeKind = (typeof CHANGE_KINDS)[number]
 
-/** The kinds that can be entered at the desk of late changes. */
+/** The kinds that can be entered at the desk of late changes for one person, meeting or room. The desk also takes `eventDays`. */
 export const AT_THE_DESK = [...AWAY, "added", ...DETAILS, "moved", "relocated", ...OF_HALL] as const
 
 /** How a noun answers some kinds of change. A kind may stand in several cells of its row. */
@@ -47,6 +47,7 @@ const KIND_OF_WHAT: Partial<Record<Change["what"], ChangeKind>> = {
   rank: "reranked",
   seat: "seatLost",
   hall: "roomLost",
+  days: "eventDays",
 }
 
 function ofPeople({ absence, before, after }: Supposed): ChangeKind[] {

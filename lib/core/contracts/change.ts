@@ -57,8 +57,20 @@ export type CardsToMove = {
 
 /** 临时变动 as the nouns see it. Nothing of it has been written yet. */
 export type Change = {
-  readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "delegation" | "seat" | "time" | "hall"
+  readonly what:
+    | "leave"
+    | "substitute"
+    | "joins"
+    | "details"
+    | "rank"
+    | "delegation"
+    | "seat"
+    | "time"
+    | "hall"
+    | "days"
   readonly event: EventHead
+  /** The new last day of the event, if that changes. `event` has the old one. */
+  readonly lastDay?: string
   readonly now: Date
   /** It does not come from the desk, and no version carries what its answers tell: they tell people themselves. */
   readonly atOnce?: true
@@ -71,7 +83,7 @@ export type Change = {
   readonly after: EventState
   /** The meetings to come that it touches, as they will be. */
   readonly meetings: readonly MeetingPlan[]
-  /** Those of them that go to another time or room. */
+  /** Those of them that go to another time or room, or are cancelled. */
   readonly moved: readonly MeetingPlan[]
   readonly absence: Absence | null
   readonly renaming: Renaming | null

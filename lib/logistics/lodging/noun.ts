@@ -13,6 +13,7 @@ export const lodging = {
   changes: [
     { kinds: [...AWAY, "added", "regrouped", "renamed"], tables: "BedNeed Stay", answeredBy: ["beds"] },
     { kinds: ["moved"], answeredBy: ["nights"] },
+    { kinds: ["eventDays"], answeredBy: ["departures"] },
     { kinds: [...AWAY, "added", "regrouped", "reranked"], namedBy: ["bed_missing", "bed_unsuited", "bed_left_behind"] },
     { kinds: ["removed"], followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },

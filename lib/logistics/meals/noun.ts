@@ -20,6 +20,7 @@ export const meals = {
     { kinds: ["regrouped"], answeredBy: ["waves"] },
     { kinds: ["regrouped"], followedBy: "lib/logistics/meals/queries/person-lines.ts" },
     { kinds: ["moved"], answeredBy: ["days"] },
+    { kinds: ["eventDays"], answeredBy: ["lastMeals"] },
     { kinds: [...AWAY, "added", "removed", "regrouped", ...PLACED, "cancelled"], namedBy: ["meal_order_changed"] },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
     { kinds: ["moved", "eventDays"], namedBy: ["day_without_meals", "meal_beyond_event"] },

@@ -16,7 +16,18 @@ const contact = { phone: line(40), email: line(200).pipe(z.union([z.literal(""),
 const absence = { who: idInput, scope: leavePart, reason: line(500), approvedBy: line(50) }
 
 /** What can happen, in the order of the page. */
-export const WHATS = ["leave", "substitute", "joins", "details", "rank", "delegation", "seat", "time", "hall"] as const
+export const WHATS = [
+  "leave",
+  "substitute",
+  "joins",
+  "details",
+  "rank",
+  "delegation",
+  "seat",
+  "time",
+  "hall",
+  "days",
+] as const
 
 /** 临时变动: one thing that happened, as the office tells it. */
 const whatHappened = z.discriminatedUnion("what", [
@@ -68,13 +79,15 @@ const whatHappened = z.discriminatedUnion("what", [
   }),
   /** A room that cannot be used for a part of the event. */
   z.object({ what: z.literal("hall"), roomId: idInput, scope: leavePart }),
+  /** Another last day of the event. `from`: when the first meeting that moves there begins; "" = at the same hour. */
+  z.object({ what: z.literal("days"), day: calendarDay, from: zonedClockTime.or(z.literal("")).default("") }),
 ])
 export type WhatHappened = z.output<typeof whatHappened>
 
-type OfPlace = Extract<WhatHappened["what"], "seat" | "time" | "hall">
-/** It is about a seat, a meeting or a room, and not about a person. */
+type OfPlace = Extract<WhatHappened["what"], "seat" | "time" | "hall" | "days">
+/** It is about a seat, a meeting, a room or the event's days, and not about a person. */
 export const isOfPlace = (what: WhatHappened["what"]): what is OfPlace =>
-  what === "seat" || what === "time" || what === "hall"
+  what === "seat" || what === "time" || what === "hall" || what === "days"
 
 /** What is done at each meeting, by its id. A meeting that is missing gets the recommended solution. */
 const choices = {

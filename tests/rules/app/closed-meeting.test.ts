@@ -57,7 +57,7 @@ it("the desk begins with a meeting's present start, so that its room alone can b
     from,
     groups: [],
   }))
-  const places = { meetings, days: [], rooms: [], allRooms: [], halls: [] }
+  const places = { meetings, days: [], lastDays: [], rooms: [], allRooms: [], halls: [] }
   const address = { meetingId: "at 14:30" }
   const html = htmlIn(createElement(PlaceFields, { what: "time", address, places, scopes: [], onShow: () => {} }))
   expect(html).toMatch(/<input[^>]*value="14:30"/)

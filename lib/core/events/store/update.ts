@@ -16,34 +16,41 @@ export type UpdateEventRefusal = DraftRefusal | DaysRefusal | { readonly code: "
  * different clock times. Meetings outside the new days keep their time; the checks report them. A visit is changed on its
  * own page, where its cars and rooms follow.
  */
-export async function updateEvent(
+export const updateEvent = (
+  actor: Actor,
+  eventId: string,
+  details: EventDetails,
+): Promise<Outcome<{ eventId: string }, UpdateEventRefusal>> =>
+  inTransaction((tx) => writeEventDetails(tx, actor, eventId, details))
+
+/** The same in the caller's transaction. */
+export async function writeEventDetails(
+  tx: Tx,
   actor: Actor,
   eventId: string,
   details: EventDetails,
 ): Promise<Outcome<{ eventId: string }, UpdateEventRefusal>> {
   const days = decideDays(details.startsOn, details.endsOn)
   if (!days.ok) return days
-  return inTransaction(async (tx) => {
-    const draft = await openDraft(tx, actor, eventId, "run")
-    if (!draft.ok) return draft
-    if (isVisit(draft.value.event)) return refuse({ code: "not_allowed" })
-    const { title, shortTitle, startsOn, endsOn, zone } = draft.value.event
-    const timed = zone === details.zone ? 0 : await tx.meeting.count({ where: { eventId, startsAt: { not: null } } })
-    if (timed > 0) return refuse({ code: "zone_held_by_meetings" })
-    // A short name that was never typed follows the full name.
-    const isDerived = shortTitle.trim() === title.slice(0, 40).trim() && details.shortTitle.trim() === shortTitle.trim()
-    const after = { ...details, shortTitle: (isDerived ? "" : details.shortTitle) || details.title.slice(0, 40) }
-    await tx.event.update({ where: { id: eventId }, data: after })
-    await recountLeadTimes(tx, { ...after, id: eventId })
-    await writeAudit(tx, actor, {
-      eventId,
-      action: "event.update",
-      subject: { kind: "event", id: eventId, title: after.title },
-      before: { title, shortTitle, startsOn, endsOn, zone },
-      after,
-    })
-    return accept({ eventId })
+  const draft = await openDraft(tx, actor, eventId, "run")
+  if (!draft.ok) return draft
+  if (isVisit(draft.value.event)) return refuse({ code: "not_allowed" })
+  const { title, shortTitle, startsOn, endsOn, zone } = draft.value.event
+  const timed = zone === details.zone ? 0 : await tx.meeting.count({ where: { eventId, startsAt: { not: null } } })
+  if (timed > 0) return refuse({ code: "zone_held_by_meetings" })
+  // A short name that was never typed follows the full name.
+  const isDerived = shortTitle.trim() === title.slice(0, 40).trim() && details.shortTitle.trim() === shortTitle.trim()
+  const after = { ...details, shortTitle: (isDerived ? "" : details.shortTitle) || details.title.slice(0, 40) }
+  await tx.event.update({ where: { id: eventId }, data: after })
+  await recountLeadTimes(tx, { ...after, id: eventId })
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "event.update",
+    subject: { kind: "event", id: eventId, title: after.title },
+    before: { title, shortTitle, startsOn, endsOn, zone },
+    after,
   })
+  return accept({ eventId })
 }
 
 const PARTS = ["attendance", "absences", "limits", "notices"] as const

@@ -96,6 +96,21 @@ export function misfitsOf({ lodgers, tonight }: Situation, event: Days, state: E
   return { missing: widened(missing), eve: widened(early), spare }
 }
 
+/** The guests who leave on another day when the event ends on `lastDay`. Whoever stayed the night after the event still does. */
+export function misfitsOfLastDay({ lodgers, tonight }: Situation, endsOn: string, lastDay: string): Misfit[] {
+  const departure = (leavesOn: string): string => {
+    if (leavesOn === dayAfter(endsOn, 1)) return dayAfter(lastDay, 1)
+    if (leavesOn > endsOn) return later(leavesOn, lastDay)
+    return leavesOn === endsOn ? lastDay : earlier(leavesOn, lastDay)
+  }
+  return [...lodgers.values()].flatMap((lodger): Misfit[] => {
+    const { need, wanted } = lodger
+    if (!need || !wanted || wanted.leavesOn < tonight) return []
+    const nights = { arrivesOn: wanted.arrivesOn, leavesOn: departure(wanted.leavesOn) }
+    return nights.leavesOn === wanted.leavesOn ? [] : [{ lodger, meetings: [], nights }]
+  })
+}
+
 /** How many nights fitting them adds or gives up, and what the user confirms. */
 export const fittingOf = (misfits: readonly Misfit[]): { people: number; nights: number; seen: string } => ({
   people: misfits.length,

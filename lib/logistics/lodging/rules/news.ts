@@ -1,5 +1,7 @@
+import { DAY } from "@/lib/kernel/day-minutes"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
-import type { Sentence } from "@/lib/kernel/sentence"
+import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import { type GroupNews, type GroupSentences, wordSharedTopics } from "@/lib/session/itineraries/rules/group-news"
 
@@ -14,22 +16,36 @@ function movedEnd({ was, sentence }: Difference): string | undefined {
   return changed.length === 1 && changed[0] !== "room" ? changed[0] : undefined
 }
 
-/** More or fewer nights in the same room are told to a group if nobody keeps the former day. */
+/** A group's sentence names at most so many rooms as exceptions. */
+const MOST_EXCEPTED = 5
+
+const minuteOf = (value: SentenceValue): number => (typeof value === "object" && "day" in value ? value.day : 0)
+
+/** More or fewer nights in the same room are told to a group, except for the few rooms in which somebody keeps the former day. */
 export function staysForGroup(news: GroupNews): GroupSentences {
+  const unchanged = [...news.present].flatMap(([id, stays]) => (news.differences.get(id)?.length ? [] : stays))
+  const inRoom = groupedBy(unchanged, ({ sentence }) => String(sentence.values.room))
+  const isKeptIn = (room: string, end: string, { was }: Difference): boolean =>
+    (inRoom.get(room) ?? []).some(({ sentence }) => isSame(sentence.values[end], was?.sentence.values[end]))
   const topicOf = (difference: Difference): string | null => {
     const end = movedEnd(difference)
-    return end ? JSON.stringify([end, difference.was?.sentence.values[end], difference.sentence.values[end]]) : null
+    if (!end || isKeptIn(String(difference.sentence.values.room), end, difference)) return null
+    return JSON.stringify([end, difference.was?.sentence.values[end], difference.sentence.values[end]])
   }
   return wordSharedTopics(news, topicOf, (first, shared) => {
     const end = movedEnd(first) ?? ""
     const was = first.was?.sentence.values[end] ?? ""
-    const hasFormerDay = (sentence?: Sentence): boolean => isSame(sentence?.values[end], was)
-    const isKept = [...news.present].some(
-      ([id, [stay]]) => hasFormerDay(stay?.sentence) && !news.differences.get(id)?.length,
-    )
-    const addressed = [...news.differences.values()].flat().filter((other) => hasFormerDay(other.was?.sentence))
-    if (isKept || shared.length * 2 <= addressed.length) return undefined
+    const day = first.sentence.values[end] ?? ""
+    const list = [...inRoom.keys()].filter((room) => isKeptIn(room, end, first))
+    const addressed = [...news.differences.values()]
+      .flat()
+      .filter((other) => isSame(other.was?.sentence.values[end], was))
+    if (list.length > MOST_EXCEPTED || shared.length * 2 <= addressed.length + list.length) return undefined
     const except = String(addressed.length > shared.length)
-    return { key: "mail.groupNights", values: { end, was, day: first.sentence.values[end] ?? "", except } }
+    const added = Math.max(0, Math.round((minuteOf(day) - minuteOf(was)) / DAY))
+    return {
+      key: "mail.groupNights",
+      values: { end, was, day, except, added, rooms: list.length > 0 ? { list } : "none" },
+    }
   })
 }

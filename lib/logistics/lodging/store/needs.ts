@@ -3,18 +3,16 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import type { Actor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { byId, rowAt } from "@/lib/kernel/tables/rows"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { NIGHT_ENDS } from "../rules/arrival"
-import { hindranceOf } from "../rules/fit"
 import { DAYS_AROUND, isNearEvent } from "../rules/needs"
 import { nightCount } from "../rules/nights"
-import { guestOfStay, type Placed, type Reach, staysAfter } from "../rules/past-nights"
-import { changedLodgers, placementOf } from "../rules/situation"
+import type { Reach } from "../rules/past-nights"
+import { followInSameRooms } from "../rules/same-rooms"
+import { changedLodgers } from "../rules/situation"
 import { type EnteredNeed, MOST_NIGHTS, type Nights } from "../schema"
-import type { endGroupNeedInput, groupNeedInput, Placement, saveNeedInput, singleRuleInput } from "../schema/inputs"
+import type { endGroupNeedInput, groupNeedInput, saveNeedInput, singleRuleInput } from "../schema/inputs"
 import { auditLodging, inLodging, type LodgingWriting, type OpenLodging, openLodging } from "./open"
 import { writeSexes, writeStays } from "./write"
 
@@ -40,25 +38,12 @@ export async function writeNeeds({ tx }: LodgingWriting, needs: readonly Entered
 /** Lets the beds follow the needs that have changed since `before`, as far as nobody has to change rooms. With `days`, also on nights that have passed. */
 export async function followNeeds(before: OpenLodging, reach: Reach = "tonight"): Promise<Outcome<null>> {
   const open = await openLodging(before)
-  const { rooms, tonight } = open.situation
-  const inRoom = groupedBy<Placed, string>(open.lodging.stays, ({ roomId }) => roomId)
-  const roomOf = byId(rooms)
-  const changes = new Map<string, Placement | null>()
-  for (const { person, wanted, stay, stays } of changedLodgers(before.situation, open.situation)) {
-    if (!stay) continue
-    const to = wanted && placementOf(wanted, stay.roomId, stay.pinned)
-    const after = staysAfter(stays, to, tonight, reach).map((part) => ({ ...part, participationId: person.id }))
-    const othersIn = (roomId: string): Placed[] =>
-      (inRoom.get(roomId) ?? []).filter(({ participationId }) => participationId !== person.id)
-    const isHindered = (part: Placed): boolean => {
-      const guest = { ...guestOfStay(part), stepFree: part.leavesOn > tonight && wanted?.stepFree === true }
-      return hindranceOf(guest, rowAt(roomOf, part.roomId), othersIn(part.roomId).map(guestOfStay)) !== null
-    }
-    if (after.some(isHindered)) continue
-    changes.set(person.id, to)
-    for (const { roomId } of stays)
-      inRoom.set(roomId, [...othersIn(roomId), ...after.filter((part) => part.roomId === roomId)])
-  }
+  const changes = followInSameRooms(
+    changedLodgers(before.situation, open.situation),
+    open.situation,
+    open.lodging.stays,
+    reach,
+  )
   const written = await writeStays(open, changes, reach)
   return written.ok ? accept(null) : written
 }

@@ -37,8 +37,8 @@ async function outsideStay(
 export const nights: Responder = {
   title: () => say((t) => t("title")),
   page: "lodging",
-  async answer({ event, moved, before, after, now }, tx) {
-    if ((await tx.hotel.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
+  async answer({ event, moved, before, after, now, lastDay }, tx) {
+    if (lastDay || (await tx.hotel.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
     const dayIn = ({ from }: { from: number | null }): string =>
       from === null ? "" : dayOf(fromMinutes(from), event.zone)
     const days = new Map(before.meetings.map((meeting) => [meeting.id, dayIn(meeting)]))

@@ -15,6 +15,7 @@ import { lodgingWords, roomNamer } from "../rules/words"
 import type { EnteredNeed, Lodging, Sex } from "../schema"
 import { type Placement, wayBack } from "../schema/inputs"
 import { writeNeeds } from "./needs"
+import { departures } from "./on-change-last-day"
 import { nights } from "./on-change-nights"
 import { openLodging } from "./open"
 import { writeBack, writeSexes, writeStays } from "./write"
@@ -185,4 +186,4 @@ const beds: Responder = {
   },
 }
 
-export const onChange = { beds, nights } satisfies OnChange
+export const onChange = { beds, nights, departures } satisfies OnChange

@@ -1,4 +1,5 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
@@ -18,6 +19,15 @@ const isPacked = ({ sentence }: Arrangement): boolean => sentence.values.packed 
 const dinersOf = (servings: Servings): string =>
   servings
     .flatMap(([, ids]) => ids)
+    .sort()
+    .join()
+
+/** Who eats when and where at a sitting, if it were `minutes` later. */
+const routineOf = (servings: Servings, minutes: number): string =>
+  servings
+    .flatMap(([{ at, sentence }, ids]) =>
+      ids.map((id) => `${id} ${at + minutes} ${sentence.values.place} ${sentence.values.packed}`),
+    )
     .sort()
     .join()
 
@@ -68,6 +78,11 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
       packed,
     }
     if (first.news === "changed") return { key: "mail.groupMoved", values }
+    const routine = routineOf(servings, 0)
+    const isUsual = [...sittings.values()].some(
+      (other) => other[0]?.[0].sentence.values.sitting === sitting && routineOf(other, DAY) === routine,
+    )
+    if (isUsual) return { key: "mail.groupUsual", values }
     // Readers must know whether an added meal is for them.
     const diners = dinersOf(servings)
     const model = [...sittings.values()].find(

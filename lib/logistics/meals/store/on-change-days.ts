@@ -26,8 +26,8 @@ async function lacking(event: EventHead, at: number, tx: Tx, state?: EventState)
 export const days: Responder = {
   title: () => say((t) => t("title")),
   page: "meals",
-  async answer({ event, before, after, now }, tx) {
-    if ((await tx.sitting.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
+  async answer({ event, before, after, now, lastDay }, tx) {
+    if (lastDay || (await tx.sitting.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
     const at = toMinutes(now)
     const all = await lacking(event, at, tx, after)
     const known = all.length > 0 ? await lacking(event, at, tx, before) : []

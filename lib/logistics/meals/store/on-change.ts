@@ -11,6 +11,7 @@ import { differing, portionOf, servingsOf } from "../rules/orders"
 import { sittingHours, sittingTitle } from "../rules/words"
 import type { CountedSitting } from "../schema"
 import { days } from "./on-change-days"
+import { lastMeals } from "./on-change-last-day"
 import { waves } from "./on-change-waves"
 import { amendOrder, amendOrders } from "./orders"
 
@@ -123,4 +124,4 @@ const counts: Responder = {
   },
 }
 
-export const onChange = { counts, days, waves } satisfies OnChange
+export const onChange = { counts, days, lastMeals, waves } satisfies OnChange

@@ -192,7 +192,24 @@ export const planMeals = (actor: UserActor, input: z.output<typeof planMealsInpu
     return accept({ count: ids.length })
   })
 
-async function deleteSitting({ tx, actor, event }: Writing, sitting: Sitting): Promise<void> {
+/** Adds a sitting like each of these, and returns their ids. `count`: how many the event has. Refuses too_many_records. */
+export async function copySittings(
+  writing: Writing,
+  models: readonly Sitting[],
+  count: number,
+): Promise<Outcome<string[]>> {
+  if (count + models.length > MOST_SITTINGS) return refuse({ code: "too_many_records", most: MOST_SITTINGS })
+  const ids: string[] = []
+  for (const sitting of models) {
+    const served = pick(sitting, ["name", "place", "from", "to", "style", "waveSize", "waves", "priceFen"])
+    const diners = pick(sitting, ["audience", "categories", "extra", "extraPacked"])
+    ids.push(await writeSitting(writing, null, { ...served, ...diners }))
+  }
+  await keepWaves(writing, ids)
+  return accept(ids)
+}
+
+export async function deleteSitting({ tx, actor, event }: Writing, sitting: Sitting): Promise<void> {
   await tx.sitting.delete({ where: { id: sitting.id } })
   await writeAudit(tx, actor, {
     eventId: event.id,
@@ -210,16 +227,8 @@ export const fitMeals = (actor: UserActor, { eventId, kind, seen }: z.output<typ
       for (const sitting of offer.sittings) await deleteSitting(writing, sitting)
       return accept(null)
     }
-    if (sittings.length + offer.sittings.length > MOST_SITTINGS)
-      return refuse({ code: "too_many_records", most: MOST_SITTINGS })
-    const ids: string[] = []
-    for (const sitting of offer.sittings) {
-      const served = pick(sitting, ["name", "place", "from", "to", "style", "waveSize", "waves", "priceFen"])
-      const diners = pick(sitting, ["audience", "categories", "extra", "extraPacked"])
-      ids.push(await writeSitting(writing, null, { ...served, ...diners }))
-    }
-    await keepWaves(writing, ids)
-    return accept(null)
+    const copied = await copySittings(writing, offer.sittings, sittings.length)
+    return copied.ok ? accept(null) : copied
   })
 
 /** Refuses sitting_served: the settlement of costs rests on that number. */

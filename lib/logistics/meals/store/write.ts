@@ -5,7 +5,11 @@ import { stampOf } from "@/lib/kernel/zoned"
 import type { Sitting, SittingPlan } from "../schema"
 
 type SittingWrite = Pick<SittingPlan, "name" | "from" | "to"> &
-  Partial<SittingPlan> & { readonly served?: number | null }
+  Partial<SittingPlan> & {
+    readonly served?: number | null
+    /** That of a deleted sitting which is restored. */
+    readonly id?: string
+  }
 
 export const sittingSubject = ({ id, name, from }: Pick<Sitting, "id" | "name" | "from">, zone: string) => ({
   kind: "meal",

@@ -18,6 +18,7 @@ const place = z.object({
   from: z.number().nullable(),
   to: z.number().nullable(),
   roomId: z.string().nullable(),
+  cancelled: z.boolean().default(false),
 })
 type Place = z.output<typeof place>
 /** The drafted letter, and where its meetings were before. Null: none was drafted. */

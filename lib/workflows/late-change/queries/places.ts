@@ -19,6 +19,7 @@ import { touchedOf } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
 import type { MeetingTouched, PlaceLine, PlacesLines } from "../schema/lines"
 import { hallLines } from "./hall-lines"
+import { supposeLastDay } from "./last-day"
 
 const search = runAside("lib/schedule/arrangement/queries/without-room", { rearrangedWithoutRoom })
 
@@ -26,6 +27,7 @@ type Found = {
   readonly lines: PlacesLines
   readonly subject: Named
   readonly meetings: readonly MeetingPlan[]
+  readonly cancelled: readonly MeetingPlan[]
   /** The meetings that are offered to move along. */
   readonly offers: readonly AnswerLine[]
   /** The meetings that go to a room without a hall. */
@@ -35,6 +37,7 @@ type Moved = {
   readonly meetings: readonly MeetingPlan[]
   readonly why: ReadonlyMap<string, readonly Sentence[]>
   readonly nowhere: readonly MeetingTouched[]
+  readonly cancelled?: readonly MeetingPlan[]
   readonly offers?: readonly AnswerLine[]
 }
 
@@ -47,13 +50,13 @@ const say = wordsOf("lateChange")
 export const FOLLOWERS = { noun: "late-change", title: () => say((t) => t("follow.title")) }
 
 /**
- * Where meetings go when one gets another time or a room is lost, with their seats.
+ * Where meetings go when one gets another time, a room is lost or the event ends on another day, with their seats.
  * Null when there is no such meeting, room or day.
  */
 export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Found | null> {
   const { meetings: plans } = before
   const rooms = await plainRooms(tx)
-  const subject = subjectOf(input.happened, plans, rooms)
+  const subject = subjectOf(input.happened, before, rooms)
   const moved = subject && (await movedBy(before, input, now))
   if (!subject || !moved) return null
   const roomOf = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
@@ -72,14 +75,16 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     offers: moved.offers ?? [],
     subject,
     meetings: moved.meetings,
+    cancelled: moved.cancelled ?? [],
   }
 }
 
 function subjectOf(
   happened: WhatHappened,
-  meetings: readonly MeetingPlan[],
+  { event, meetings }: Before,
   rooms: readonly RoomDto[],
 ): Found["subject"] | null {
+  if (happened.what === "days") return { id: event.id, name: event.shortTitle || event.title }
   if (happened.what === "time") {
     const meeting = meetings.find(({ id }) => id === happened.meetingId)
     return meeting ? { id: meeting.id, name: meeting.title } : null
@@ -117,6 +122,10 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
       })
     }
     return { meetings: moved, why: new Map(), nowhere: [], offers }
+  }
+  if (happened.what === "days") {
+    const supposed = supposeLastDay(before, happened, (id) => input.answers[`${FOLLOWERS.noun}:${id}`], now)
+    return supposed && { ...supposed, why: new Map(), nowhere: [] }
   }
   if (happened.what !== "hall") return null
   const lost = lostTime(before, happened, now)

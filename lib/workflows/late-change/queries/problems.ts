@@ -8,6 +8,7 @@ import { meetingChecks } from "@/lib/core/meetings/checks"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
 import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
+import { toMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -30,20 +31,24 @@ type Asked = Omit<Change, "chosen">
 export type SeatProblems = { readonly worse: readonly SeatedMeeting[]; readonly excused: readonly SeatedMeeting[] }
 
 /** What the ordinary checks of the schedule find after the change and not before. */
-async function ofSchedule({ event, before, after, moved, what }: Asked, read: KnownPlan, tx: Tx): Promise<Finding[]> {
+async function ofSchedule(
+  { event, before, after, moved, what, lastDay }: Asked,
+  read: KnownPlan,
+  tx: Tx,
+): Promise<Finding[]> {
   if (moved.length === 0 && what !== "joins" && what !== "delegation") return []
-  const plan = await conflictPlan(read, tx)
+  const plan = await conflictPlan(lastDay ? { ...read, event: { ...event, endsOn: lastDay } } : read, tx)
   const chosen = await severitiesOf(event, tx)
   const waiverOf = coverAmong([...(await waiversInForce(event.id, tx)).values()])
   const planAt = ({ meetings, participants }: Asked["after"]): ConflictPlan => ({ ...plan, meetings, participants })
-  const open = (state: ConflictPlan): Finding[] =>
+  const open = (state: ConflictPlan, endsOn = event.endsOn): Finding[] =>
     findAll<{ plan: ConflictPlan; event: Asked["event"] }>(
       [conflictChecks, courseChecks, meetingChecks],
-      { event, plan: state },
+      { event: { ...event, endsOn }, plan: state },
       chosen,
     ).filter((finding) => !waiverOf(finding))
   const changed = planAt(after)
-  return foldSlotFindings(arisen(open(planAt(before)), open(changed)), changed)
+  return foldSlotFindings(arisen(open(planAt(before)), open(changed, lastDay)), changed)
 }
 
 function lineOf(finding: Finding, at: number, zone: string, excused: boolean): AnswerLine {
@@ -72,6 +77,12 @@ async function ofSubstitute({ absence, event: { id } }: Asked, tx: Tx): Promise<
   )
   return [{ key: "inPerson", words, tone: "open" }]
 }
+
+/** A meeting that keeps its hour when the event ends today may land in the past. */
+const ofPast = ({ lastDay, moved, now }: Asked): AnswerLine[] =>
+  moved
+    .filter(({ from }) => lastDay && from !== null && from < toMinutes(now))
+    .map(({ id, title }) => ({ key: `past ${id}`, tone: "warning", words: say((t) => t("days.past", { title })) }))
 
 async function ofClosed({ event: { id, title } }: Asked, tx: Tx): Promise<AnswerLine[]> {
   if (!(await closedOf(id, tx)).isAdjourned) return []
@@ -102,6 +113,7 @@ export async function problemsOf(
   const lines: AnswerLine[] = [
     ...(await ofClosed(change, tx)),
     ...first,
+    ...ofPast(change),
     ...(await ofSubstitute(change, tx)),
     ...found.slice(0, NAMED).map((finding, at) => lineOf(finding, at, zone, false)),
     ...(count > 0 ? [{ key: "more", words: say((t) => t("problems.more", { count })), tone: "warning" as const }] : []),

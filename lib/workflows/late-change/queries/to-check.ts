@@ -76,7 +76,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const records = changes.map(({ record }) => record)
   const remarks = withTold(new Map(), await toldByLateChanges(db(), version.lateChangeIds))
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
-  const { movedIds } = touchedBy(records)
+  const { movedIds, cancelledIds } = touchedBy(records)
   const ahead = version.number === null ? null : version.note
   const toldIds = new Set(
     ahead === null
@@ -92,7 +92,12 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
     ({ id }) =>
       toldIds.has(id) &&
       !named.has(id) &&
-      differences.get(id)?.some((change) => !("meetingId" in change && movedIds.has(change.meetingId))),
+      differences
+        .get(id)
+        ?.some(
+          (change) =>
+            !("meetingId" in change && (movedIds.has(change.meetingId) || cancelledIds.has(change.meetingId))),
+        ),
   )
   return {
     event: access.event,

@@ -8,6 +8,7 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { addresseesOf, movedWithMeetings, stepOf } from "@/lib/workflows/publishing/queries/addressees"
+import { concernedByDays } from "@/lib/workflows/publishing/queries/event-days"
 import { expectedLines, withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { newsOfVersion } from "@/lib/workflows/publishing/rules/addressees"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
@@ -74,7 +75,8 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
     touched.movedIds.size > 0 ? await movedWithMeetings(reading, base, withLateChanges(base, draft, touched)) : []
   const answered = [...worked.beforeSeats, ...worked.afterSeats].flatMap(expectedLines)
   const changes = withTold(diffSnapshots(old, after), [...answered, ...moved])
-  return new Set(newsOfVersion(reading.event, { before: old, after, changes }, reading.now).keys())
+  const news = newsOfVersion(reading.event, { before: old, after, changes }, reading.now)
+  return new Set([...news.keys(), ...(worked.days ? concernedByDays(base, base, reading.now) : [])])
 }
 
 /** Who will hear of a change, and how. Callers check permissions. */

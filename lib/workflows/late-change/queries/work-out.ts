@@ -20,8 +20,10 @@ import { type Before, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
 import { absenceOf, cardsToMove, meetingsOf, newChairs, stillToCome, touchedOf, withMeetings } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
 import type { AnswerPart, ChangeLines, PlacesLines } from "../schema/lines"
+import type { ChangeRecord } from "../schema/record"
 import { askNouns, type GivenAnswer } from "./answers"
 import { brokenSeat } from "./broken-seat"
+import { LAST_DAY } from "./last-day"
 import { FOLLOWERS, lostTime, newPlaces } from "./places"
 import { problemsOf } from "./problems"
 import { type LeaveRequest, type NamedSubstitute, waitingRequest } from "./requests"
@@ -42,6 +44,7 @@ export type WorkedOut = {
   readonly beforeSeats: readonly GivenAnswer[]
   readonly afterSeats: readonly GivenAnswer[]
   readonly recastIds: string[]
+  readonly days?: ChangeRecord["days"]
   /** Approved leave, or an approved substitute, that covers the absence already, so that none is entered. */
   readonly standingLeaveId: string | null
   /** The waiting request that the change approves. */
@@ -58,7 +61,8 @@ export type WorkedOut = {
 
 /** What has happened, before any noun has answered. `seats` null: no card is moved within a plan. */
 type Happening = Pick<Change, "meetings"> &
-  Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom">> & {
+  Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom" | "lastDay">> & {
+    readonly days?: ChangeRecord["days"]
     readonly subject: WorkedOut["subject"]
     readonly seats: SeatChange | null
     readonly request?: LeaveRequest | null
@@ -102,6 +106,7 @@ export async function workOut(
     seats: seatChange,
     places,
     offers,
+    days,
     undrawn = [],
     request = null,
     approvedId,
@@ -144,12 +149,13 @@ export async function workOut(
     substitute,
     absence: asked.absence,
     subject: found.subject,
-    shown: digest(lines, [standingLeaveId, asked.absence?.bar]),
+    shown: digest(lines, [standingLeaveId, asked.absence?.bar, days]),
     change,
     solved,
     beforeSeats,
     afterSeats,
     recastIds,
+    days,
     excused,
     read,
     before,
@@ -159,7 +165,8 @@ export async function workOut(
 
 function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
   const { happened } = input
-  if (happened.what === "time" || happened.what === "hall") return ofPlaces(before, input, now, tx)
+  if (happened.what === "time" || happened.what === "hall" || happened.what === "days")
+    return ofPlaces(before, input, now, tx)
   return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now, tx)
 }
 
@@ -224,7 +231,10 @@ async function ofSeat(
 async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
   const found = await newPlaces(before, input, now, tx)
   if (!found) return null
-  const { subject, meetings, lines, offers, undrawn } = found
+  const { subject, cancelled, lines, offers, undrawn } = found
+  const meetings = [...found.meetings, ...cancelled]
+  const lastDay = input.happened.what === "days" ? input.happened.day : undefined
+  const { by, title } = lastDay ? LAST_DAY : { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title }
   const slot = input.happened.what === "hall" ? lostTime(before, input.happened, now) : null
   return {
     subject: { ...subject, group: "" },
@@ -235,7 +245,9 @@ async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): 
     seats: null,
     places: lines,
     undrawn,
-    offers: { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title(), lines: offers },
+    offers: { by, title: title(), lines: offers },
+    lastDay,
+    days: lastDay ? { was: before.event.endsOn, is: lastDay, cancelledIds: cancelled.map(({ id }) => id) } : undefined,
   }
 }
 

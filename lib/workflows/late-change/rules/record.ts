@@ -15,7 +15,7 @@ type Written = Pick<
   newcomerId: string | null
 }
 
-type Worked = Pick<ChangeRecord, "recastIds" | "standingLeaveId"> & {
+type Worked = Pick<ChangeRecord, "recastIds" | "standingLeaveId" | "days"> & {
   lines: ChangeLines
   subject: Named
   change: SeatChange
@@ -26,7 +26,7 @@ type Worked = Pick<ChangeRecord, "recastIds" | "standingLeaveId"> & {
 /** What is kept of a change: enough to read it later, and to take it back. */
 export function recordOf(
   happened: WhatHappened,
-  { lines, subject, change, recastIds, standingLeaveId, request, absence }: Worked,
+  { lines, subject, change, recastIds, standingLeaveId, request, absence, days }: Worked,
   { newcomerId, ...written }: Written,
 ): ChangeRecord {
   const own = (id: string): string => resolveId(id, { newcomerId, furtherIds: written.furtherIds })
@@ -35,6 +35,7 @@ export function recordOf(
   return {
     ...written,
     format: 3,
+    ...(days && { days }),
     recastIds,
     standingLeaveId,
     newGroupId: happened.what === "delegation" ? happened.groupId : null,
@@ -78,6 +79,8 @@ export function touchedBy(records: readonly ChangeRecord[]): Touched {
   return {
     meetingIds: meetingsIn("meetings"),
     movedIds: meetingsIn("places"),
+    cancelledIds: new Set(records.flatMap(({ days }) => days?.cancelledIds ?? [])),
+    changesDays: records.some(({ days }) => days),
     recastIds: new Set(records.flatMap(({ recastIds }) => recastIds)),
     personIds: new Set(records.flatMap(subjectsOf)),
   }

@@ -25,7 +25,7 @@ export const resolveId = (id: string, { newcomerId, furtherIds }: NewIds): strin
   (id === NEWCOMER ? newcomerId : furtherIds?.find((_, index) => furtherId(index) === id)) ?? id
 
 /** What happens to a person, and not to a room, a seat or a meeting. */
-export type ToPerson = Exclude<WhatHappened, { what: "seat" | "time" | "hall" }>
+export type ToPerson = Exclude<WhatHappened, { what: "seat" | "time" | "hall" | "days" }>
 
 export const isToPerson = (happened: WhatHappened): happened is ToPerson => !isOfPlace(happened.what)
 

@@ -4,6 +4,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { callLines } from "@/lib/workflows/publishing/store/carry-out"
 import type { GivenAnswer } from "../queries/answers"
+import { LAST_DAY } from "../queries/last-day"
 import { PROBLEMS } from "../rules/problems"
 import { cardsToMove } from "../rules/touched"
 import type { AnswerPart } from "../schema/lines"
@@ -17,15 +18,15 @@ const stored = (lines: readonly AnswerLine[], kept: unknown) => ({
   kept: z.json().parse(JSON.parse(JSON.stringify(kept ?? null))),
 })
 
-/** The problems that were shown, for the record. None is left open there, for nobody has to settle it on the change's page. */
-export const storedProblems = (shown: readonly AnswerPart[]): Answered["answers"] =>
+/** The problems and the new last day as they were shown, for the record. Nothing is left open there, for nobody has to settle it on the change's page. */
+export const storedOwnParts = (shown: readonly AnswerPart[]): Answered["answers"] =>
   shown
-    .filter(({ by }) => by === PROBLEMS)
+    .filter(({ by }) => by === PROBLEMS || by === LAST_DAY.by)
     .map(({ by, title, lines }) => ({
       by,
       title,
       ...stored(
-        lines.map((line) => ({ ...line, tone: "warning" })),
+        lines.map((line) => ({ ...line, tone: by === PROBLEMS ? "warning" : line.tone })),
         null,
       ),
     }))

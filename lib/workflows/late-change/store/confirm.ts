@@ -14,8 +14,9 @@ import { recordOf } from "../rules/record"
 import { isToPerson, resolveId } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
-import { applyAnswers, storedProblems } from "./answers"
+import { applyAnswers, storedOwnParts } from "./answers"
 import { blockersAt, changeTransaction, proposeChanges } from "./propose"
+import { writeDays } from "./write-days"
 import { NOTHING, writePeople } from "./write-people"
 import { writePlaces } from "./write-places"
 import { writeSeats } from "./write-seats"
@@ -53,10 +54,13 @@ export async function confirmChange(
     const differences = await watchArrangements({ tx, actor, event, now }, watched)
     const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
     if (!people.ok) return people
+    const days = await writeDays({ tx, actor, event, now }, worked.days)
+    if (!days.ok) return days
+    const changed = worked.days ? { ...event, endsOn: worked.days.is } : event
     const places = await writePlaces(tx, actor, event, worked)
     if (!places.ok) return places
     const { newcomerId, furtherIds } = people.value
-    const applying = { tx, actor, event, now, idOf: (id: string) => resolveId(id, people.value) }
+    const applying = { tx, actor, event: changed, now, idOf: (id: string) => resolveId(id, people.value) }
     const first = await applyAnswers(applying, worked.beforeSeats)
     if (!first.ok) return first
     const seats = await writeSeats(tx, actor, event.id, worked, newcomerId, furtherIds)
@@ -65,7 +69,7 @@ export async function confirmChange(
     for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })
     const rest = await applyAnswers(applying, worked.afterSeats)
     if (!rest.ok) return rest
-    const answers = [...storedProblems(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
+    const answers = [...storedOwnParts(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
     const remarks = [...first.value.told, ...rest.value.told, ...(await differences())]
     const { planMarks, before: plansBefore } = places.value
     // A request that names no other approver is approved by the user.
@@ -95,7 +99,7 @@ export async function confirmChange(
     const proposal = { changeId: change.id, goesOut: true, note: input.ahead, locale }
     const proposed = input.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
     if (!proposed.ok) return proposed
-    if (input.ahead !== "" && proposed.value) await publish(tx, actor, event, proposed.value, now, null)
+    if (input.ahead !== "" && proposed.value) await publish(tx, actor, changed, proposed.value, now, null)
     return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value })
   })
 }

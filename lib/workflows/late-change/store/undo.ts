@@ -22,6 +22,7 @@ import { type ChangeRecord, recordFormat } from "../schema/record"
 import { undoAnswers } from "./answers"
 import { changeTransaction, proposeChanges } from "./propose"
 import { movePlacesBack } from "./undo-places"
+import { restoreDays } from "./write-days"
 
 const say = wordsOf("lateChange")
 
@@ -57,6 +58,9 @@ export async function undoChange(
     if (!undo.ok) return undo
     const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
+    const days = await restoreDays(writing, record.days)
+    if (!days.ok) return days
+    undo.value.answers.unshift(...days.value)
     if (record.wasRequest && record.presenceId)
       await reopenRequest(tx, actor, opened.event, { id: record.presenceId, isToldLater: published }, now)
     const restore = () => putBack(tx, actor, eventId, open, now)

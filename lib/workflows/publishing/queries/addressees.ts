@@ -10,6 +10,7 @@ import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep, withoutMissedOpenSessions } from "../rules/addressees"
 import { expectedAt } from "../rules/meeting-notice"
+import { loadDaysLines } from "./event-days"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
 import { loadMissedOnLeave } from "./missed-on-leave"
@@ -54,7 +55,12 @@ export async function remarksOf(
   // Records of earlier releases have words of their own for moved rides.
   const derived = new Set(moved.map(({ id, about }) => `${id} ${about}`))
   const others = remarks.filter(({ id, about, part }) => part || !derived.has(`${id} ${about}`))
-  return [...(await loadMissedOnLeave(reading, before, after)), ...others, ...moved]
+  return [
+    ...(await loadDaysLines(reading, before, after)),
+    ...(await loadMissedOnLeave(reading, before, after)),
+    ...others,
+    ...moved,
+  ]
 }
 
 /** All that a version which is not yet published changes for people. Callers check permissions. */

@@ -2,6 +2,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
+import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
@@ -10,8 +11,9 @@ import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep } from "../rules/addressees"
 import { changeSentences, type FactChange, hasOwnWording } from "../rules/change-sentences"
 import { isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
-import { factKeyOf, type HeardVersion } from "../rules/plan-facts"
+import { EVENT_DAYS, factKeyOf, type HeardVersion, hasOtherDays } from "../rules/plan-facts"
 import type { NewsLine, Opening } from "../schema/news"
+import { daysWords } from "./event-days"
 import { type HeardMeeting, loadMeetingOpenings, loadSessionOpenings } from "./openings"
 
 /** The versions that each person may believe, by fact key. */
@@ -89,6 +91,24 @@ function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, lo
 const withoutFormerValue = (line: NewsLine): NewsLine =>
   line.restated ? { ...line, text: line.restated, forGroup: line.forGroup && line.restated } : line
 
+/** The line for those who heard of each version in which the event had other days. */
+function daysLines(
+  { plan, now }: PublishedReading,
+  changed: ReadonlyMap<HeardVersion, Since>,
+): Map<HeardVersion, (locale: Locale) => NewsLine> {
+  const lines = new Map<HeardVersion, (locale: Locale) => NewsLine>()
+  for (const [version, { before }] of changed) {
+    if (!before || !hasOtherDays(before, plan, now)) continue
+    const line = perLanguage((locale): NewsLine => {
+      const text = textIn(daysWords(before.event, plan.event), locale)
+      const restated = textIn(daysWords(null, plan.event), locale)
+      return { factId: factId({ part: PLAN_PART, key: EVENT_DAYS }), text, forGroup: text, restated }
+    })
+    lines.set(version, line)
+  }
+  return lines
+}
+
 async function loadOpenings(
   reading: PublishedReading,
   beliefs: PlanBeliefs,
@@ -131,6 +151,11 @@ export async function loadPlanNews(
   const changed = await loadChanges(reading, beliefs, step)
   const openings = await loadOpenings(reading, beliefs, changed)
   const write = lineWriter()
+  const ofDays = daysLines(reading, changed)
+  const daysOf = (versions: readonly HeardVersion[] = []): PlanNews["lines"] => {
+    const line = versions.map((version) => ofDays.get(version)).find(Boolean)
+    return line ? [versions.length > 1 ? (locale) => withoutFormerValue(line(locale)) : line] : []
+  }
   const isInOpening = (key: string, change: Change): boolean =>
     key === INVITATION && (isSmallMeeting(reading.event) ? !isBeyondOpening(change) : change.code === "person_added")
   const linesOf = (id: string, key: string, versions: readonly HeardVersion[]): PlanNews["lines"] => {
@@ -150,7 +175,7 @@ export async function loadPlanNews(
   return new Map(
     Array.from(beliefs, ([id, own]) => {
       const lines = [...own].flatMap(([key, versions]) => linesOf(id, key, versions))
-      return [id, { opening: openings.get(id), lines }]
+      return [id, { opening: openings.get(id), lines: [...daysOf(own.get(EVENT_DAYS)), ...lines] }]
     }),
   )
 }

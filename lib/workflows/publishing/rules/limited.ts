@@ -69,6 +69,9 @@ export type Touched = {
   readonly meetingIds: ReadonlySet<string>
   /** Meetings at another time or in another room. */
   readonly movedIds: ReadonlySet<string>
+  /** Meetings that are cancelled, or restored by an undo. */
+  readonly cancelledIds: ReadonlySet<string>
+  readonly changesDays: boolean
   /** Meetings with another chair or speaker. */
   readonly recastIds: ReadonlySet<string>
   readonly personIds: ReadonlySet<string>
@@ -95,6 +98,7 @@ export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, to
       ...(fresh.open ? { open: true } : {}),
       ...(fresh.away ? { away: fresh.away } : {}),
       ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
+      ...(touched.cancelledIds.has(old.id) ? pick(fresh, ["cancelled"]) : {}),
       ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),
     }
   })
@@ -110,5 +114,8 @@ export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, to
   })
   const rooms = draft.rooms.filter(({ id }) => !published.rooms.some((room) => room.id === id))
   const meetingIds = new Set(meetings.map(({ id }) => id))
-  return limitedPlan(published, { ...draft, meetings, seating, rooms }, meetingIds, touched.personIds)
+  const event = touched.changesDays
+    ? { ...published.event, ...pick(draft.event, ["startsOn", "endsOn"]) }
+    : published.event
+  return limitedPlan({ ...published, event }, { ...draft, meetings, seating, rooms }, meetingIds, touched.personIds)
 }

@@ -1,9 +1,18 @@
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { type HeardValue, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** What somebody had heard of a fact of the plan: the number of a version, 0 before the first, or null for a later newcomer. */
 export type HeardVersion = number | null
+
+/** The key of the event's first and last day. */
+export const EVENT_DAYS = "days"
+
+/** Whether the event's days differ, unless it is over in both plans. */
+export const hasOtherDays = ({ event: was }: PlanSnapshot, { event: is }: PlanSnapshot, now: Date): boolean =>
+  (was.startsOn !== is.startsOn || was.endsOn !== is.endsOn) &&
+  [was, is].some(({ endsOn }) => endsOn >= dayOf(now, is.zone))
 
 const OWN_FACTS: Partial<Record<Change["code"], string>> = {
   seat_given: "seat",

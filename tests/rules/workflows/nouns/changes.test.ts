@@ -69,6 +69,7 @@ function faultsOfCell(cell: Cell, { name, tables = {}, changes = [] }: Noun): st
   if ("answeredBy" in cell) {
     const asked: readonly ChangeKind[] = [
       ...AT_THE_DESK,
+      "eventDays",
       ...(AT_ONCE[name] ? (["removed", "lengthened", "cancelled"] as const) : []),
     ]
     return [

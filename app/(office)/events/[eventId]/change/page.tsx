@@ -14,6 +14,7 @@ import { dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { listOtherLastDays } from "@/lib/workflows/late-change/queries/last-day"
 import { type ChangePlaces, type ChangePreview, changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { ChangeDesk } from "./_components/change-desk"
@@ -85,6 +86,10 @@ async function placesToChoose(
   const locale = await currentLocale()
   const named = ({ id, name }: { id: string; name: string }): Choice => ({ value: id, label: name })
   const dayWords = (at: Date): string => dayLabel(at, event.zone, locale)
+  const dayChoice = (iso: string): Choice => ({
+    value: iso,
+    label: dayWords(instantOf(iso, "12:00", event.zone) ?? new Date(iso)),
+  })
   return {
     zone: event.zone,
     meetings: meetings.map(({ id, title, startsAt, groups }) => ({
@@ -94,10 +99,8 @@ async function placesToChoose(
       day: dayOf(new Date(startsAt), event.zone),
       from: formTime(new Date(startsAt), event.zone),
     })),
-    days: eventDays(event).map(({ iso }) => ({
-      value: iso,
-      label: dayWords(instantOf(iso, "12:00", event.zone) ?? new Date(iso)),
-    })),
+    days: eventDays(event).map(({ iso }) => dayChoice(iso)),
+    lastDays: listOtherLastDays(event, clock.now()).map(dayChoice),
     rooms: rooms.map(named),
     allRooms: allRooms.map(named),
     halls: halls.map(named),

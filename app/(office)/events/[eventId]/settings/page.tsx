@@ -2,6 +2,7 @@ import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { ActionButton } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
@@ -13,6 +14,9 @@ import { checkLines } from "@/lib/core/findings/rules/find"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { listOtherLastDays } from "@/lib/workflows/late-change/queries/last-day"
+import { offersChangePreview } from "@/lib/workflows/late-change/queries/offered"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { restrictEventAction } from "./actions"
 import { CustomsForm } from "./customs-form"
@@ -39,6 +43,8 @@ export default async function SettingsPage({ params, searchParams }: Props) {
   const [t, shell] = await Promise.all([getTranslations("events"), getTranslations("shell")])
   const rules = await getTranslations("rules")
   const restricted = isVisit(event) ? null : await isRestricted(event.id)
+  const desk = await getTranslations("lateChange")
+  const offersDays = listOtherLastDays(event, clock.now()).length > 0 && (await offersChangePreview(actor, eventId))
   const tabs = TOPICS.map((key) => ({
     href: `/events/${eventId}/settings?topic=${key}`,
     label: t(`settings.topics.${key}`),
@@ -67,6 +73,14 @@ export default async function SettingsPage({ params, searchParams }: Props) {
             )}
             {isVisit(event) ? null : (
               <Panel title={t("settings.details")} padded>
+                {offersDays ? (
+                  <p className="m-0 mb-4 flex flex-wrap items-center gap-3">
+                    {desk("days.hint")}
+                    <LinkButton href={`/events/${eventId}/change?what=days`} size="sm">
+                      {desk("whats.days")}
+                    </LinkButton>
+                  </p>
+                ) : null}
                 <DetailsForm event={event} />
               </Panel>
             )}

@@ -36,7 +36,9 @@ export const LOSS_STEPS: readonly Step[] = [
     await endOn("2027-01-15")
     const last = meetingAmong(scene, "Z2")
     const moveBack = await inHistory(scene, () => drag(scene, { ...last, from: last.from + DAY, to: last.to + DAY }))
-    return { inDraft: true, undo: () => moveBack().then(() => endOn(DAYS.endsOn)) }
+    // Everybody on the list is told the event's days.
+    const about = (await db().participation.findMany({ where: { eventId } })).map(({ personId }) => personId)
+    return { about, inDraft: true, undo: () => moveBack().then(() => endOn(DAYS.endsOn)) }
   }),
   step("visitDays", "form", "a day later", async ({ organiser, visitId: eventId }) => {
     const save = async (days: object): Promise<unknown> => {

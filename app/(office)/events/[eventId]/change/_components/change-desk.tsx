@@ -98,7 +98,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
           <Segmented
             label={t("what")}
             value={fields.what}
-            options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
+            options={WHATS.filter((value) => isOffered(value, props)).map((value) => ({
               value,
               label: t(`whats.${value}`, { assembly }),
             }))}
@@ -160,6 +160,9 @@ function fieldsOf(props: ChangeDeskProps, wanted: ChangeDeskProps["address"]): C
   if (what === props.what) return props
   return { ...props, what, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
 }
+
+const isOffered = (what: ChangeDeskProps["what"], { groups, places }: ChangeDeskProps): boolean =>
+  (what !== "delegation" || groups.length > 0) && (what !== "days" || places.lastDays.length > 0)
 
 const touchesNothing = ({ meetings, nowhere, answers }: ChangeLines): boolean =>
   meetings.length + nowhere.length === 0 && answers.every(({ lines }) => lines.length === 0)

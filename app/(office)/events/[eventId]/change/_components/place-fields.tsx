@@ -10,7 +10,7 @@ import { Options } from "./happened-fields"
 import type { Choice, PlaceChoices } from "./types"
 
 type Props = {
-  what: Extract<WhatHappened["what"], "seat" | "time" | "hall">
+  what: Extract<WhatHappened["what"], "seat" | "time" | "hall" | "days">
   /** As it stands in the address. */
   address: Readonly<Record<string, string>>
   places: PlaceChoices
@@ -32,6 +32,7 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
     ...(what === "seat" ? { hallId: first.value, seat: "" } : {}),
     ...(what === "time" ? { meetingId: first.value, ...startOf(address.meetingId ?? first.value), roomId: "" } : {}),
     ...(what === "hall" ? { roomId: first.value, scope: "event" } : {}),
+    ...(what === "days" ? { day: places.lastDays[0]?.value ?? "", from: "" } : {}),
     ...address,
   })
   const line = findLine(own.meetingId)
@@ -51,7 +52,7 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
       <Options choices={choices} />
     </SelectField>
   )
-  const known = what === "seat" ? own.seat : what === "time" ? own.from : own.roomId
+  const known = { seat: own.seat, time: own.from, hall: own.roomId, days: own.day }[what]
   return (
     <form
       className="grid items-end gap-3 sm:grid-cols-2 lg:grid-cols-5"
@@ -88,6 +89,18 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
             onChange={(value) => setOwn({ ...own, from: value })}
           />
           {pick("roomId", t("place.room"), places.allRooms, t("place.sameRoom"))}
+        </>
+      ) : null}
+      {what === "days" ? (
+        <>
+          {pick("day", t("days.lastDay"), places.lastDays)}
+          <ZonedTimeField
+            day={own.day ?? ""}
+            zone={places.zone}
+            label={t("days.from")}
+            value={own.from ?? ""}
+            onChange={(value) => setOwn({ ...own, from: value })}
+          />
         </>
       ) : null}
       {what === "hall" ? (

@@ -13,7 +13,7 @@ export type UndoAction = Action<typeof undoChangeInput, unknown>
 export type Choice = { readonly value: string; readonly label: string }
 
 /** What there is to choose from when a seat, a meeting's time or a room changes. */
-export type PlaceChoices = Readonly<Record<"days" | "rooms" | "allRooms" | "halls", readonly Choice[]>> & {
+export type PlaceChoices = Readonly<Record<"days" | "lastDays" | "rooms" | "allRooms" | "halls", readonly Choice[]>> & {
   readonly zone: string
   readonly meetings: readonly (Choice & {
     readonly day: string
