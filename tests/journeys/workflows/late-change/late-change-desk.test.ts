@@ -157,7 +157,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   const calendar = await (await own.request.get(`${path}/calendar.ics`)).text()
   expect(calendar.match(/STATUS:CONFIRMED/g)).toBeNull()
   expect(calendar).toContain("STATUS:CANCELLED")
-  // Notices: as many as were promised, and exactly those whose seat changed or who have the cards, although one of the meetings has moved in the draft.
+  // Notices: exactly those whose seat changed, and with those who have the cards as many as were promised, although one of the meetings has moved in the draft.
   const moved = new Set<string>()
   for (const { id } of seated) {
     const is = await storedSeats(id)
@@ -167,8 +167,8 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   const workers = await rows<{ id: string }>(
     `select "ownerId" as id from "Task" where title like '调整桌牌%' and "ownerId" is not null`,
   )
-  expect(people.map(({ id }) => id).sort()).toEqual([...new Set([...moved, ...workers.map(({ id }) => id)])].sort())
-  expect(people).toHaveLength(promised)
+  expect(people.map(({ id }) => id).sort()).toEqual([...moved].sort())
+  expect(new Set([...people, ...workers].map(({ id }) => id)).size).toBe(promised)
   // Two neighbours look at their phones as well, and the office sees that they know.
   moved.delete(gone.id)
   for (const id of [...moved].slice(0, 2)) await (await phoneOf(id)).getByRole("button", { name: "已知悉" }).waitFor()

@@ -21,6 +21,7 @@ import { letterAsShown } from "@/tests/store/core/notices/signed-letter"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
+import { namesConcernedBy } from "./concerned"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
 
 freshDatabase()
@@ -49,12 +50,9 @@ async function addPerson(name: string, category: "STAFF" | "OBSERVER", post = ""
 async function publishAndRead(versionId: string | null) {
   const promised = (await changeToCheck(session.checker, eventId))?.told
   const { mails } = accepted(await confirmUrgent(session.checker, versionId ?? "", later(10)))
-  const rows = await db().noticeRecipient.findMany({
-    where: { notice: { versionId } },
-    select: { participation: { select: { person: { select: { name: true } } } } },
-  })
-  expect(rows).toHaveLength(promised ?? -1)
-  return { mails, names: rows.map(({ participation }) => participation.person.name).sort() }
+  const names = await namesConcernedBy({ id: versionId })
+  expect(names).toHaveLength(promised ?? -1)
+  return { mails, names }
 }
 
 /** Confirms and publishes a change, which has to tell exactly as many people as its preview promised. */

@@ -92,9 +92,7 @@ describe("somebody is away for the whole event", () => {
     const done = accepted(await confirmUrgent(session.checker, versionId ?? "", later(6)))
     expect(done).toMatchObject({ number: 2, affected: 3 })
     const told = await db().noticeRecipient.findMany({ where: { notice: { version: { number: 2 } } } })
-    expect(told.map(({ participationId }) => participationId).sort()).toEqual(
-      ["李龚", "张三", "周海燕"].map(idOf).sort(),
-    )
+    expect(told.map(({ participationId }) => participationId).sort()).toEqual(["李龚", "张三"].map(idOf).sort())
     const plan = await latestPublished(db(), session.eventId)
     const opening = plan?.snapshot.meetings.find(({ id }) => id === session.opening)
     expect(opening?.away).toEqual([{ participationId: idOf("李龚"), standing: "onLeave", substituteId: null }])

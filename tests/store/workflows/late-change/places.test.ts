@@ -10,6 +10,7 @@ import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
 import { accepted, codeOf } from "../publishing/flow"
 import { at } from "../publishing/session"
+import { namesConcernedBy } from "./concerned"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
 
 freshDatabase()
@@ -94,7 +95,7 @@ describe("a meeting at another time", () => {
       endsAt: at("2027-01-13", "11:00"),
     })
     accepted(await confirmUrgent(checker, versionId ?? "", later(6)))
-    const told = await db().noticeRecipient.count({ where: { notice: { eventId, version: { number: 2 } } } })
+    const told = (await namesConcernedBy({ eventId, number: 2 })).length
     expect(told).toBe(4)
     accepted(await undo(changeId))
     expect(await meeting(opening)).toEqual(before)

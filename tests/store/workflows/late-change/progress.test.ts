@@ -52,7 +52,7 @@ test("each line names who has to act, until the last one is done", async () => {
   expect(await open()).toMatchObject([{ step: "toCheck", checkers: [checker.name] }, { step: "toPublish" }, ...rest])
   // By the server's clock, which also notes who opens their page.
   accepted(await confirmUrgent(checker, versionId, new Date()))
-  expect(await open()).toMatchObject([{ step: "told", unseen: { count: 3 } }, ...rest])
+  expect(await open()).toMatchObject([{ step: "told", unseen: { count: 2 } }, ...rest])
   await look()
   await print()
   await db().task.updateMany({ where: { eventId }, data: { status: "DONE" } })

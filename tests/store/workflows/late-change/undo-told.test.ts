@@ -7,6 +7,7 @@ import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, NOW } from "../publishing/flow"
 import { atForm, busySession } from "./busy-session"
+import { namesConcernedBy } from "./concerned"
 import { later } from "./desk"
 
 freshDatabase({ forEachTest: true })
@@ -43,15 +44,10 @@ test.each(["leave", "time"])(
     const namesIn = (line: RegExp) => new Set([...asked.matchAll(line)].flatMap(([, names]) => names.split(/[、和]/)))
     const sent = await db().outboxMessage.findMany({ where: { id: { notIn: known } } })
     expect(namesIn(/系统将通知(.+)。/g)).toEqual(new Set(sent.map(({ payload }) => (payload as { name: string }).name)))
-    const copies = await db().noticeRecipient.findMany({
-      where: { notice: { versionId } },
-      select: { participation: { select: { person: true } } },
-    })
-    expect(copies.length).toBeGreaterThan(1)
-    expect(namesIn(/发布后.*通知(.+)。/g)).toEqual(
-      new Set(copies.map(({ participation }) => participation.person.name)),
-    )
-    expect(asked).toContain(`须通知 ${copies.length} 人`)
+    const names = await namesConcernedBy({ id: versionId })
+    expect(names.length).toBeGreaterThan(1)
+    expect(namesIn(/发布后.*通知(.+)。/g)).toEqual(new Set(names))
+    expect(asked).toContain(`须通知 ${names.length} 人`)
   },
 )
 
