@@ -404,8 +404,10 @@ it("a clerk's late change of a meeting that nobody checks goes out at once, and 
     expect(copies.map(({ notice }) => notice.body)).toEqual([expect.stringContaining("请准时参加")])
   }
   const substitute = await db().participation.findFirstOrThrow({ where: { eventId, standsForId: liu.id } })
-  const told = await db().handMessage.findMany({ where: { participationId: substitute.id } })
-  expect(JSON.stringify(told)).toContain("您受刘俊斌委托出席")
+  const lines = (await untoldFor(clerk, NOW, eventId)).matters.flatMap(({ open }) => open)
+  expect(JSON.stringify(lines.find(({ participationId }) => participationId === substitute.id).words)).toContain(
+    "您受刘俊斌委托出席",
+  )
   expect(await db().task.count({ where: { eventId, oneOff: true } }), "no cards were printed").toBe(0)
   valueIn(await corrected(meetingId, { ...opened, note: "请带材料" }))
   const seated = (await seatsOf(meetingId)).map(({ name }) => name).filter(Boolean)
