@@ -47,7 +47,7 @@ beforeAll(async () => {
   roomId = valueIn(await addRoom(clerk, { venue: "机关", name: "第三会议室", layout: "课桌式", capacity: 60 })).id
 })
 
-it("who only has a task is told of a late change, and owes no answer", async () => {
+it("who only has a task gets no notice of a late change, and owes no answer", async () => {
   const { meetingId, eventId } = await held("2027-06-02", "姚丽宁、方振旭、刘俊斌")
   valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
   valueIn(await printMeetingPapers(clerk, meetingId, { now: NOW, locale: "zh-CN" }))
