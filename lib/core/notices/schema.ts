@@ -23,7 +23,7 @@ export const mailPayload = z.object({
   quiet: z.object({ zone: z.string(), quietFrom: z.number(), quietTo: z.number() }).optional(),
   calendar: mailedInvitation.optional(),
   /** What the calendar was sent before this entry: an `InvitationState`. */
-  calendarBefore: z.unknown().optional(),
+  calendarBefore: z.json().optional(),
   /** For a notice that carries a calendar entry: the mail that the entry would have had. */
   calendarMail: z.object({ round: z.string(), subject: z.string(), text: z.string() }).optional(),
   /** Set for a message that is worded anew before it leaves. */

@@ -46,9 +46,18 @@ export function tellAboutCars(tx: Tx, { personIds, lines, urgentBy, whole }: Tel
   return tellPersons(tx, { noun: NOUN, topic: topicName(), personIds, words, urgentBy }, now)
 }
 
-function tellTripNews({ tx, actor, now }: CarWriting, zone: Zone, news: Map<string, Difference[]>): Promise<string[]> {
+async function tellTripNews(
+  { tx, actor, now }: CarWriting,
+  zone: Zone,
+  news: Map<string, Difference[]>,
+): Promise<string[]> {
   const urgentBy = [...news.values()].flat().some(({ at }) => beginsSoon(at, now)) ? actor.name : undefined
   const message = { noun: NOUN, topic: topicName(), personIds: [...news.keys()], madeBy: [actorId(actor)], urgentBy }
+  // A driver's page shows each trip at once and reports no reading, so the driver may know all that was to be told so far.
+  await tx.$executeRaw`
+    UPDATE "HeardFact" SET "copiedFor" = '{unsure}' WHERE part = ${NOUN} AND "toldAt" IS NULL AND "copiedFor" = '{}'
+      AND "participationId" IN (SELECT place.id FROM "Participation" place JOIN "Driver" USING ("personId")
+        WHERE "personId" = ANY(${message.personIds}))`
   return tellPersons(tx, { ...message, ...differenceMessage(NOUN, zone, news) }, now)
 }
 

@@ -18,7 +18,7 @@ const lists: Responder = {
   title: () => say((t) => t("onChange.lists")),
   async answer({ what, subject, absence, meetings: { length: count } }) {
     const values = { count, name: (absence?.substitute ?? subject).name }
-    const kind = absence?.bar ? "barred" : what
+    const kind = absence?.bar ? "barred" : what === "days" ? "time" : what
     return { lines: count === 0 ? [] : [{ key: "lists", words: say((t) => t(`onChange.listsOf.${kind}`, values)) }] }
   },
 }
