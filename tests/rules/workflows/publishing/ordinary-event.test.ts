@@ -22,7 +22,7 @@ test("the first mail lists twelve sessions, keeps the assigned ones and gives th
     open: index < 13,
   }))
   const wording = { locale: "en", t: wordsFor("en", "notices"), changes: wordsFor("en", "changes") }
-  const lines = ownPartLines(planOf([], smallHall), NOW, "ordinary")("a", entries, wording).map(({ text }) => text)
+  const lines = ownPartLines(planOf([], smallHall), NOW, "ordinary")("a", entries, wording)
   expect(lines[0]).toContain("Talk 0 (optional) · Hall")
   expect(lines[11]).toContain("Talk 13 · Hall")
   expect(lines.slice(12)).toEqual(["Your page lists 2 more sessions.", "Address: Forum, 1 High St"])

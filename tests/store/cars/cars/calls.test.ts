@@ -185,11 +185,12 @@ test.each([
   expect(await newsOnHome("崔毅", now)).toBe("")
 })
 
-test("a car that is given and taken away untold is no news, also once its hour has passed", async () => {
+test("a car that is given and taken away untold is news only to its driver, until its hour has passed", async () => {
   const { ride, read, carry, toSay } = morning("2027-06-18")
   const { id } = await ride(0, "08:00")
   expect(await toSay("崔毅", "07:00")).toContain("已派车")
   accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
-  for (const time of ["07:00", "13:00"])
-    expect([await toSay("崔毅", time), await toSay(DRIVER, time)]).toEqual(["", ""])
+  expect(await toSay("崔毅", "07:00")).toBe("")
+  expect(await toSay(DRIVER, "07:00")).toContain("接送崔毅的任务已取消")
+  expect([await toSay("崔毅", "13:00"), await toSay(DRIVER, "13:00")]).toEqual(["", ""])
 })

@@ -13,7 +13,7 @@ import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
 import { chainCounts } from "@/lib/session/unit-receipts/rules/chain/counts"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { matterFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
@@ -195,10 +195,11 @@ it("settles early names with one post of the notice to the group", async () => {
   const matters = async () => (await untoldFor(office.admin, MONDAY, eventId)).matters
   const [{ round }] = await matters()
   for (const [at, name] of ["唐宁", "宋佳", "袁野"].entries()) accepted(await give(at, name))
-  expect((await matters()).map((matter) => matter.round)).toEqual([round])
+  expect(await matters()).toHaveLength(1)
   accepted(await give(2, "待定", "袁野"))
   expect((await loadNoticeRounds(office.admin, eventId, [ids[2]])).get(ids[2])).toBe(round)
-  accepted(await tickLines(office.admin, { round, how: "group", via: "" }, MONDAY))
+  const shown = await matterFor(office.admin, round, MONDAY)
+  accepted(await tickLines(office.admin, { round: shown.round, how: "group", via: "" }, MONDAY))
   expect(await matters()).toMatchObject([{ open: [{ name: "袁野" }] }])
   expect(await db().noticeRecipient.count({ where: { notice: { eventId }, readAt: null } })).toBe(0)
 })

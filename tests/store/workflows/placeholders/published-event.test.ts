@@ -15,7 +15,7 @@ import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { matterFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
@@ -148,7 +148,7 @@ it("covers a name by the group text of a first notice that is still to be posted
   const { matters } = await untoldFor(admin, MONDAY, eventId)
   const matter = matters.find(({ open }) => open.some(({ name }) => name === "Ruth Oakes"))
   const first = await db().notice.findFirst({ where: { eventId }, orderBy: { id: "asc" } })
-  expect(matter.round).toBe(`notice:${first.id}`)
+  expect(matter.round).toBe((await matterFor(admin, `notice:${first.id}`, MONDAY)).round)
   expect((await groupTextOf(matter)).covers.map(({ name }) => name)).toContain("Ruth Oakes")
 })
 

@@ -10,9 +10,8 @@ import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { minute, switchOn } from "@/tests/store/core/channels/sending"
-import { freshDatabase } from "@/tests/support/database"
+import { asOwner, freshDatabase } from "@/tests/support/database"
 import { newsOnHome } from "@/tests/support/home-news"
-import { ask } from "@/tests/support/whole-state"
 import { accepted, NOW, published } from "./flow"
 import { at, type SmallSession, smallSession } from "./session"
 
@@ -99,8 +98,7 @@ it("the upgrade restates what waits, keeps a loss and drops a line that is no lo
     })
   }
   const migration = readFileSync("prisma/migrations/0100_heard_facts/migration.sql", "utf8")
-  await ask(
-    process.env.DATABASE_URL,
+  await asOwner(
     `DELETE FROM "HeardFact"; UPDATE "HandMessage" SET words = words - 'isDerived';
     UPDATE "OutboxMessage" SET payload = payload - 'derived'; ${migration.slice(migration.indexOf("-- Waiting messages"))}`,
   )
