@@ -11,7 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { heardOfLines } from "../rules/news"
 
-/** Tells lines that no version carries to all but the actor, unless the event is not announced yet. Returns whom to phone. */
+/** Tells lines that no version carries to all but the acting user, unless the event is not announced yet. Returns whom to phone. */
 export async function tellLines(
   { tx, actor, event, now }: Writing,
   kind: "change" | "coverage",
@@ -27,6 +27,8 @@ export async function tellLines(
     lines: (byPerson.get(id) ?? []).map((line) => textIn(line.words, locale)),
   })
   const heard = (id: string): HeardValue[] => heardOfLines(byPerson.get(id) ?? [], newId)
-  const telling = { key: `${kind}:${newId()}`, to: [...byPerson.keys()], words, heard, madeBy: [actorId(actor)] }
+  // A user has agreed to a preview of what follows from their act. A personal page shows none.
+  const madeBy = actor.kind === "delegate" ? [] : [actorId(actor)]
+  const telling = { key: `${kind}:${newId()}`, to: [...byPerson.keys()], words, heard, madeBy }
   return (await tellPeople(tx, event, telling, now)).toCall
 }
