@@ -44,6 +44,14 @@ const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, greatest(m.due +
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
     ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 
+/**
+ * SQL condition: `said` is leave that a late change entered without a request, which does not show that its person has heard the schedule in `m`.
+ * They need that if they return. Each notice of a small meeting is complete in itself.
+ */
+const IS_DESK_ABSENCE = Prisma.sql`(said.answer <> 'ATTEND' AND e.kind <> 'meeting' AND ${IS_DERIVED}
+  AND EXISTS (SELECT FROM "LateChange" WHERE "eventId" = e.id AND record->>'presenceId' = said.id
+    AND record->>'bar' IS NULL AND NOT record @> '{"wasRequest": true}'))`
+
 /** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one, and a successor for its paper. */
 const KNOWN = Prisma.sql`
   SELECT m.how, m."toldAt" AS at, CASE m.how WHEN 'page' THEN 1 ELSE 0 END AS nth WHERE m."toldAt" IS NOT NULL
@@ -55,6 +63,7 @@ const KNOWN = Prisma.sql`
         OR later.id <> n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
     WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout} AND said."saidAt" > m."createdAt"
+      AND NOT ${IS_DESK_ABSENCE}
   ORDER BY 3, 2 LIMIT 1`
 
 /** SQL condition: message `m` has yet to be passed on. */
