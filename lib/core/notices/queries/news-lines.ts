@@ -5,10 +5,12 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { stillToSay, withoutPast } from "../rules/by-hand"
 import { handWords } from "../schema/by-hand"
-import { isNews } from "./by-hand"
+import { IS_DERIVED, isNews } from "./by-hand"
 
 /** The home has rows of their own for these. */
-export const SHOWN_OTHERWISE = ["notice", "reminder", "decision", "links", "task", "follow-up"]
+const SHOWN_OTHERWISE = ["notice", "reminder", "decision", "links", "task", "follow-up"]
+/** SQL condition: the home says message `m`. A task that is lost has no row of its own there. */
+export const IS_SAID_ON_HOME = Prisma.sql`(m.kind <> ALL(${SHOWN_OTHERWISE}) OR m.kind = 'task' AND ${IS_DERIVED})`
 /** Sentences in one row. */
 const MOST = 3
 
@@ -24,8 +26,8 @@ export const news = z.array(
 
 /** SQL: the recent messages by hand to `place`, as JSON. One is new until it is put away, or for a day after the home has first shown it. */
 export const newsRows = (now: Date): Prisma.Sql => Prisma.sql`(
-  SELECT coalesce(json_agg(json_build_object('kind', kind, 'words', CASE WHEN kind <> ALL(${SHOWN_OTHERWISE}) THEN words END,
-    'round', round, 'seenAt', CASE WHEN kind <> ALL(${SHOWN_OTHERWISE}) THEN "toldAt" END,
+  SELECT coalesce(json_agg(json_build_object('kind', kind, 'words', CASE WHEN ${IS_SAID_ON_HOME} THEN words END,
+    'round', round, 'seenAt', CASE WHEN ${IS_SAID_ON_HOME} THEN "toldAt" END,
     'isNew', "toldAt" IS NULL OR how = 'page' AND "toldAt" > ${subDays(now, 1)}) ORDER BY "createdAt", key), '[]')
   FROM "HandMessage" m WHERE "participationId" = place.id AND ${isNews(now)})`
 

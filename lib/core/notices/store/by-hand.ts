@@ -3,7 +3,7 @@ import type { z } from "zod"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { isNews } from "../queries/by-hand"
-import { SHOWN_OTHERWISE } from "../queries/news-lines"
+import { IS_SAID_ON_HOME } from "../queries/news-lines"
 import type { handWords } from "../schema/by-hand"
 
 export type NewHandMessage = {
@@ -55,10 +55,8 @@ export const noteHomeSeen = (participationIds: readonly string[], now: Date): Pr
 
 /** 已知悉 for the messages that the home has shown. One that came since then stays. */
 export const putNewsAway = (participationId: string): Promise<unknown> =>
-  db().handMessage.updateMany({
-    where: { participationId, how: "page", kind: { notIn: SHOWN_OTHERWISE } },
-    data: { how: "receipt" },
-  })
+  db().$executeRaw`
+    UPDATE "HandMessage" m SET how = 'receipt' WHERE "participationId" = ${participationId} AND how = 'page' AND ${IS_SAID_ON_HOME}`
 
 export async function purgeHandMessages(now: Date): Promise<number> {
   const where = { createdAt: { lt: subDays(now, HAND_DAYS) } }

@@ -35,20 +35,17 @@ export async function loadHomeNews(
   if (!access) return []
   const reading = { tx: db(), event: access.event, now: fromMinutes(now) }
   const lines: PersonLine[] = []
-  for (const own of groupedBy(messages, ({ kind }) => kind).values()) {
+  for (const [ownKind, own] of groupedBy(messages, ({ kind }) => kind)) {
     const heard = await loadHeard(
       db(),
       own.map(({ round }) => ({ round, participationId })),
     )
     heard.set(participationId, sinceLastReading(heard.get(participationId) ?? [], own))
     const words = (await loadNews(reading, heard)).get(participationId)?.(officeLocale())
-    if (words)
-      lines.push(
-        ...newsRow(
-          words.title,
-          words.lines.map(({ text }) => text),
-        ),
-      )
+    if (!words) continue
+    // The home lists the tasks that the person still has.
+    const texts = words.lines.filter(({ isLoss }) => ownKind !== "task" || isLoss).map(({ text }) => text)
+    lines.push(...newsRow(words.title, texts))
   }
   return lines
 }

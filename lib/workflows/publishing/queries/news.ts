@@ -101,6 +101,7 @@ const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Local
     text: say(difference, locale),
     forGroup: difference.forGroup && say({ sentence: difference.forGroup, news: difference.news }, locale),
     isPrivate: true,
+    isLoss: difference.news === "lost",
   }))
 
 /**

@@ -12,6 +12,8 @@ export type NewsLine = {
   readonly restated?: string
   /** It is never said after a name in a group. */
   readonly isPrivate?: boolean
+  /** It says that an arrangement or a task is gone. */
+  readonly isLoss?: boolean
 }
 
 /** What a first notice, or any notice of a small meeting, opens with. */

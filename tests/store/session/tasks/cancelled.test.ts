@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest"
 import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { putNewsAway } from "@/lib/core/notices/store/by-hand"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { ownTasks, taskPageData } from "@/lib/session/tasks/queries/tasks"
@@ -12,6 +13,7 @@ import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { newsOnHome } from "@/tests/support/home-news"
 import { textOf } from "@/tests/support/pdf-text"
 import { tellEverybody, waitingLines } from "@/tests/support/untold"
 import { plenaryWithStaff } from "./stage"
@@ -151,6 +153,22 @@ test.each([
   }
   const lines = (await waitingLines(LATER)).filter(({ participationId }) => participationId === owner.id)
   expect(lines.flatMap(({ words }) => words.lines.map(({ text }) => text.split(" · ")[0]))).toEqual(reasons)
+})
+
+test("the home says that a task is taken away until that is acknowledged, and does not repeat a new one", async () => {
+  const { eventId, actor, addTask, addStaff } = await plenaryWithStaff()
+  const time = vi.spyOn(clock, "now").mockReturnValue(LATER)
+  onTestFinished(() => time.mockRestore())
+  const { id: ownerId } = await addStaff("郑岚")
+  await db().person.updateMany({ data: { email: "" } })
+  const taskIds = [await addTask("摆放桌牌", { dueAt, ownerId })]
+  await remindOfTasks(LATER)
+  expect(await newsOnHome("郑岚", LATER)).toBe("")
+  time.mockReturnValue(new Date(+LATER + 60_000))
+  accepted(await assignOwner(actor, { eventId, taskIds, ownerId: null }))
+  expect(await newsOnHome("郑岚", clock.now())).toContain("不再由您办理 · 摆放桌牌")
+  await putNewsAway(ownerId)
+  expect(await newsOnHome("郑岚", clock.now())).toBe("")
 })
 
 test("nobody is told of a task that they gave themselves", async () => {
