@@ -70,6 +70,10 @@ const KNOWN = Prisma.sql`
 export const stillWaits = (now: Date): Prisma.Sql =>
   Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND known.how IS NULL`
 
+/** SQL condition: the same, but for an answer that is being recorded at `now`. */
+export const waitedUntil = (now: Date): Prisma.Sql =>
+  Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND (known.how IS NULL OR known.at = ${now})`
+
 const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId" JOIN "Event" e ON e.id = place."eventId"
   JOIN "Person" person ON person.id = place."personId" LEFT JOIN "Group" g ON g.id = place."groupId"

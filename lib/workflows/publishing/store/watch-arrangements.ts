@@ -1,7 +1,8 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { Answer, EventState, Told, Writing } from "@/lib/core/contracts/change"
-import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { handMessages, waitedUntil } from "@/lib/core/notices/queries/by-hand"
 import { loadHeard } from "@/lib/core/notices/queries/heard"
+import { INVITATION } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -47,7 +48,7 @@ function limitedTo(plan: PlanSnapshot, ids: ReadonlySet<string>): PlanSnapshot {
 
 /** The keys of the facts of which a change still waits for this person. */
 async function loadUntoldKeys({ tx, now }: Writing, id: string): Promise<Set<string>> {
-  const byHand = await handMessages(tx, Prisma.sql`m."participationId" = ${id} AND ${stillWaits(now)}`, now)
+  const byHand = await handMessages(tx, Prisma.sql`m."participationId" = ${id} AND ${waitedUntil(now)}`, now)
   const queued = await tx.outboxMessage.findMany({
     where: { sentAt: null, failedAt: null, dedupeKey: { contains: id } },
     select: { round: true },
@@ -87,7 +88,8 @@ async function compareForAbsentee(
     return isLeaving || awayFrom(presence, id, { meetingId, startsAt: start ? new Date(start) : fromMinutes(at) })
   })
   const untold = await loadUntoldKeys(writing, id)
-  const known = missed.filter(({ key }) => !untold.has(key)).map(({ was }) => was)
+  // A first notice that is told during the leave has none of them.
+  const known = missed.filter(({ key }) => !untold.has(key) && !untold.has(INVITATION)).map(({ was }) => was)
   if (known.length > 0) await keepAnswers(writing, place, { id, name: "" }, { [noun]: known })
   return differences.filter((difference) => !missed.includes(difference))
 }
