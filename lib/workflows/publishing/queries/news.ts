@@ -1,7 +1,8 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs } from "@/lib/core/notices/rules/heard"
 import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
-import { scopeOf } from "@/lib/core/presence/rules/scope"
+import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
+import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
@@ -20,7 +21,7 @@ import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { standingRemarks } from "../rules/news"
-import type { News, NewsLine, NewsWords } from "../schema/news"
+import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
 import { arrangedInUse } from "./first-lines"
 import { loadPlanNews, type PlanBeliefs } from "./plan-news"
 
@@ -89,6 +90,14 @@ async function loadAbsences({ tx }: Reading, heard: Heard): Promise<Map<string, 
   return groupedBy(ids.length > 0 ? await tx.presence.findMany({ where }) : [], (row) => row.participationId)
 }
 
+/** A first notice that waits with the confirmation of leave asks for no answer, and a group's text does not tell it. */
+const forExcused = (opening: Opening): Opening => ({
+  ...opening,
+  wantsAnswer: false,
+  forGroup: undefined,
+  restated: undefined,
+})
+
 type NounNews = {
   noun: FactSource["noun"]
   differences: Map<string, Difference[]>
@@ -145,13 +154,14 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
     const count = lines.length + nouns.length + remarks.length
     const only = count === 1 ? nouns[0] : undefined
     if (!openingIn && count === 0) continue
+    const isExcused = remarks.some(({ key }) => key === aboutAbsence(WHOLE_EVENT))
     news.set(id, (locale): NewsWords => {
       const opening = openingIn?.(locale)
       const ownTitle =
         only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
       return {
         title: opening?.title ?? ownTitle ?? usualTitle(locale),
-        opening,
+        opening: isExcused && opening?.isFirst ? forExcused(opening) : opening,
         lines: [
           ...lines.map((line) => line(locale)),
           ...remarks.map(({ key, words }) => ({
