@@ -49,6 +49,10 @@ const update = (tx: Tx, rows: ByPerson<HeardRow>, assignments: Prisma.Sql): Prom
 export const markCopied = (tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind | "unsure"): Promise<number> =>
   update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
 
+/** Closes former values that their people cannot have heard. */
+export const markUnheard = (tx: Tx, rows: ByPerson<HeardRow>): Promise<number> =>
+  update(tx, rows, Prisma.sql`"toldAt" = "createdAt", how = 'joined'`)
+
 export const markTold = (tx: Tx, rows: ByPerson<HeardRow>, how: string, by: string, now: Date): Promise<number> =>
   update(tx, rows, Prisma.sql`"toldAt" = ${now}, how = ${how}, "toldBy" = ${by}`)
 

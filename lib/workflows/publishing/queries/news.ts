@@ -29,7 +29,7 @@ type Reading = Omit<PublishedReading, "plan">
 type Heard = ReadonlyMap<string, readonly HeardRow[]>
 
 /** Somebody who cannot have heard of the event gets a first notice, which has their plan and its arrangements as they are now. */
-function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
+export function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
   const first = rows.find(({ part, key }) => part === PLAN_PART && key === INVITATION)
   if (!first || first.value || first.copiedFor.length > 0) return rows
   return rows.filter((row) => row === first || (row.part !== PLAN_PART && !(row.part in ARRANGEMENTS)))
