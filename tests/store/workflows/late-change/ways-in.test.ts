@@ -63,7 +63,7 @@ test("approved leave shows and frees what the person holds, leaves the chair ope
   expect(await busy.holds()).toEqual(NOTHING_HELD)
   expect(await db().meetingScope.findMany({ where: { role: "CHAIR" } })).toMatchObject([{ participationId: busy.id }])
   const mails = await db().outboxMessage.findMany({ where: { dedupeKey: { endsWith: busy.backupId } } })
-  expect(JSON.stringify(mails.map(({ payload }) => payload))).toMatch(/新交办 · 审定主持词/)
+  expect(JSON.stringify(mails.map(({ payload }) => payload))).toMatch(/请您担任.*审定主持词/)
   accepted(await withdraw(delegate, presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
   expect(await db().step.count({ where: { area: "absence" } })).toBe(0)

@@ -50,6 +50,7 @@ import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 import { waiting } from "@/lib/workflows/small-meetings/store/waiting"
 import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
+import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -511,12 +512,12 @@ it("leaves the seat of somebody on leave empty once the notice is out, and tells
     const { shown } = (await changePageData(clerk, eventId, input, null, NOW)).preview
     await db().handMessage.deleteMany()
     valueIn(await confirmChange(clerk, { ...input, shown, publish: true, ahead: "" }, NOW))
-    return db().handMessage.findMany()
+    return waitingLines(NOW)
   }
   const body = expect.stringMatching(/^5月18日.*预算审查座谈会，您无需到会。(?![\s\S]*入场)/)
   expect(await change("留座乙")).toMatchObject([{ urgent: false, words: { body } }])
   const lines = (await change("留座甲", "reseat")).flatMap(({ words }) => words.lines.map(({ text }) => text))
-  expect(lines).toContainEqual(expect.stringMatching(/^座位 .* → /))
+  expect(lines).toContainEqual(expect.stringMatching(/您的座位改为/))
 })
 
 it("an answer holds whenever the time that it answered is the present time", async () => {
@@ -543,7 +544,7 @@ it("an answer holds whenever the time that it answered is the present time", asy
     expect(await receipt("闻一舟"), JSON.stringify(change)).toMatchObject({ standing, isBeforeMove })
     expect((await receipt("岑晓岚")).standing).toBe(ofWrongDay)
   }
-  expect((await receipt("闻一舟", noticeId)).standing, "the notice of the wrong day asks no longer").toBe("attends")
+  expect(await receipt("闻一舟", noticeId), "the untold notice of the wrong day is gone").toBeUndefined()
   expect((await noticeBoard(clerk, eventId)).notices[0].answered).toBe(1)
 })
 
