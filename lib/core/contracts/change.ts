@@ -10,6 +10,7 @@ import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
+import type { Arrangement } from "./arrangement"
 
 /** A person as a change names them. */
 export type Named = { readonly id: string; readonly name: string }
@@ -56,8 +57,20 @@ export type CardsToMove = {
 
 /** 临时变动 as the nouns see it. Nothing of it has been written yet. */
 export type Change = {
-  readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "delegation" | "seat" | "time" | "hall"
+  readonly what:
+    | "leave"
+    | "substitute"
+    | "joins"
+    | "details"
+    | "rank"
+    | "delegation"
+    | "seat"
+    | "time"
+    | "hall"
+    | "days"
   readonly event: EventHead
+  /** The new last day of the event, if that changes. `event` has the old one. */
+  readonly lastDay?: string
   readonly now: Date
   /** It does not come from the desk, and no version carries what its answers tell: they tell people themselves. */
   readonly atOnce?: true
@@ -70,7 +83,7 @@ export type Change = {
   readonly after: EventState
   /** The meetings to come that it touches, as they will be. */
   readonly meetings: readonly MeetingPlan[]
-  /** Those of them that go to another time or room. */
+  /** Those of them that go to another time or room, or are cancelled. */
   readonly moved: readonly MeetingPlan[]
   readonly absence: Absence | null
   readonly renaming: Renaming | null
@@ -105,8 +118,17 @@ export type Told = {
   readonly words: Worded
   /** Of several lines about the same thing, a person's page shows only the latest. */
   readonly about?: string
-  /** It says itself whom it concerns, as the new time of a named bus does. */
-  readonly forAll?: boolean
+  /** It takes back a line `about` the same. Somebody who has heard neither is told neither. */
+  readonly ends?: boolean
+  /** The state of that thing before and after. Untold lines that lead back to the first state are dropped. */
+  readonly was?: string
+  readonly is?: string
+  /** It lapses at this minute since the epoch, or when this meeting is over or cancelled. */
+  readonly until?: number
+  readonly meetingId?: string
+  /** For a line about a fact: its part, and the arrangement or version that the person had heard. The message is then worded from the present facts. */
+  readonly part?: string
+  readonly heard?: Arrangement | number
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */
@@ -139,6 +161,8 @@ type Undoing = Writing & {
 export type Said = { readonly lines: readonly AnswerLine[]; readonly told?: readonly Told[] }
 
 export type Answer = Said & {
+  /** The people for whom it changes what its noun has `arranged`. They are told the differences, so it needs no `told` for them. */
+  readonly affectedIds?: readonly string[]
   /** Meetings that get another chair, speaker or attendee, as they will be. Only from an answer that comes before the seats. */
   readonly recast?: readonly MeetingPlan[]
   /**

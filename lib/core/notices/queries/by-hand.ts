@@ -11,6 +11,12 @@ const WAITING_DAYS = 14
 
 const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zone`
 
+/** SQL condition: message `m` is worded when it is read. */
+export const IS_DERIVED = Prisma.sql`(m.words->'isDerived' IS NOT NULL)`
+
+/** SQL: the subject of the derived message `m` in event `e`. A person gets one text for each. */
+export const DERIVED_SUBJECT = Prisma.sql`CASE WHEN e.kind = 'office' OR m.kind = 'cars' THEN 'facts of ' || m.kind ELSE 'plan' END`
+
 /** SQL: when all that message `m` says is over. Null unless it names its end, or each of its lines does. */
 const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
   FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
@@ -38,6 +44,14 @@ const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, greatest(m.due +
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
     ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 
+/**
+ * SQL condition: `said` is leave that a late change entered without a request, which does not show that its person has heard the schedule in `m`.
+ * They need that if they return. Each notice of a small meeting is complete in itself.
+ */
+const IS_DESK_ABSENCE = Prisma.sql`(said.answer <> 'ATTEND' AND e.kind <> 'meeting' AND ${IS_DERIVED}
+  AND EXISTS (SELECT FROM "LateChange" WHERE "eventId" = e.id AND record->>'presenceId' = said.id
+    AND record->>'bar' IS NULL AND NOT record @> '{"wasRequest": true}'))`
+
 /** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one, and a successor for its paper. */
 const KNOWN = Prisma.sql`
   SELECT m.how, m."toldAt" AS at, CASE m.how WHEN 'page' THEN 1 ELSE 0 END AS nth WHERE m."toldAt" IS NOT NULL
@@ -49,11 +63,16 @@ const KNOWN = Prisma.sql`
         OR later.id <> n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
     WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout} AND said."saidAt" > m."createdAt"
+      AND NOT ${IS_DESK_ABSENCE}
   ORDER BY 3, 2 LIMIT 1`
 
 /** SQL condition: message `m` has yet to be passed on. */
 export const stillWaits = (now: Date): Prisma.Sql =>
   Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND known.how IS NULL`
+
+/** SQL condition: the same, but for an answer that is being recorded at `now`. */
+export const waitedUntil = (now: Date): Prisma.Sql =>
+  Prisma.sql`m."toldAt" IS NULL AND ${LAPSES_AT} > ${now} AND (known.how IS NULL OR known.at = ${now})`
 
 const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId" JOIN "Event" e ON e.id = place."eventId"
@@ -78,7 +97,7 @@ export async function eventsOfMessages(tx: Tx, which: Prisma.Sql): Promise<strin
 
 /** How many people have a message, among those that `which` selects, that has lapsed untold. Callers check permissions. */
 export async function countLapsed(tx: Tx, which: Prisma.Sql, now: Date): Promise<number> {
-  const lapsed = Prisma.sql`known.how IS NULL AND ${LAPSES_AT} <= ${now} AND ${which}`
+  const lapsed = Prisma.sql`known.how IS NULL AND ${LAPSES_AT} <= ${now} AND (m.kind = 'notice' OR NOT ${IS_DERIVED}) AND ${which}`
   const [row] = await tx.$queryRaw<
     { count: number }[]
   >`SELECT count(DISTINCT person.id)::int AS count ${rowsWhere(lapsed)}`
@@ -94,8 +113,10 @@ type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: unkno
 export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promise<HandMessage[]> {
   const rows = await tx.$queryRaw<Row[]>`
     SELECT m.key, m.round, m.kind, m."participationId", m.words, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
-      CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan' ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
-      coalesce(n.kind = 'PUBLISHED' AND e.kind = 'meeting' OR paper.kind IS NOT NULL, false) AS "isWhole",
+      CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan'
+        WHEN ${IS_DERIVED} THEN ${DERIVED_SUBJECT}
+        ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
+      paper.kind IS NOT NULL AS "isWhole",
       coalesce(m.due, (SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = e.id AND "endsAt" > ${now})) AS due,
       e.id AS "eventId", e.zone, place."personId", person.name, person.unit, person."isPlaceholder" AS "awaitsName",
       CASE WHEN person."isPlaceholder" AND person.phone = '' THEN coalesce((SELECT liaison.phone FROM "Unit" own

@@ -6,23 +6,16 @@ export function withoutPast(words: HandWords, now: number): HandWords {
   return lines.length > 0 ? { ...words, lines } : words
 }
 
-/**
- * A message without what it says about the things that have `ended`. Null when it says nothing of them. A line about all of a sort
- * ("meal") ends with any of them ("meal 7").
- */
+/** A message without what it says about the things that have `ended`. Null when it says nothing of them. */
 export function withoutVoid(words: HandWords, ended: readonly (string | undefined)[]): HandWords | null {
   const isVoid = ({ about, until }: Pick<HandWords, "about" | "until">): boolean =>
-    Boolean(about) && until !== WITHDRAWN && ended.some((other) => other === about || other?.startsWith(`${about} `))
+    Boolean(about) && until !== WITHDRAWN && ended.includes(about)
   if (!isVoid(words) && !words.lines.some(isVoid)) return null
   const lines = words.lines.map((line) => (isVoid(line) ? { ...line, until: WITHDRAWN } : line))
   return isVoid(words) || lines.every(({ until }) => until === WITHDRAWN)
     ? { ...words, until: WITHDRAWN }
     : { ...words, lines }
 }
-
-/** A line about a meeting as a whole ("meeting 7") also voids those about its parts ("seat 7"). */
-const isVoidBy = (about: string | undefined, later: string | undefined): boolean =>
-  about !== undefined && about !== "" && (later === about || later === `meeting ${about.split(" ")[1]}`)
 
 /** What each of a person's messages about one subject, oldest first, still has to say. A line is void once a later one is about the same, or says the same. */
 export function stillToSay(messages: readonly HandWords[]): string[][] {
@@ -32,7 +25,9 @@ export function stillToSay(messages: readonly HandWords[]): string[][] {
   return all.map((sentences, at) => {
     const later = all.slice(at + 1).flat()
     return sentences
-      .filter(({ text, about }) => !later.some((next) => next.text === text || isVoidBy(about, next.about)))
+      .filter(
+        ({ text, about }) => !later.some((next) => next.text === text || (Boolean(about) && next.about === about)),
+      )
       .map(({ text }) => text)
   })
 }

@@ -3,7 +3,7 @@ import type { z } from "zod"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { isNews } from "../queries/by-hand"
-import { SHOWN_OTHERWISE } from "../queries/news-lines"
+import { IS_SAID_ON_HOME } from "../queries/news-lines"
 import type { handWords } from "../schema/by-hand"
 
 export type NewHandMessage = {
@@ -37,11 +37,12 @@ export const listByHand = (tx: Tx, messages: readonly NewHandMessage[], now: Dat
  */
 export const LIST_FAILED = Prisma.sql`
   INSERT INTO "HandMessage" (key, round, kind, "participationId", words, failure, urgent, "createdAt")
-  SELECT "dedupeKey", round, kind, payload->>'pageOf', jsonb_build_object('title', payload->>'subject', 'lines', ARRAY(
+  SELECT "dedupeKey", round, kind, payload->>'pageOf', jsonb_build_object('title', payload->>'subject') || coalesce(
+    payload->'derived' || '{"isDerived": true}', jsonb_build_object('lines', ARRAY(
       SELECT jsonb_build_object('text', text) FROM unnest(string_to_array(payload->>'text', E'\n\n')) WITH ORDINALITY paragraph(text, nth)
-      WHERE nth > 1 AND position('{@' IN text) = 0 ORDER BY nth)),
+      WHERE nth > 1 AND position('{@' IN text) = 0 ORDER BY nth))),
     "lastError", "urgentBy" IS NOT NULL, "createdAt"
-  FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND payload->'calendar' IS NULL
+  FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND kind <> 'calendar'
   ON CONFLICT (key) DO UPDATE SET failure = excluded.failure, how = nullif("HandMessage".how, 'sent'),
     "toldAt" = CASE WHEN "HandMessage".how <> 'sent' THEN "HandMessage"."toldAt" END`
 
@@ -54,10 +55,11 @@ export const noteHomeSeen = (participationIds: readonly string[], now: Date): Pr
 
 /** 已知悉 for the messages that the home has shown. One that came since then stays. */
 export const putNewsAway = (participationId: string): Promise<unknown> =>
-  db().handMessage.updateMany({
-    where: { participationId, how: "page", kind: { notIn: SHOWN_OTHERWISE } },
-    data: { how: "receipt" },
-  })
+  db().$executeRaw`
+    UPDATE "HandMessage" m SET how = 'receipt' WHERE "participationId" = ${participationId} AND how = 'page' AND ${IS_SAID_ON_HOME}`
 
-export const purgeHandMessages = async (now: Date): Promise<number> =>
-  (await db().handMessage.deleteMany({ where: { createdAt: { lt: subDays(now, HAND_DAYS) } } })).count
+export async function purgeHandMessages(now: Date): Promise<number> {
+  const where = { createdAt: { lt: subDays(now, HAND_DAYS) } }
+  await db().heardFact.deleteMany({ where })
+  return (await db().handMessage.deleteMany({ where })).count
+}

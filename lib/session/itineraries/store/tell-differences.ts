@@ -1,13 +1,11 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import { type ToldWords, tellPeople } from "@/lib/core/notices/store/tell-people"
-import type { Locale } from "@/lib/kernel/locale"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { messageOfData } from "@/lib/kernel/sentence"
-import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { type Arranged, differencesToTell, differenceWords } from "../queries/arrangements"
+import { type Arranged, differencesToTell, withComparisons } from "../queries/arrangements"
+import { differenceMessage } from "../queries/difference-message"
 import { latestPublished } from "../queries/versions"
-import { handFactsOf, newsIn } from "../rules/arrangements"
 
 /** `result`: that of the work. `ids`: the participations that were told. `toCall`: the names of those whom no message reaches. */
 export type DifferencesTold<T> = { readonly result: T; readonly ids: string[]; readonly toCall: string[] }
@@ -17,25 +15,22 @@ export type DifferencesTold<T> = { readonly result: T; readonly ids: string[]; r
  * version. The event is locked.
  */
 export async function withDifferencesTold<T>(
-  { tx, event, now }: Omit<Writing, "actor">,
-  { noun, read }: Arranged,
+  { tx, actor, event, now }: Writing,
+  arranged: Arranged,
   work: () => Promise<Outcome<T>>,
 ): Promise<Outcome<DifferencesTold<T>>> {
+  const { noun, read } = arranged
   const plan = (await latestPublished(tx, event.id))?.snapshot
   const reading = plan && { tx, event, plan, now }
   const before = reading && (await read(reading))
   const done = await work()
   if (!done.ok) return done
-  const differences = reading && before ? await differencesToTell(reading, before, await read(reading)) : null
+  const differences =
+    reading && before ? withComparisons(arranged, await differencesToTell(reading, before, await read(reading))) : null
   if (!differences?.size) return accept({ result: done.value, ids: [], toCall: [] })
-  const lineOf = differenceWords(noun, event.zone)
-  const words = (locale: Locale, id: string): ToldWords => ({
-    title: messageOfData(wordsFor(locale, noun), "mail.title", { news: newsIn(differences.get(id)) }),
-    body: "",
-    ...handFactsOf(differences.get(id)),
-    lines: (differences.get(id) ?? []).map((difference) => lineOf(difference, locale)),
-  })
+  const { words, heard } = differenceMessage(noun, event.zone, differences)
   const ids = [...differences.keys()]
-  const { toCall } = await tellPeople(tx, event, { key: `${noun}:${newId()}`, to: ids, words }, now)
+  const telling = { key: `${noun}:${newId()}`, to: ids, words, heard, madeBy: [actorId(actor)] }
+  const { toCall } = await tellPeople(tx, event, telling, now)
   return accept({ result: done.value, ids, toCall })
 }

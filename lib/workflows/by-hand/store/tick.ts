@@ -1,15 +1,32 @@
 import type { z } from "zod"
 import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/store"
-import { handMessages } from "@/lib/core/notices/queries/by-hand"
-import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
+import { handMessages, IS_DERIVED } from "@/lib/core/notices/queries/by-hand"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
+import type { TextKind } from "@/lib/core/notices/schema/heard"
+import { markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { matterFor } from "../queries/list"
+import { scopeOf } from "../queries/scope"
 import { groupTextOf, unitsOf } from "../queries/texts"
-import type { callInput, HandLine, Matter, tickInput, untickInput } from "../schema"
+import { loadTicks } from "../queries/ticks"
+import {
+  finishedMessages,
+  lastPress,
+  messagesOf,
+  reopenedBy,
+  rowsByPerson,
+  type ToldPart,
+  toldBesideGroup,
+  toldByCopy,
+  toldByText,
+  upToRound,
+} from "../rules/settle"
+import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
+import { recordCopy } from "./record-copy"
 
 /** So many calls to one person are kept with a message. */
 const CALLS = 20
@@ -29,6 +46,12 @@ const recordOf = (action: string, message: HandMessage, facts: Record<string, st
   after: { title: message.words.title, ...facts },
 })
 
+const matterRecord = (action: string, { eventId, round, title }: Matter): AuditRecord => ({
+  eventId,
+  action,
+  subject: { kind: "notice", id: round, title },
+})
+
 /** A receipt counts the person as informed exactly as long as the tick stands. */
 const markCopies = (tx: Tx, keys: readonly string[], from: Date | null, to: Date | null): Promise<number> =>
   tx.$executeRaw`
@@ -36,62 +59,105 @@ const markCopies = (tx: Tx, keys: readonly string[], from: Date | null, to: Date
     WHERE m.key = ANY(${keys}) AND m.kind = 'notice' AND r."noticeId" = split_part(m.key, ':', 2)
       AND r."participationId" = m."participationId" AND r."readAt" IS NOT DISTINCT FROM ${from}::timestamptz`
 
+type Choice = z.output<typeof tickInput>
+type Chosen = { kind: TextKind; readers: readonly HandLine[]; shown: ToldPart[]; contact: string }
+
+/** The text for a person, a unit or the group. `shown`: what it tells, unless it has changed since the page showed `round`. */
 async function chosenIn(
   tx: Tx,
   matter: Matter,
-  { participationId, unit, via }: z.output<typeof tickInput>,
-): Promise<{ lines: readonly HandLine[]; via: string }> {
-  if (participationId) return { lines: matter.open.filter((line) => line.participationId === participationId), via }
-  if (!unit) return { lines: (await groupTextOf(matter, tx))?.covers ?? [], via }
-  const found = (await unitsOf(matter, tx)).find((own) => own.unit === unit)
-  return { lines: found?.covers ?? [], via: via || found?.contact?.name || unit }
+  { round, participationId, unit, isBesideGroup }: Choice,
+): Promise<Chosen> {
+  const isShown = (line: HandLine): boolean => round === matter.round || round === line.round
+  if (participationId) {
+    const readers = matter.open.filter((line) => line.participationId === participationId)
+    const group = isBesideGroup ? await groupTextOf(matter, tx) : null
+    const lines = readers.filter(isShown)
+    const shown = group
+      ? lines.filter((line) => !group.covers.includes(line)).map((line) => toldBesideGroup(line, group.leftFor))
+      : toldByText(lines)
+    return { kind: "own", readers, shown, contact: "" }
+  }
+  if (unit) {
+    const { covers = [], contact } = (await unitsOf(matter, tx)).find((own) => own.unit === unit) ?? {}
+    return { kind: "unit", readers: covers, shown: toldByText(covers.filter(isShown)), contact: contact?.name || unit }
+  }
+  const text = await groupTextOf(matter, tx)
+  const shown = text ? toldByText(matter.open.filter(isShown), text.leftFor) : []
+  return { kind: "group", readers: matter.open, shown, contact: "" }
 }
 
-/** Records that these people have been told, by whom and how. Returns their number. Refusals: no_such_notice, line_gone. */
-export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: Date) =>
-  withMatter<{ count: number }>(actor, input.round, now, async (tx, matter) => {
-    const { lines, via } = await chosenIn(tx, matter, input)
-    if (lines.length === 0) return refuse({ code: "line_gone" })
-    const { how } = input
-    const keys = lines.flatMap((line) => line.keys)
-    await tx.$executeRaw`
-      UPDATE "HandMessage" SET "toldAt" = ${now}, how = CASE WHEN round = ${matter.round} THEN ${how} ELSE 'joined' END,
-        via = ${via}, "toldBy" = ${actor.name} WHERE key = ANY(${keys})`
-    await markCopies(tx, keys, null, now)
-    const records = lines.map((line) => recordOf(`hand.${how}`, line, via ? { name: via } : {}))
-    await writeAudits(tx, actor, records)
-    return accept({ count: lines.length })
+/** The present text for a unit or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
+export const copySharedText = (actor: Actor, { round, unit, isSelection }: z.output<typeof copyInput>, now: Date) =>
+  withMatter<string>(actor, round, now, async (tx, matter) => {
+    const shared = unit ? (await unitsOf(matter, tx)).find((own) => own.unit === unit) : await groupTextOf(matter, tx)
+    if (!shared && !isSelection) return refuse({ code: "line_gone" })
+    const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)
+    const parts = isSelection ? upToRound(present, round, messagesOf(matter)) : present
+    // A small meeting shows its notice also where that is no text for a group.
+    await recordCopy(tx, rowsByPerson(parts), !shared ? "unsure" : unit ? "unit" : "group")
+    await writeAudit(tx, actor, matterRecord("hand.copy", matter))
+    return accept(shared?.text ?? "")
   })
 
-/** Takes ticks back, with those of the messages that were replaced. Refusals: no_such_notice, line_gone, line_replaced. */
+/**
+ * Records what these people have been told, by whom and how: what the copied text said, or else what the page showed. Returns the
+ * number of people. Refusals: no_such_notice, line_gone.
+ */
+export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: Date) =>
+  withMatter<{ count: number }>(actor, input.round, now, async (tx, matter) => {
+    const { how } = input
+    const { kind, readers, shown, contact } = await chosenIn(tx, matter, input)
+    const copied = how === "direct" ? [] : toldByCopy(readers, kind)
+    const parts = copied.length > 0 ? copied : shown
+    if (parts.length === 0) {
+      // A stored message cannot be told in part, so its text for a group may settle nothing.
+      const isPosted = how === "group" && input.round === matter.round && (await groupTextOf(matter, tx)) !== null
+      if (!isPosted) return refuse({ code: "line_gone" })
+      await writeAudit(tx, actor, matterRecord("hand.group", matter))
+      return accept({ count: 0 })
+    }
+    const via = input.via || contact
+    await markTold(tx, rowsByPerson(parts), how, actor.name, now)
+    const keys = parts.flatMap(finishedMessages).map(({ key }) => key)
+    const lineKeys = parts.map(({ line }) => line.key)
+    await tx.$executeRaw`
+      UPDATE "HandMessage" m SET "toldAt" = ${now}, via = ${via}, "toldBy" = ${actor.name},
+        how = CASE WHEN ${IS_DERIVED} OR key = ANY(${lineKeys}) THEN ${how} ELSE 'joined' END
+      WHERE key = ANY(${keys})`
+    await markCopies(tx, keys, null, now)
+    const withLetter = parts.filter(({ line }) => line.isWhole).map(({ line }) => line.participationId)
+    if (withLetter.length > 0) await markShownOnPaper(tx, withLetter, "general", null)
+    await writeAudits(
+      tx,
+      actor,
+      parts.map(({ line }) => recordOf(`hand.${how}`, line, via ? { name: via } : {})),
+    )
+    return accept({ count: parts.length })
+  })
+
+/** Takes back the last press for a person or the group, also one that told only a part. Refusals: no_such_notice, line_gone, line_replaced. */
 export const untickLines = (actor: Actor, { round, participationId }: z.output<typeof untickInput>, now: Date) =>
   withMatter<{ count: number }>(actor, round, now, async (tx, matter) => {
-    const ticked = matter.rest.filter((message) =>
-      participationId
-        ? message.participationId === participationId && HAND_WAYS.some((way) => way === message.how)
-        : message.how === "group",
-    )
-    if (ticked.length === 0) return refuse({ code: "line_gone" })
-    const ids = ticked.map((message) => message.participationId)
-    const all = groupedBy(
-      await handMessages(tx, Prisma.sql`m."participationId" = ANY(${ids})`, now),
-      (message) => `${message.participationId} ${message.subject}`,
-    )
-    const undone: HandMessage[] = []
-    const together: HandMessage[] = []
-    for (const message of ticked) {
-      const own = all.get(`${message.participationId} ${message.subject}`) ?? []
-      const isSameTick = ({ knownAt }: HandMessage): boolean => Number(knownAt) === Number(message.knownAt)
-      // They have heard something newer since, and must not be told the older.
-      if (own.some((other) => other.createdAt > message.createdAt && other.how !== null && !isSameTick(other))) continue
-      undone.push(message)
-      together.push(...own.filter(isSameTick))
-    }
+    // Beside somebody who still waits, the button is for what they were told in private.
+    const isOpen = matter.open.some((line) => line.participationId === participationId)
+    const all = (await loadTicks(matter, tx)).filter(({ how }) => !isOpen || how !== "group")
+    const ticks = lastPress(all, participationId, round)
+    const [press] = ticks
+    if (!press) return refuse({ code: "line_gone" })
+    const ticksOf = groupedBy(ticks, (tick) => tick.participationId)
+    const which = Prisma.sql`m."participationId" = ANY(${[...ticksOf.keys()]}) AND ${await scopeOf(tx, actor)}`
+    const messages = groupedBy(await handMessages(tx, which, now), (message) => message.participationId)
+    const reopened = Array.from(ticksOf, ([id, own]) => reopenedBy(own, messages.get(id) ?? []))
+    const undone = reopened.flatMap((own) => own.slice(-1))
     if (undone.length === 0) return refuse({ code: "line_replaced" })
-    for (const [at, some] of groupedBy(together, ({ knownAt }) => Number(knownAt))) {
+    for (const [at, some] of groupedBy(reopened.flat(), ({ knownAt }) => Number(knownAt))) {
       const keys = some.map(({ key }) => key)
       await markCopies(tx, keys, new Date(at), null)
       await tx.$executeRaw`UPDATE "HandMessage" SET "toldAt" = NULL, how = NULL, via = '', "toldBy" = '' WHERE key = ANY(${keys})`
+      await tx.$executeRaw`
+        UPDATE "HeardFact" fact SET "toldAt" = NULL, how = NULL, "toldBy" = '' FROM "HandMessage" m
+        WHERE m.key = ANY(${keys}) AND (fact."participationId", fact.round) = (m."participationId", m.round) AND fact."toldAt" = ${press.at}`
     }
     await writeAudits(
       tx,

@@ -2,6 +2,7 @@ import { z } from "zod"
 import { BARS } from "@/lib/core/presence/schema"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
+import { storedLines } from "@/lib/workflows/publishing/schema/told"
 
 const person = z.object({ id: z.string(), name: z.string() })
 const meeting = { meetingId: z.string(), title: z.string(), startsAt: z.string().nullable() }
@@ -82,13 +83,15 @@ const answered = z.object({
       kept: z.json(),
     }),
   ),
-  told: z.array(z.object({ id: z.string(), words: worded, about: z.string().optional() })),
+  told: storedLines,
 })
 export type Answered = z.output<typeof answered>
 
 const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum: true, closureId: true }).extend({
   format: z.literal(3),
-  what: z.enum([...recordV2.shape.what.options, "delegation"]),
+  what: z.enum([...recordV2.shape.what.options, "delegation", "days"]),
+  /** The event's last day before and after, and the meetings that were cancelled with that. */
+  days: z.object({ was: z.string(), is: z.string(), cancelledIds: z.array(z.string()) }).optional(),
   /** The group ("" = none) and the duty in it before they changed. */
   group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
   /** The places that a unit got besides `newcomer`. */

@@ -1,3 +1,4 @@
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
@@ -7,9 +8,9 @@ import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { type Arranged, differenceWords, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
-import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
+import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
-import { type FirstLine, ownPartLines } from "../rules/first-mail"
+import { ownPartLines } from "../rules/first-mail"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
@@ -22,11 +23,7 @@ export async function arrangedInUse(tx: Tx): Promise<Arranged[]> {
     .map(([, { arranged }]) => arranged)
 }
 
-/** A late change says these to a newcomer too, and the first lines name them in full. */
-export const isInFirstLines = (change: Change): boolean =>
-  change.code === "late_change" && (change.about === "bed" || change.about === "bus")
-
-type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => FirstLine[]
+type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => string[]
 
 /** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
@@ -43,15 +40,17 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
   const nouns: { arrangements: Arrangements; lineOf: ReturnType<typeof differenceWords> }[] = []
   for (const { noun, read } of await arrangedInUse(tx))
     nouns.push({ arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
+  const ownOf = (all: Arrangements, id: string): Arrangement[] =>
+    (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)
   return (id, entries, locale) => [
     ...ownPart(id, entries, wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
-      (arrangements.get(id) ?? [])
+      ownOf(arrangements, id)
         .slice(0, most)
-        .map(({ key, sentence }) => ({ text: lineOf({ sentence, news: "given" }, locale), about: key })),
+        .map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
     ),
-    ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > most)
-      ? [{ text: wording(locale).t("published.further") }]
+    ...(nouns.some(({ arrangements }) => ownOf(arrangements, id).length > most)
+      ? [wording(locale).t("published.further")]
       : []),
   ]
 }
