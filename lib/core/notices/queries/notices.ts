@@ -56,7 +56,8 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
     FROM "Notice" n LEFT JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}
     WHERE n."eventId" = ${eventId}
-    GROUP BY n.id, v.number ORDER BY n."createdAt" DESC, n.id DESC LIMIT 200`
+    GROUP BY n.id, v.number HAVING n.kind <> 'PUBLISHED' OR count(r.id) > 0
+    ORDER BY n."createdAt" DESC, n.id DESC LIMIT 200`
   const ofEvent = { payload: { path: ["eventId"], equals: eventId } }
   const failed = maySend
     ? await db().outboxMessage.findMany({

@@ -1,4 +1,5 @@
 import type { HeardRow } from "../schema/heard"
+import { INVITATION, PLAN_PART } from "../schema/heard"
 
 /**
  * The values that a person may believe, by key. The first is the last that they are known to have heard. Each further one stood in
@@ -14,4 +15,13 @@ export function possibleBeliefs(rows: readonly HeardRow[]): Map<string, unknown[
     previous.set(row.key, row)
   }
   return beliefs
+}
+
+const FIRST_NOTICE_PARTS = [PLAN_PART, "lodging", "buses", "meals"]
+
+/** Somebody who cannot have heard of the event gets a first notice, which has their plan and its arrangements as they are now. */
+export function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
+  const first = rows.find(({ part, key }) => part === PLAN_PART && key === INVITATION)
+  if (!first || first.value || first.copiedFor.length > 0) return rows
+  return rows.filter((row) => row === first || !FIRST_NOTICE_PARTS.includes(row.part))
 }

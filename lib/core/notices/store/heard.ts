@@ -1,5 +1,8 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
+import { handMessages, stillWaits } from "../queries/by-hand"
+import { loadHeard } from "../queries/heard"
+import { withoutUnheardChanges } from "../rules/heard"
 import {
   factId,
   type HeardRow,
@@ -45,13 +48,24 @@ const update = (tx: Tx, rows: ByPerson<HeardRow>, assignments: Prisma.Sql): Prom
     WHERE (stored."participationId", stored.round, stored.part, stored.key) = (fact.id, fact.round, fact.part, fact.key)
       AND stored."toldAt" IS NULL`
 
-/** A text with these changes was copied, so their people may have heard of them. */
-export const markCopied = (tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind | "unsure"): Promise<number> =>
-  update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
+function unheardAmong(rows: readonly HeardRow[]): HeardRow[] {
+  const kept = withoutUnheardChanges(rows)
+  return rows.filter((row) => !kept.some(({ round, key }) => round === row.round && key === row.key))
+}
 
-/** Closes former values that their people cannot have heard. */
-export const markUnheard = (tx: Tx, rows: ByPerson<HeardRow>): Promise<number> =>
-  update(tx, rows, Prisma.sql`"toldAt" = "createdAt", how = 'joined'`)
+/** What changed before a first notice was first copied or printed never becomes news. */
+const closeUnheard = (tx: Tx, people: ByPerson<HeardRow>): Promise<number> =>
+  update(
+    tx,
+    Array.from(people, ([id, rows]) => [id, unheardAmong(rows)] as const),
+    Prisma.sql`"toldAt" = "createdAt", how = 'joined'`,
+  )
+
+/** A text with these changes was copied, so their people may have heard of them. */
+export async function markCopied(tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind | "unsure"): Promise<void> {
+  await closeUnheard(tx, rows)
+  await update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
+}
 
 export const markTold = (tx: Tx, rows: ByPerson<HeardRow>, how: string, by: string, now: Date): Promise<number> =>
   update(tx, rows, Prisma.sql`"toldAt" = ${now}, how = ${how}, "toldBy" = ${by}`)
@@ -72,14 +86,22 @@ export async function moveToRound(
 }
 
 /** These people may have read the plan on a paper, as of `version` or else as it is now. A slip also adds seats to an invitation that was told. */
-export const markShownOnPaper = (
+export async function markShownOnPaper(
   tx: Tx,
   ids: readonly string[],
   kind: PaperKind,
   version: number | null,
-): Promise<number> =>
-  tx.$executeRaw`
+  now: Date,
+): Promise<void> {
+  const waiting = await handMessages(tx, Prisma.sql`m."participationId" = ANY(${ids}) AND ${stillWaits(now)}`, now)
+  const isShown = ({ part, value }: HeardRow): boolean => part !== PLAN_PART || Number(value) < (version ?? Infinity)
+  await closeUnheard(
+    tx,
+    Array.from(await loadHeard(tx, waiting), ([id, rows]) => [id, rows.filter(isShown)] as const),
+  )
+  await tx.$executeRaw`
     UPDATE "HeardFact" SET "copiedFor" = array_append("copiedFor", ${kind}::text)
     WHERE "participationId" = ANY(${ids}) AND part = ${PLAN_PART} AND ${kind}::text <> ALL("copiedFor")
       AND (key = ${INVITATION} OR "toldAt" IS NULL AND (${kind}::text = 'slip' OR key LIKE 'meeting %'))
       AND coalesce(value < to_jsonb(${version}::int), true)`
+}

@@ -35,7 +35,7 @@ export const recordPrint = (
       },
     })
     if (readerIds && row.versionNumber !== null)
-      await markShownOnPaper(tx, readerIds, row.kind === "slips" ? "slip" : "general", row.versionNumber)
+      await markShownOnPaper(tx, readerIds, row.kind === "slips" ? "slip" : "general", row.versionNumber, now)
     await writeAudit(tx, actor, audit)
     return accept(null)
   })

@@ -5,6 +5,7 @@ import { standingAddresses } from "@/lib/core/directory/store/standing-addresses
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { markCopied } from "@/lib/core/notices/store/heard"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -17,7 +18,6 @@ import { loadLines } from "../queries/lines"
 import { matterFor } from "../queries/list"
 import { personText } from "../rules/texts"
 import type { HandLine, lineInput, Matter } from "../schema"
-import { recordCopy } from "./record-copy"
 
 /** The person's home if the actor may know its address, else their page in this event, else none. */
 async function pathFor(
@@ -59,7 +59,7 @@ export async function ownTextOf(
   const isAsked = (message: HandMessage): boolean => message.participationId === participationId
   const line = matter.open.find(isAsked) ?? (await invitationAgain(matter.rest.find(isAsked), now))
   if (!line) return refuse({ code: "line_gone" })
-  await recordCopy(db(), [[participationId, line.heard]], "own")
+  await markCopied(db(), [[participationId, line.heard]], "own")
   const address = await loadLinkAddress()
   const path = address && (await pathFor(actor, line, now))
   const own = { ...line, words: { ...line.words, signature: await signatureOf(line) } }

@@ -3,7 +3,7 @@ import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/stor
 import { handMessages, IS_DERIVED } from "@/lib/core/notices/queries/by-hand"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { TextKind } from "@/lib/core/notices/schema/heard"
-import { markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
+import { markCopied, markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -26,7 +26,6 @@ import {
   upToRound,
 } from "../rules/settle"
 import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
-import { recordCopy } from "./record-copy"
 
 /** So many calls to one person are kept with a message. */
 const CALLS = 20
@@ -95,7 +94,7 @@ export const copySharedText = (actor: Actor, { round, unit, isSelection }: z.out
     const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)
     const parts = isSelection ? upToRound(present, round, messagesOf(matter)) : present
     // A small meeting shows its notice also where that is no text for a group.
-    await recordCopy(tx, rowsByPerson(parts), !shared ? "unsure" : unit ? "unit" : "group")
+    await markCopied(tx, rowsByPerson(parts), !shared ? "unsure" : unit ? "unit" : "group")
     await writeAudit(tx, actor, matterRecord("hand.copy", matter))
     return accept(shared?.text ?? "")
   })
@@ -127,7 +126,7 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
       WHERE key = ANY(${keys})`
     await markCopies(tx, keys, null, now)
     const withLetter = parts.filter(({ line }) => line.isWhole).map(({ line }) => line.participationId)
-    if (withLetter.length > 0) await markShownOnPaper(tx, withLetter, "general", null)
+    if (withLetter.length > 0) await markShownOnPaper(tx, withLetter, "general", null, now)
     await writeAudits(
       tx,
       actor,

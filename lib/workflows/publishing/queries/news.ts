@@ -1,6 +1,6 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
-import { possibleBeliefs } from "@/lib/core/notices/rules/heard"
-import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
+import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
+import { factId, type HeardRow, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
 import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
 import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
@@ -17,7 +17,6 @@ import {
 } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
-import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { standingRemarks } from "../rules/news"
@@ -27,13 +26,6 @@ import { loadPlanNews, type PlanBeliefs } from "./plan-news"
 
 type Reading = Omit<PublishedReading, "plan">
 type Heard = ReadonlyMap<string, readonly HeardRow[]>
-
-/** Somebody who cannot have heard of the event gets a first notice, which has their plan and its arrangements as they are now. */
-export function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
-  const first = rows.find(({ part, key }) => part === PLAN_PART && key === INVITATION)
-  if (!first || first.value || first.copiedFor.length > 0) return rows
-  return rows.filter((row) => row === first || (row.part !== PLAN_PART && !(row.part in ARRANGEMENTS)))
-}
 
 function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unknown[]>> {
   const all = Array.from(heard, ([id, rows]) => [id, possibleBeliefs(rows.filter((row) => row.part === part))] as const)

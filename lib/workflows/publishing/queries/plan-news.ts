@@ -10,7 +10,7 @@ import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep } from "../rules/addressees"
 import { changeSentences, type FactChange, hasOwnWording } from "../rules/change-sentences"
-import { isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
+import { expectedAt, isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
 import { EVENT_DAYS, factKeyOf, type HeardVersion, hasOtherDays } from "../rules/plan-facts"
 import type { NewsLine, Opening } from "../schema/news"
 import { daysWords } from "./event-days"
@@ -41,7 +41,11 @@ function since({ event, plan, now }: PublishedReading, step: VersionStep): Since
   if (!isSmallMeeting(event)) return { before: step.before, changes, occasions: new Map() }
   const ofInvitation = new Map(Array.from(changes, ([id, own]) => [id, own.get(INVITATION) ?? []]))
   const occasions = [...occasionsOf(step.before, plan, ofInvitation)].filter(([id]) => changes.has(id))
-  return { before: step.before, changes, occasions: new Map(occasions) }
+  const expected = expectedAt(step.before?.meetings[0])
+  const excused = (plan.meetings[0]?.away ?? []).flatMap(({ participationId: id }): [string, NoticeOccasion][] =>
+    expected.has(id) ? [[id, "away"]] : [],
+  )
+  return { before: step.before, changes, occasions: new Map([...excused, ...occasions]) }
 }
 
 /** Compares the present plan with each version that somebody has heard of. `step`: the comparison with the last one, if the caller has it. */

@@ -48,7 +48,7 @@ async function live(steps: readonly Step[]) {
     taken.push(step)
     log.push(`${taken.length}. ${step[0]} (${what})`)
   }
-  return { faults, taken, log }
+  return { faults, taken, log: [...log, ...week.oracle.lastTexts()] }
 }
 
 it("can take every step, understands sentences of every kind, and finds no fault on the way", async () => {

@@ -51,12 +51,12 @@ test.each(["leave", "time"])(
   },
 )
 
-test("the undo of a change that was never published asks, and promises no notice", async () => {
+test("the undo of a change that was never published asks, and names only the owner of its task", async () => {
   const busy = await busySession()
   const { eventId, organiser, people } = busy
   const leave = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
   const { changeId } = accepted(await busy.confirm(busy.asked(leave)))
   const { asked } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
   expect(asked).toContain("恢复为变动前的状态")
-  expect(asked).not.toContain("通知")
+  expect(asked.match(/.*通知.*/g)).toEqual(["请电话通知周海燕。"])
 })

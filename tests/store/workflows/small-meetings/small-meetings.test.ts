@@ -545,7 +545,7 @@ it("an answer holds whenever the time that it answered is the present time", asy
     expect((await receipt("岑晓岚")).standing).toBe(ofWrongDay)
   }
   expect(await receipt("闻一舟", noticeId), "the untold notice of the wrong day is gone").toBeUndefined()
-  expect((await noticeBoard(clerk, eventId)).notices[0].answered).toBe(1)
+  expect((await noticeBoard(clerk, eventId)).notices[0]).toMatchObject({ recipients: 1, answered: 0 })
 })
 
 it("a meeting's contact serves its own people, and everybody else rings the office", async () => {

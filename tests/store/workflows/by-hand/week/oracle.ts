@@ -39,6 +39,7 @@ const startOf = ({ day, time }: Values): number => Date.parse(`2027-01-${day?.pa
 
 class Person {
   hasFirstNotice = false
+  readonly texts: string[] = []
   /** Several beliefs for one key: a text was copied and may or may not have been heard. */
   readonly beliefs = new Map<string, readonly Belief[]>()
   /** What may be told again after leave, even if it is as it was. */
@@ -79,11 +80,10 @@ class Person {
   }
 
   hear(message: Message, truth: Truth): void {
-    if (
-      !this.hasFirstNotice &&
-      isFirstNotice(message.text) &&
-      (message.covers ?? message.readers).includes(this.name)
-    ) {
+    this.texts.push(`(${message.way}) ${JSON.stringify(message.text)}`)
+    // Somebody on leave skips an invitation in the group.
+    const isInvited = (message.covers ?? message.readers).includes(this.name) || !truth.onLeave.includes(this.name)
+    if (!this.hasFirstNotice && isFirstNotice(message.text) && isInvited) {
       this.hasFirstNotice = true
       const keys = new Set([...this.beliefs.keys(), ...Object.keys(truth.people[this.name])])
       for (const key of [...keys].filter((own) => isOfSession(own) && kindOf(own) !== "seat")) {
@@ -126,6 +126,13 @@ export class Oracle {
   /** The kinds of which a sentence was understood. */
   readonly kindsRead = new Set<Kind>()
   private readonly people = new Map(PEOPLE.map((name) => [name, new Person(name)]))
+
+  /** The last texts that were given to the first person who has a fault. */
+  lastTexts(): string[] {
+    return (
+      this.people.get(PEOPLE.find((name) => this.faults[0]?.detail.slice(0, 24).includes(name)))?.texts.slice(-4) ?? []
+    )
+  }
 
   /** `truth`: as it was when the text was worded. */
   hear(message: Message, truth: Truth): void {
