@@ -6,5 +6,5 @@ import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 export async function noLinksNote(): Promise<ReactNode> {
   if (await loadLinkAddress()) return null
   const t = await getTranslations("documents")
-  return <p className="m-0 text-ink-2 text-sm">{t("refusal.no_link_address")}</p>
+  return <p className="m-0 text-ink-2 text-sm">{t("noLinks")}</p>
 }

@@ -1,7 +1,7 @@
 import { subMilliseconds } from "date-fns"
 import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { holderAt, recordReading } from "@/lib/workflows/personal-page/store"
+import { holderAt, recordReading, recordTasksRead, recordUnitRead } from "@/lib/workflows/personal-page/store"
 
 export const SEEN_LIMITS = { writes: true, bytes: 1_000 } as const
 
@@ -17,12 +17,15 @@ export async function takeSeen(address: string, request: Request): Promise<Respo
   if (!/^\d{1,11}$/.test(age) || !/^[\w-]{0,64}$/.test(eventId ?? "")) return new Response(null, { status: 400 })
   const holder = await holderAt(address, now, eventId)
   const tab = fields.get("tab")
-  if (holder)
-    await recordReading(tab === "tasks" ? [...holder.places, ...holder.taskPlaces] : holder.places, {
-      viewer: await signedInUser(),
-      shownAt: subMilliseconds(now, Number(age)),
-      isHome: tab === "home",
-    })
+  const viewer = await signedInUser()
+  const shownAt = subMilliseconds(now, Number(age))
+  if (holder && tab === "unit") {
+    if (eventId && !viewer) await recordUnitRead(holder, eventId, shownAt)
+  } else if (holder) {
+    const places = tab === "tasks" ? [...holder.places, ...holder.taskPlaces] : holder.places
+    const isHolder = await recordReading(places, { viewer, shownAt, isHome: tab === "home" })
+    if (isHolder && tab === "tasks") await recordTasksRead(places, shownAt)
+  }
   // The page has no use for the result, not even if its link was revoked meanwhile.
   return new Response(null, { status: 204 })
 }

@@ -1,10 +1,12 @@
 import { delegateByToken, noteLinksOpened } from "@/lib/core/accounts/store/delegates"
-import { type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { actorOfLink, type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { type LinkedPlace, personalLinksOf } from "@/lib/core/directory/store/standing-addresses"
-import { OFFICE_ID } from "@/lib/core/events/schema"
+import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
 import { noteHomeSeen } from "@/lib/core/notices/store/by-hand"
+import { markKnown } from "@/lib/core/notices/store/known"
 import { db } from "@/lib/platform/db"
 import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
+import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
 import { currentEventIds } from "./queries"
 
 /** Whose home an address opens. Without a standing link it is that of one event. A unit has no places. */
@@ -70,4 +72,37 @@ export async function recordReading(
   )
   if (isHome) await noteHomeSeen(ids, shownAt)
   return true
+}
+
+/** The owners of these places have read their list of tasks. It does not say which ones they have lost. */
+export async function recordTasksRead(places: readonly LinkedPlace[], shownAt: Date): Promise<void> {
+  const owners = await db().participation.findMany({
+    where: { id: { in: places.map(({ participationId }) => participationId) } },
+    select: { personId: true, ownedTasks: { where: STILL_TO_DO, select: { id: true } } },
+  })
+  const facts = owners.flatMap(({ personId, ownedTasks }) =>
+    ownedTasks.map(({ id }) => ({ personId, part: "tasks", key: id })),
+  )
+  await markKnown(db(), facts, shownAt)
+}
+
+/** A unit has read the notice for its places without a name. Its page shows later changes only of a small meeting. */
+export async function recordUnitRead({ standing, places }: Holder, eventId: string, shownAt: Date): Promise<void> {
+  const actor = standing
+    ? actorOfLink(standing)
+    : await delegateByToken(places.find((place) => place.eventId === eventId)?.link ?? "")
+  const own = actor && (await answerableBy(actor, eventId))
+  if (!own) return
+  const copies = await db().noticeRecipient.findMany({
+    where: {
+      participationId: { in: own.members.filter(({ awaitsName }) => awaitsName).map(({ id }) => id) },
+      notice: { kind: "PUBLISHED", createdAt: { lte: shownAt } },
+    },
+    orderBy: { noticeId: "asc" },
+    distinct: isSmallMeeting(own.event) ? "id" : "participationId",
+  })
+  await db().noticeRecipient.updateMany({
+    where: { id: { in: copies.map(({ id }) => id) }, readAt: null },
+    data: { readAt: shownAt },
+  })
 }

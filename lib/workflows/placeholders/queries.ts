@@ -3,6 +3,7 @@ import { receiptByToken } from "@/lib/core/accounts/store/receipt-links"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { noticeRound } from "@/lib/core/notices/rules/mail-key"
 import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
@@ -107,8 +108,9 @@ export async function loadUnitReceipt(token: string, now: Date): Promise<UnitRec
     select: { id: true, person: { select: { name: true, isPlaceholder: true } } },
   })
   const names = places.flatMap(({ person }) => (person.isPlaceholder ? [] : person.name))
-  // Notices to these places are now addressed to the people themselves.
-  const occasion = { ...(await occasionFor(access.event, places, now)), notice: null }
+  // Written notices are now for the people themselves, and a larger event's notice only announces a version.
+  const found = await occasionFor(access.event, places, now, "PUBLISHED")
+  const occasion = isSmallMeeting(access.event) ? found : { ...found, notice: null }
   const plan = (await latestPublished(db(), eventId))?.snapshot
   const itineraries = plan && itinerariesOf(plan, new Set(places.map(({ id }) => id)))
   const seats = places.flatMap(({ id, person: { name } }): NamedSeat[] => {

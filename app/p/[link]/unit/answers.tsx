@@ -52,7 +52,15 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
   const places = own.members.filter(({ awaitsName }) => awaitsName)
   const [occasion, marks] = await Promise.all([occasionFor(event, own.members, clock.now()), replyMarksOf(members)])
   const title = listed(own.units, words.locale)
-  if (occasion.isCalledOff) return linkPage({ ...frame, title }, <OccasionCard {...{ words, occasion }} />)
+  const seen = places.length > 0 ? <span hidden data-seen={`tab=unit&event=${eventId}`} /> : null
+  if (occasion.isCalledOff)
+    return linkPage(
+      { ...frame, title },
+      <>
+        {seen}
+        <OccasionCard words={words} occasion={occasion} />
+      </>,
+    )
   const member = members.find(({ id }) => id === search.get("person"))
   if (member && !occasion.isOver)
     return linkPage(
@@ -69,6 +77,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
   return linkPage(
     { ...frame, title },
     <>
+      {seen}
       {headPart}
       <OccasionCard {...{ words, occasion, hasMoved }} />
       {occasion.isOver ? null : <NameForms {...{ at, words, places }} />}

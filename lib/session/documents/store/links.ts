@@ -13,6 +13,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { aside } from "@/lib/platform/aside"
+import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Linked, linkSheets, linksDocument } from "../rules/links"
 import type { LinksInput } from "../schema/links"
@@ -32,8 +33,8 @@ export async function handOutLinks(
   const receipts = access && (await receiptsFor(actor, eventId, notice || null))
   if (!access || !receipts) return refuse({ code: "no_such_event" })
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
-  const origin = await loadLinkAddress()
-  if (!origin) return refuse({ code: "no_link_address" })
+  // Without an address for phones no screen offers this file, and its links open only in the office's network.
+  const origin = (await loadLinkAddress()) ?? baseUrl()
   const dead = await deadAmong(receipts.map((row) => row.participationId))
   const wanted = receipts.filter((row) => (who === "all" || row.reach === "none") && !dead.has(row.participationId))
   const ids = wanted.map((row) => row.participationId)

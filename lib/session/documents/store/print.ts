@@ -43,7 +43,6 @@ export type PrintRefusal =
   | { readonly code: "needs_hidden" }
   | { readonly code: "not_published" }
   | { readonly code: "nobody_left" }
-  | { readonly code: "no_link_address" }
   | { readonly code: "no_such_format" }
   | { readonly code: "candidates_out_of_office"; readonly names: string }
   | { readonly code: "not_allowed" }

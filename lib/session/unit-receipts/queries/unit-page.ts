@@ -29,14 +29,25 @@ export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()
 }
 
 /** What a unit answers about: the published hours and places of its people, and the latest notice that asks them. Callers check permissions. */
-export async function occasionFor(event: EventHead, members: readonly Pick<UnitMember, "id">[], now: Date) {
+export async function occasionFor(
+  event: EventHead,
+  members: readonly Pick<UnitMember, "id">[],
+  now: Date,
+  kind?: "PUBLISHED",
+) {
   const ids = members.map(({ id }) => id)
   const eventId = event.id
   const isSmall = isSmallMeeting(event)
   const [published, notice, isOff, isOver, hotels, sittings] = await Promise.all([
     latestPublished(db(), eventId),
     db().notice.findFirst({
-      where: { eventId, wantsAnswer: true, asksAbout: "EVENT", recipients: { some: { participationId: { in: ids } } } },
+      where: {
+        eventId,
+        kind,
+        wantsAnswer: true,
+        asksAbout: "EVENT",
+        recipients: { some: { participationId: { in: ids } } },
+      },
       select: { title: true, body: true },
       orderBy: { id: "desc" },
     }),

@@ -5,6 +5,7 @@ import { endAllLinksOf } from "@/lib/core/directory/store/standing-links"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { NO_GUEST } from "@/lib/core/people/queries/joinable"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -13,13 +14,14 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { EndedLinks } from "../schema"
 import { forgetPhones } from "./check"
 
-/** Tells these persons that their address is a new one. Returns the names of those whom no channel reaches. */
-export function tellNewAddress(
+/** Tells these persons that their address is a new one, if messages have links. Returns the names of those whom no channel reaches. */
+export async function tellNewAddress(
   tx: Tx,
   personIds: readonly string[],
   now: Date,
   event?: { readonly id: string; readonly title: string },
 ): Promise<string[]> {
+  if (!(await loadLinkAddress(tx))) return []
   const words = (locale: Locale) => {
     const t = wordsFor(locale, "links")
     return { title: t("message.title"), body: t("message.body"), lines: [] }

@@ -10,6 +10,7 @@ import { actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { inviteByMail } from "@/lib/session/invitations/store/send"
@@ -63,11 +64,15 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
   await tx.$executeRaw`
     UPDATE "OutboxMessage" SET payload = jsonb_set(payload - 'pageOf', '{text}', payload->'subject')
     WHERE payload->>'pageOf' = ${id} AND payload->'calendar'->>'cancelled' = 'true'`
+  const next = entries.find(({ cancelled, endsAt }) => !cancelled && new Date(endsAt) > now)
+  const contact = `${event.settings.contactName} ${event.settings.contactPhone}`.trim()
   const words = (locale: Locale): ToldWords => {
     const t = wordsFor(locale, "placeholders")
+    const time = next ? dayAndTime(new Date(next.startsAt), event.zone, locale) : "none"
+    const contactLine = contact && `\n${wordsFor(locale, "notices")("meeting.contact", { contact })}`
     return {
       title: t("released.title"),
-      body: t("released.body", { event: event.title }),
+      body: t("released.body", { event: event.title, time }) + contactLine,
       lines: [],
       whole: { about: releasedFrom(event.id) },
     }

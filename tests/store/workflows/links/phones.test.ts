@@ -89,7 +89,7 @@ test.each([
     const when = { now: NOW, locale: "zh-CN" } as const
     const slips = accepted(await prepare(organiser, eventId, documentInput.parse({ kind: "slips" }), when))
     const sheet = await handOutLinks(organiser, eventId, linksInput.parse({ format: "xlsx" }), when)
-    expect([slips.codes.size > 0, sheet.ok]).toEqual([hasLinks, hasLinks])
+    expect([slips.codes.size > 0, sheet.ok]).toEqual([hasLinks, true])
   },
 )
 

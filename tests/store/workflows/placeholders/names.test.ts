@@ -17,6 +17,7 @@ import { matterFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { tickLines } from "@/lib/workflows/by-hand/store/tick"
+import { holderAt, recordUnitRead } from "@/lib/workflows/personal-page/store"
 import { loadNoticeRounds, loadUnitPlaces, loadUnitReceipt } from "@/lib/workflows/placeholders/queries"
 import { giveName, importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -86,7 +87,9 @@ it("names, replaces, undoes and redoes in one seat, and tells nobody else", asyn
   expect(refusalOf(await give(0, "吴刚"))).toBe("place_has_name")
   accepted(await give(0, "吴刚", "周平"))
   expect([await delegateByToken(link), await diet()]).toEqual([null, ""])
-  expect(await db().handMessage.count({ where: { kind: "unit" } })).toBe(1)
+  expect(await db().handMessage.findMany({ where: { kind: "unit" } })).toMatchObject([
+    { words: { body: expect.stringMatching(/3月\d+日.*无需参会/) } },
+  ])
   const [first, second] = await db().step.findMany({ where: { eventId, area: "placeholders" }, orderBy: { id: "asc" } })
   for (const [step, redo, name, need] of [
     [second, false, "周平", "halal"],
@@ -258,9 +261,28 @@ it("keeps the notice and a read-only link after a unit's last name", async () =>
       name,
       seat: { label: seats.find(({ participationId }) => participationId === ids[at]).label },
     })),
-    occasion: { hours: { from: expect.any(Date) }, places: [expect.any(String)] },
+    occasion: {
+      hours: { from: expect.any(Date) },
+      places: [expect.any(String)],
+      notice: { body: expect.stringContaining("3月") },
+    },
   })
   expect(await delegateByToken(link)).toBeNull()
   await db().event.update({ where: { id: eventId }, data: { archivedAt: MONDAY } })
   expect(await loadUnitReceipt(link, MONDAY)).toBeNull()
+})
+
+it("counts a unit as told by its page, unless the page is older than the notice", async () => {
+  const { eventId, ids, token } = await announced("县商务局2人\n县司法局 待定")
+  const holder = await holderAt(`/p/${await token(0)}`, MONDAY)
+  const { createdAt } = await db().notice.findFirst({ where: { eventId } })
+  for (const [offset, units] of [
+    [-1000, ["县商务局", "县司法局"]],
+    [1000, ["县司法局"]],
+  ] as const) {
+    await recordUnitRead(holder, eventId, new Date(createdAt.getTime() + offset))
+    const lines = (await untoldFor(office.admin, MONDAY, eventId)).matters.flatMap(({ open }) => open)
+    const waiting = lines.filter(({ participationId }) => ids.includes(participationId))
+    expect(new Set(waiting.map(({ unit }) => unit))).toEqual(new Set(units))
+  }
 })

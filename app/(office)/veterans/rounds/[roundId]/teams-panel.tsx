@@ -1,5 +1,6 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import QRCode from "qrcode"
+import { noLinksNote } from "@/app/(office)/no-links-note"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
@@ -75,7 +76,7 @@ async function TeamLink({ actor, team: { id, name, leader } }: { actor: Actor; t
   if (!leads || !link.path)
     return <Aside>{t(!link ? "team.noLink" : leads ? "team.hasLink" : "team.foreignLink")}</Aside>
   const origin = await loadLinkAddress()
-  if (!origin) return <Aside>{(await getTranslations("refusals"))("no_link_address")}</Aside>
+  if (!origin) return noLinksNote()
   const address = `${origin}${link.path}/teams/${id}`
   const outsiders = listed(link.outsiders, await getLocale())
   return (
