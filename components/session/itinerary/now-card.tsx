@@ -40,7 +40,6 @@ type Props = OwnMeeting & {
 /** The current or next meeting: time, place and entrance, the seat, the bus to it, and the code for the door. */
 export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Props) {
   const { words, link, entry, now, zone, stateOf, cameTo, leave } = meeting
-  if (entry.away) return <AbsenceCard {...meeting} eventTitle={eventTitle} period="" />
   const { t, changes } = words
   const { meetingId, seat } = entry
   const from = new Date(entry.startsAt)

@@ -45,11 +45,10 @@ export type Absence = {
 /** Somebody is called otherwise. Both have the same id. */
 export type Renaming = { readonly from: Named; readonly to: Named }
 
-/** How many name cards of a meeting have to be moved, made or taken away, and how many of them `onStage`. `startsAt`: ISO instant. */
+/** The name cards of a meeting that have to be moved, made or taken away, and how many of them `onStage`. `startsAt`: ISO instant. */
 export type CardsToMove = {
   readonly meetingId: string
   readonly startsAt: string | null
-  readonly cards: number
   readonly onStage: number
   /** Seat ids; null for a card that is made or taken away. */
   readonly moves: readonly { participationId: string; from: string | null; to: string | null }[]
@@ -153,8 +152,6 @@ type Undoing = Writing & {
   readonly leaveStands?: boolean
   /** The request that the change has approved waits again. */
   readonly reopens?: boolean
-  /** Whether the change has been published. */
-  readonly published: boolean
 }
 
 /** What a noun shows and whom it tells, of a change or of its undo. */

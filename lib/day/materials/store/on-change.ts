@@ -82,7 +82,7 @@ const papers: Responder = {
       (material) => !isPast(material, { event, meetings: after.meetings }, toMinutes(now)),
     )
     const effects = coming.map((material) => effectOn(material, change))
-    const isReseated = change.renaming !== null || change.cards.some(({ cards }) => cards > 0)
+    const isReseated = change.renaming !== null || change.cards.length > 0
     const hasLabels = coming.some(
       (material) => material.state === "printed" && change.meetings.some(({ id }) => id === material.meetingId),
     )

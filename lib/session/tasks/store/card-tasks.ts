@@ -36,12 +36,12 @@ type CardTask = {
 type Cause = Pick<Change, "event" | "subject" | "cards" | "now">
 
 /** Only a card that has been printed can be moved. The others get their seats when they are printed. */
-async function printedAmong({ event, cards }: Cause, tx: Tx): Promise<CardsToMove[]> {
+async function printedAmong({ event, cards }: Cause, tx: Tx): Promise<(CardsToMove & { count: number })[]> {
   const printed = await printedCards(event.id, tx)
   return cards.flatMap((line) => {
     const { stage, hall } = printed.get(line.meetingId) ?? {}
-    const count = (stage ? line.onStage : 0) + (hall ? line.cards - line.onStage : 0)
-    return count > 0 ? { ...line, cards: count } : []
+    const count = (stage ? line.onStage : 0) + (hall ? line.moves.length - line.onStage : 0)
+    return count > 0 ? { ...line, count } : []
   })
 }
 
@@ -68,7 +68,7 @@ async function cardTasksFor(
   return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].map((own) => {
     const [{ meetingId } = { meetingId: "" }] = own
     const first = Math.min(...own.flatMap(({ startsAt }) => (startsAt ? Date.parse(startsAt) : [])))
-    const values = { name: subject.name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.cards, 0) }
+    const values = { name: subject.name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.count, 0) }
     const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
     const dueAt = first === Infinity ? null : new Date(due)
     return {

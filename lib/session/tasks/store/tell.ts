@@ -3,6 +3,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
@@ -55,4 +56,19 @@ export async function announceWritten(
     .filter(({ was, is }) => isUrgent || (was && isAnnounced(was)) || (own && is?.ownerId === own.id))
     .map(({ was, is }) => ({ was, is: is && { ...is, marks: withDeadlineMark(is, now) } }))
   await announceTasks(writing, steps)
+}
+
+/** Runs a write that may delete or restore meetings with their tasks. Owners hear of the lost tasks, and the job announces restored ones anew. */
+export async function withMeetingTasksTold<T>(writing: Writing, write: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
+  const { tx, event } = writing
+  const before = await loadTaskStates(tx, event.id)
+  const written = await write()
+  if (!written.ok) return written
+  const rows = await tx.task.findMany({ where: { eventId: event.id }, select: { id: true } })
+  const present = new Set(rows.map(({ id }) => id))
+  const restored = [...present].filter((id) => !before.has(id))
+  if (restored.length > 0) await tx.task.updateMany({ where: { id: { in: restored } }, data: { told: {} } })
+  const lost = [...before.keys()].filter((id) => !present.has(id))
+  if (lost.length > 0) await announceWritten(writing, before, lost, false)
+  return written
 }

@@ -104,7 +104,7 @@ export async function changePageData(
     places,
     preview: input &&
       worked && {
-        lines: { ...worked.lines, told: await toldLine(input.happened, worked) },
+        lines: { ...worked.lines, told: await toldLine(input.happened, worked, actorId(actor)) },
         shown: worked.shown,
         subject: worked.subject,
         isOnLeave: worked.standingLeaveId !== null,

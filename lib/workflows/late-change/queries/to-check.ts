@@ -80,7 +80,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const ahead = version.number === null ? null : version.note
   const toldIds = new Set(
     ahead === null
-      ? await toldByVersion({ tx: db(), event: access.event, now }, version.id)
+      ? await toldByVersion({ tx: db(), actor, event: access.event, now }, version.id)
       : (
           await db().noticeRecipient.findMany({
             where: { notice: { versionId: version.id } },

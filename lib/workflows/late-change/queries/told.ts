@@ -1,16 +1,22 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { Writing } from "@/lib/core/contracts/change"
+import { actorId } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { addresseesOf, movedWithMeetings, stepOf } from "@/lib/workflows/publishing/queries/addressees"
+import {
+  loadChangesToTell,
+  loadToldIds,
+  movedWithMeetings,
+  stepOf,
+  withoutMakers,
+} from "@/lib/workflows/publishing/queries/addressees"
 import { concernedByDays } from "@/lib/workflows/publishing/queries/event-days"
 import { expectedLines, withTold } from "@/lib/workflows/publishing/queries/late-told"
-import { newsOfVersion } from "@/lib/workflows/publishing/rules/addressees"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { recordOf, touchedBy } from "../rules/record"
 import { several } from "../rules/several"
@@ -44,7 +50,7 @@ async function supposedDraft(
  * The ids of those whom this change will tell, found as publishing finds them: everybody whose schedule differs,
  * and whom an answer names. Changes that go along count as published. Before the first version, only a request is answered.
  */
-async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<string>> {
+async function toldIds(happened: WhatHappened, worked: WorkedOut, makerId: string): Promise<Set<string>> {
   const eventId = worked.read.event.id
   const published = await latestPublished(db(), eventId)
   if (!published) return new Set(worked.request ? [worked.subject.id] : [])
@@ -75,13 +81,14 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
     touched.movedIds.size > 0 ? await movedWithMeetings(reading, base, withLateChanges(base, draft, touched)) : []
   const answered = [...worked.beforeSeats, ...worked.afterSeats].flatMap(expectedLines)
   const changes = withTold(diffSnapshots(old, after), [...answered, ...moved])
-  const news = newsOfVersion(reading.event, { before: old, after, changes }, reading.now)
-  return new Set([...news.keys(), ...(worked.days ? concernedByDays(base, base, reading.now) : [])])
+  const news = await loadChangesToTell(reading, { before: old, after, changes })
+  const ids = [...news.keys(), ...(worked.days ? concernedByDays(base, base, reading.now) : [])]
+  return withoutMakers(reading, ids, [makerId])
 }
 
 /** Who will hear of a change, and how. Callers check permissions. */
-export async function toldLine(happened: WhatHappened, worked: WorkedOut): Promise<ToldLine> {
-  const ids = await toldIds(happened, worked)
+export async function toldLine(happened: WhatHappened, worked: WorkedOut, makerId: string): Promise<ToldLine> {
+  const ids = await toldIds(happened, worked, makerId)
   const routed = await routedPeople(db(), worked.read.event.id, [...ids])
   const living = new Set(routed.people.map(({ id }) => id))
   const mailsNewcomer = ids.has(NEWCOMER) && routed.open.has("mail")
@@ -96,16 +103,16 @@ export async function toldLine(happened: WhatHappened, worked: WorkedOut): Promi
 }
 
 /** The ids of those whom a proposed version will tell. Nobody, once it is published. Callers check permissions. */
-export async function toldByVersion(reading: Omit<Writing, "actor">, versionId: string): Promise<string[]> {
+export async function toldByVersion(reading: Writing, versionId: string): Promise<string[]> {
   const { tx } = reading
   const eventId = reading.event.id
   const version = await tx.planVersion.findFirst({
     where: { id: versionId, status: "PROPOSED" },
-    select: { lateChangeIds: true },
+    select: { lateChangeIds: true, authorId: true },
   })
   const plan = version && (await frozenPlan(tx, eventId, versionId))
   const published = plan && (await latestPublished(tx, eventId))
   if (!version || !plan || !published) return []
   const step = await stepOf(reading, { before: published.snapshot, after: plan, changeIds: version.lateChangeIds })
-  return [...(await addresseesOf(reading, step)).keys()]
+  return [...(await loadToldIds(reading, step, [version.authorId, actorId(reading.actor)]))]
 }

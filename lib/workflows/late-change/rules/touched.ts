@@ -88,7 +88,6 @@ export const cardsToMove = (seats: readonly (MeetingTouched & Pick<SeatsLine, "c
     .map(({ meetingId, startsAt, cards }) => ({
       meetingId,
       startsAt,
-      cards: cards.length,
       moves: cards.map(({ participationId, from, to }) => ({
         participationId,
         from: from?.seatId ?? null,

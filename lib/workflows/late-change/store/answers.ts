@@ -45,11 +45,7 @@ export async function applyAnswers(applying: Applying, given: readonly GivenAnsw
 }
 
 /** Lets each noun take back what it has done, the last one first. */
-export async function undoAnswers(
-  writing: Writing,
-  record: ChangeRecord,
-  published: boolean,
-): Promise<Outcome<Answered>> {
+export async function undoAnswers(writing: Writing, record: ChangeRecord): Promise<Outcome<Answered>> {
   const { subject, details, seats } = record
   const renaming =
     details && details.name !== subject.name ? { from: subject, to: { ...subject, name: details.name } } : null
@@ -61,7 +57,7 @@ export async function undoAnswers(
     ...line,
     moves: line.moves.map((move) => ({ ...move, from: move.to, to: move.from })),
   }))
-  const undoing = { ...writing, subject, renaming, leaveStands, reopens, cards, published }
+  const undoing = { ...writing, subject, renaming, leaveStands, reopens, cards }
   const done: Answered = { answers: [], told: [] }
   for (const { by, title, kept } of [...record.answers].reverse()) {
     const undone = await RESPONDERS.get(by)?.undo?.(undoing, kept)

@@ -54,7 +54,7 @@ export async function undoChange(
     const writing = { tx, actor, event: opened.event, now }
     const absentee = record.presenceId ? { id: record.subject.id, isLeaving: false } : undefined
     const differences = await watchArrangements(writing, { absentee })
-    const undo = await undoAnswers(writing, record, published)
+    const undo = await undoAnswers(writing, record)
     if (!undo.ok) return undo
     const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
@@ -85,7 +85,7 @@ export async function undoChange(
     if (!proposed.ok) return proposed
     const versionId = proposed.value
     // Otherwise the version only carries other changes that were waiting.
-    const ids = published && versionId ? await toldByVersion({ tx, event: opened.event, now }, versionId) : []
+    const ids = published && versionId ? await toldByVersion(writing, versionId) : []
     const withVersion: Addressees = { sent: new Map(), toCall: new Map() }
     addAddressees(withVersion, await routedPeople(tx, eventId, ids))
     askAboutAddressees(tx, atOnce, withVersion)

@@ -1,5 +1,6 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
+import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isSame } from "@/lib/kernel/same"
 import { db } from "@/lib/platform/db"
@@ -8,8 +9,9 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { newsOfVersion, type VersionStep, withoutMissedOpenSessions } from "../rules/addressees"
+import { newsOfVersion, type VersionStep, withoutMissedOpenSessions, withoutUnheardSeats } from "../rules/addressees"
 import { expectedAt } from "../rules/meeting-notice"
+import { isSeatChange } from "../rules/plan-facts"
 import { loadDaysLines } from "./event-days"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
@@ -72,20 +74,44 @@ export async function stepOf(reading: Reading, proposed: Proposed): Promise<Vers
   return { before, after, changes: withTold(changes, await remarksOf(reading, proposed)) }
 }
 
-/**
- * Who gets a message or a line when a version is published, each with their changes. Publishing and every preview of it ask here.
- * Those who have left the list or died are not told. Callers check permissions.
- */
-export async function addresseesOf(
+/** The changes of a version that are worth telling, by participation id. Publishing and every preview ask here. Callers check permissions. */
+export async function loadChangesToTell(
   { tx, event, now }: Reading,
   step: VersionStep,
 ): Promise<Map<string, readonly Change[]>> {
   const all = newsOfVersion(event, step, now)
   const open = [...(step.before?.meetings ?? []), ...step.after.meetings].filter((meeting) => meeting.open)
   const news = open.length > 0 ? withoutMissedOpenSessions(all, open, await presenceOf(event.id, tx)) : all
-  const { people } = await routedPeople(tx, event.id, [...news.keys()])
+  const reseated = [...news].flatMap(([id, changes]) => (changes.some(isSeatChange) ? id : []))
+  return withoutUnheardSeats(news, await loadUnawareOfSeats(tx, reseated), event, step)
+}
+
+/** The same without those who have left the list or died. Callers check permissions. */
+export async function addresseesOf(reading: Reading, step: VersionStep): Promise<Map<string, readonly Change[]>> {
+  const news = await loadChangesToTell(reading, step)
+  const { people } = await routedPeople(reading.tx, reading.event.id, [...news.keys()])
   return new Map(people.map(({ id }) => [id, news.get(id) ?? []]))
 }
+
+/** These participation ids without those of the accounts `madeBy`, who are not told of their own change. Callers check permissions. */
+export async function withoutMakers(
+  { tx, event }: Reading,
+  ids: Iterable<string>,
+  madeBy: readonly string[],
+): Promise<Set<string>> {
+  const others = new Set(ids)
+  if (madeBy.length === 0) return others
+  const where = { eventId: event.id, person: { users: { some: { id: { in: [...madeBy] } } } } }
+  for (const { id } of await tx.participation.findMany({ where, select: { id: true } })) others.delete(id)
+  return others
+}
+
+/** Who will get a message or a line. The first version also goes to those who made it. Callers check permissions. */
+export const loadToldIds = async (
+  reading: Reading,
+  step: VersionStep,
+  madeBy: readonly string[],
+): Promise<Set<string>> => withoutMakers(reading, (await addresseesOf(reading, step)).keys(), step.before ? madeBy : [])
 
 /** How many people hear that a small meeting is called off. Callers check permissions. */
 export async function toldIfCalledOff(eventId: string): Promise<number> {

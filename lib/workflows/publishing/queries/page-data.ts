@@ -1,7 +1,7 @@
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Consequences } from "@/lib/kernel/editing"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -14,7 +14,7 @@ import type { Change } from "@/lib/session/itineraries/schema"
 import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import type { VersionStep } from "../rules/addressees"
 import { type Readiness, readinessOf } from "../rules/readiness"
-import { addresseesOf, stepOf } from "./addressees"
+import { loadToldIds, stepOf } from "./addressees"
 import { unpublishedChanges } from "./late-told"
 import { regroupedIn, whatWillFollow } from "./regrouped"
 
@@ -82,7 +82,7 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
     published,
     history,
     next: compare(step, published?.number ?? null, null),
-    toTell: (await addresseesOf(reading, step)).size,
+    toTell: (await loadToldIds(reading, step, open ? [open.authorId, actorId(actor)] : [actorId(actor)])).size,
     follows: merged(following.parts),
     releases: await openReleases(eventId),
   }

@@ -4,6 +4,7 @@ import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { occasionsOf } from "./meeting-notice"
+import { isSeatChange } from "./plan-facts"
 
 /** A version `after` that follows the published plan `before`, with what it changes by participation id. */
 export type VersionStep = {
@@ -54,6 +55,23 @@ export function newsOfVersion(
     )
   const isNews = (change: Change): boolean => !("meetingId" in change) || toCome.has(change.meetingId)
   return new Map([...changes].map(([id, own]) => [id, own.filter(isNews)] as const).filter(([, own]) => own.length > 0))
+}
+
+/** A seat is no news to those who are `unaware` of having one. */
+export function withoutUnheardSeats(
+  news: ReadonlyMap<string, readonly Change[]>,
+  unaware: ReadonlySet<string>,
+  event: EventHead,
+  { before, after }: VersionStep,
+): Map<string, readonly Change[]> {
+  const invitationNews = isSmallMeeting(event) ? occasionsOf(before, after, new Map()) : undefined
+  return new Map(
+    [...news].flatMap(([id, own]): [string, readonly Change[]][] => {
+      if (!unaware.has(id)) return [[id, own]]
+      const kept = own.filter((change) => !isSeatChange(change))
+      return kept.length > 0 || invitationNews?.has(id) ? [[id, kept]] : []
+    }),
+  )
 }
 
 /** Leaves out news of the `open` sessions (old and new versions) that a person misses at both times. */

@@ -44,10 +44,7 @@ export function cardsByPerson(
     const moved = [...new Set([...was.keys(), ...is.keys()])].filter(moves)
     const onStage = moved.filter((id) => (was.get(id) ?? is.get(id))?.startsWith("stage/")).length
     const cards = moved.map((id) => ({ participationId: id, from: was.get(id) ?? null, to: is.get(id) ?? null }))
-    byPerson.set(first, [
-      ...(byPerson.get(first) ?? []),
-      { meetingId, startsAt, cards: moved.length, onStage, moves: cards },
-    ])
+    byPerson.set(first, [...(byPerson.get(first) ?? []), { meetingId, startsAt, onStage, moves: cards }])
   }
   return byPerson
 }

@@ -2,7 +2,7 @@ import type { Told, Writing } from "@/lib/core/contracts/change"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { handMessages, IS_DERIVED, stillWaits } from "@/lib/core/notices/queries/by-hand"
-import { loadHeard, loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
+import { loadHeard } from "@/lib/core/notices/queries/heard"
 import { copyOfKey } from "@/lib/core/notices/rules/mail-key"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
@@ -20,7 +20,7 @@ import type { VersionStep } from "../rules/addressees"
 import { firstBody, openingOf } from "../rules/first-mail"
 import { meetingNoticeWords, NOTICE_OCCASIONS, occasionsOf } from "../rules/meeting-notice"
 import { heardOfLines, messageOf } from "../rules/news"
-import { heardOfChanges, isSeatChange } from "../rules/plan-facts"
+import { heardOfChanges } from "../rules/plan-facts"
 
 /** A version that is being published. `lines`: what it tells beyond schedules. `madeBy`: the accounts that know of it already. */
 type Publishing = VersionStep & {
@@ -33,15 +33,12 @@ type Publishing = VersionStep & {
   readonly madeBy: readonly string[]
 }
 
-/** What the version changes for each person who has heard of the one before. A seat that somebody never heard of is no news. */
+/** What the version changes for each person who has heard of the one before. */
 async function loadVersionNews(writing: Writing, publishing: Publishing): Promise<NonNullable<NoticeDraft["news"]>> {
   const { addressees, after, number } = publishing
-  const reseated = [...addressees].flatMap(([id, changes]) => (changes.some(isSeatChange) ? id : []))
-  const unaware = await loadUnawareOfSeats(writing.tx, reseated)
   const lines = groupedBy(publishing.lines, ({ id }) => id)
   const heard = new Map(
-    Array.from(addressees, ([id, all]): [string, HeardRow[]] => {
-      const changes = unaware.has(id) ? all.filter((change) => !isSeatChange(change)) : all
+    Array.from(addressees, ([id, changes]): [string, HeardRow[]] => {
       const values = [
         ...heardOfLines(lines.get(id) ?? [], newId),
         ...heardOfChanges(changes, writing.event, after, number),

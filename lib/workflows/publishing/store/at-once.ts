@@ -11,6 +11,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { withMeetingTasksTold } from "@/lib/session/tasks/store/tell"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { carryOut, type NamedAnswer } from "./carry-out"
 
@@ -143,7 +144,7 @@ export const freeing =
       const newestStep = async (): Promise<bigint> =>
         (await tx.step.findFirst({ where: { eventId }, orderBy: { id: "desc" }, select: { id: true } }))?.id ?? 0n
       const earlier = await newestStep()
-      const saved = await save(actor, input, now)
+      const saved = await withMeetingTasksTold(given.value.writing, () => save(actor, input, now))
       if (!saved.ok || given.value.answers.length === 0) return saved
       const kept = await applyAgreed(given.value)
       const stepId = await newestStep()
@@ -154,22 +155,24 @@ export const freeing =
 /** Runs `turn`, which undoes or redoes a step, and with it gives back or frees again what followed that step at once. */
 export async function turnAtOnce<T>(
   writing: Writing,
-  step: { readonly id: bigint; readonly data: unknown },
+  step: { readonly id: bigint; readonly area: string; readonly data: unknown },
   redo: boolean,
   turn: () => Promise<Outcome<T>>,
 ): Promise<Outcome<T>> {
   const { atOnce } = keptWithStep.parse(step.data)
-  if (!atOnce) return turn()
+  const turnWithTasks = (): Promise<Outcome<T>> =>
+    step.area === "meetings" ? withMeetingTasksTold(writing, turn) : turn()
+  if (!atOnce) return turnWithTasks()
   const { meetingId } = atOnce
   const given = redo ? await ask({ ...writing, eventId: writing.event.id, meetingId }, { cancelled: true }) : null
   if (given && !given.ok) return given
-  const turned = await turn()
+  const turned = await turnWithTasks()
   if (!turned.ok) return turned
   if (given) {
     await keep(writing.tx, step.id, meetingId, (await carryOut(given.value.writing, given.value.answers)).kept)
     return turned
   }
-  const undoing = { ...writing, subject: { id: meetingId, name: "" }, renaming: null, cards: [], published: false }
+  const undoing = { ...writing, subject: { id: meetingId, name: "" }, renaming: null, cards: [] }
   for (const [by, kept] of Object.entries(atOnce.kept)) {
     const undone = await AT_ONCE[by]?.undo?.(undoing, kept)
     if (undone && !undone.ok) return undone

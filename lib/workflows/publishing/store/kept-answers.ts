@@ -90,7 +90,7 @@ export async function giveBack(
     for (const { by, kept } of answers.toReversed()) {
       const { undo, title } = RESPONDERS.get(by) ?? {}
       if (!undo || !title) continue
-      const undoing = { ...writing, subject, renaming: null, cards, published: true }
+      const undoing = { ...writing, subject, renaming: null, cards }
       const undone = await attempt(tx, () => undo(undoing, kept))
       const lines = undone.ok ? undone.value.lines.map(({ words }) => words) : [leftUndone()]
       if (lines.length > 0) parts.unshift({ title: title(), lines })

@@ -16,7 +16,7 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot, PublishDraftInput } from "@/lib/session/itineraries/schema"
-import { addresseesOf, remarksOf } from "../queries/addressees"
+import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
 import { withoutParticipants } from "../rules/limited"
 import { announceVersion } from "./announce"
@@ -117,8 +117,8 @@ export async function publish(
   const urgent = version.urgent && touchesSoon(step, version.meetingIds, now)
   const madeBy = last ? [version.authorId, actorId(actor)] : []
   const publishing = { ...step, versionId, number, answerBy, urgent, addressees, lines, madeBy }
-  const affected = addressees.size
-  const mails = affected === 0 ? 0 : await announceVersion(writing, publishing)
+  const affected = (await withoutMakers(writing, addressees.keys(), madeBy)).size
+  const mails = addressees.size === 0 ? 0 : await announceVersion(writing, publishing)
   await inviteByMail(
     tx,
     event,

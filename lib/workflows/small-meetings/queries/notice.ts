@@ -13,7 +13,7 @@ import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadNamedIds } from "@/lib/workflows/placeholders/queries"
-import { addresseesOf, stepOf } from "@/lib/workflows/publishing/queries/addressees"
+import { loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addressees"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
 import {
@@ -72,13 +72,14 @@ async function shownStep({ event }: SmallMeeting, heads: readonly VersionHead[],
     .filter(({ status }) => status === "PUBLISHED")
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))
   const planOf = async (head: VersionHead | undefined) => (head ? frozenPlan(db(), event.id, head.id) : null)
-  if (next) return { before: await planOf(published[0]), after: next, sentAt: null }
+  if (next) return { before: await planOf(published[0]), after: next, sentAt: null, authorId: null }
   const announcedIds = await loadAnnouncedIds(event.id)
   for (const [at, head] of published.entries()) {
     const previous = published[at + 1]
     if (previous && announcedIds.size > 0 && !announcedIds.has(head.id)) continue
     const [before, after] = await Promise.all([planOf(previous), planOf(head)])
-    if (after && !(before && isHandOver(before, after))) return { before, after, sentAt: head.publishedAt ?? null }
+    if (after && !(before && isHandOver(before, after)))
+      return { before, after, sentAt: head.publishedAt ?? null, authorId: head.authorId }
   }
   return null
 }
@@ -129,7 +130,8 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
     after,
     changeIds: sentAt ? [] : await unpublishedChanges(db(), event.id),
   })
-  const addressees = await addresseesOf(reading, version)
+  const authorId = step?.authorId ?? (isChecking ? proposal.authorId : actor.id)
+  const addressees = await loadToldIds(reading, version, [authorId])
   const occasions = occasionsOf(before, after, version.changes)
   const wording = { locale: officeLocale(), t: wordsFor(officeLocale(), "notices") }
   const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
@@ -147,7 +149,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   return {
     state,
     texts: texts.filter(({ names }) => names.length > 0),
-    unreached: await unreachedOf(actor, small, after, [...addressees.keys()]),
+    unreached: await unreachedOf(actor, small, after, [...addressees]),
     sentAt,
     checkerName: checker && checker !== "missing" ? checker.name : "",
     versionToCheck: isChecking && mayCheckVersion(actor, membership, authorsOf(proposal)) ? proposal.id : null,

@@ -87,7 +87,7 @@ async function turnPlan(
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
-  const turned = await turnAtOnce(turning, step, redo, () =>
+  const turned = await turnAtOnce(turning, { ...step, area }, redo, () =>
     TURNS[area](tx, actor, { ...step, removed }, redo, event.zone),
   )
   if (!turned.ok) return turned

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest"
 import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { putNewsAway } from "@/lib/core/notices/store/by-hand"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -10,6 +11,7 @@ import { printTasks } from "@/lib/session/tasks/store/papers"
 import { assignOwner, deleteTask, editTasks } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
+import { freeing } from "@/lib/workflows/publishing/store/at-once"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -128,6 +130,8 @@ test.each([
   { hasHeard: true, steps: ["postpone", "bringForward"], reasons: [] },
   { hasHeard: true, steps: ["takeAway"], reasons: ["不再由您办理"] },
   { hasHeard: true, steps: ["remove"], reasons: ["不再由您办理"] },
+  { hasHeard: true, steps: ["removeMeeting"], reasons: ["不再由您办理"] },
+  { hasHeard: false, steps: ["removeMeeting"], reasons: [] },
   { hasHeard: true, steps: ["cancel", "restore"], reasons: [] },
 ])("after $steps an owner is told $reasons (had heard: $hasHeard)", async ({ hasHeard, steps, reasons }) => {
   const { eventId, actor, owner, addTask, cancel, restore } = await plenaryWithStaff()
@@ -143,6 +147,10 @@ test.each([
     postpone: move(4),
     bringForward: move(-4),
     takeAway: async () => accepted(await assignOwner(actor, { eventId, taskIds, ownerId: null })),
+    async removeMeeting() {
+      const { meetingId } = await db().task.findUniqueOrThrow({ where: { id: taskIds[0] } })
+      accepted(await freeing(deleteMeeting)(actor, { eventId, meetingId, confirmed: true }, LATER))
+    },
     remove: async () => accepted(await deleteTask(actor, { eventId, taskId: taskIds[0] })),
   }
   await remindOfTasks(LATER)

@@ -65,10 +65,13 @@ test("leave lists no lost rides or meals, and its undo leaves nothing of it to t
   expect(await waitingFor("赵四")).not.toMatch(/请假|乘车|午餐/)
 })
 
-test("leave that its person withdraws is no longer confirmed", async () => {
-  const { withdraw, waitingFor } = await onLeave()
+test("leave that its person withdraws is no longer confirmed, and one undo leaves no lost ride to tell", async () => {
+  const { withdraw, undo, waitingFor } = await onLeave()
   await withdraw()
   expect(await waitingFor("赵四")).not.toMatch(/请假|午餐/)
+  await undo()
+  expect(await waitingFor("李龚")).not.toContain("赵四")
+  expect(await waitingFor("赵四")).not.toContain("取消乘车")
 })
 
 test("whoever returns hears of the meeting and the bus that moved meanwhile", async () => {

@@ -151,3 +151,17 @@ describe.each([
     }
   })
 })
+
+it.each(["maker", "group"])("does not count a reseated person who will get nothing: %s", async (reason) => {
+  vi.stubEnv("SMTP_URL", "")
+  const session = await prepared()
+  const { organiser, eventId, planId, people } = session
+  const participationId = people.赵四
+  await published(session)
+  await db().seatAssignment.updateMany({ where: { planId, participationId }, data: { seatId: "0/1/3" } })
+  expect((await publishPageData(organiser, eventId)).toTell).toBe(1)
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: participationId } })
+  if (reason === "maker") await db().user.update({ where: { id: organiser.id }, data: { personId } })
+  else await db().heardFact.updateMany({ where: { participationId }, data: { toldAt: NOW, how: "group" } })
+  expect((await publishPageData(organiser, eventId)).toTell).toBe(0)
+})
