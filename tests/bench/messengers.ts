@@ -3,8 +3,10 @@ import { outboxPump } from "@/lib/core/notices/store/pump"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { publish } from "@/lib/workflows/publishing/store/publish"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { switchOn } from "@/tests/store/core/channels/sending"
 import { largeEvent, publishUnchecked, uncheckedVersion } from "@/tests/support/large-event"
+import { tellEverybody } from "@/tests/support/untold"
 import { startVendors } from "@/tests/support/vendors"
 import type { BenchLine } from "./line"
 import { prepared } from "./prepared"
@@ -26,6 +28,7 @@ export async function bench(): Promise<BenchLine[]> {
       UPDATE "Person" SET phone = (13800000000 + place)::text FROM (SELECT id, row_number() OVER () AS place FROM "Person") listed
       WHERE listed.id = "Person".id`
     await publishUnchecked(actor, eventId, clock.now())
+    await tellEverybody(clock.now())
     const lines: BenchLine[] = []
     for (const name of ["wecom", "dingtalk", "feishu"] as const) {
       const vendors = await startVendors({ latency: LATENCY })
@@ -38,7 +41,8 @@ export async function bench(): Promise<BenchLine[]> {
       await db().planVersion.update({ where: { id }, data: { urgent: true } })
       const began = performance.now()
       await db().$transaction((tx) => publish(tx, actor, event, id, clock.now(), null), { timeout: LONGEST })
-      const pump = setInterval(outboxPump(), PUMP)
+      const send = outboxPump()
+      const pump = setInterval(() => rewordOutbox(clock.now()).finally(send), PUMP)
       while (vendors.received.length < PEOPLE && performance.now() - began < LONGEST) await pause(100)
       const seconds = (performance.now() - began) / 1000
       clearInterval(pump)

@@ -9,6 +9,7 @@ import { startMailServer } from "@/tests/store/core/notices/mail/mail-server"
 import { useBrowser } from "@/tests/support/browser"
 import { publishUnchecked } from "@/tests/support/large-event"
 import { product } from "@/tests/support/product"
+import { tellEverybody } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
 import { VENDOR_SECRET } from "@/tests/support/vendor-protocols"
 import type { Vendors } from "@/tests/support/vendors"
@@ -42,6 +43,8 @@ async function meetingOfNine(eventId: string, vendors: Vendors) {
     },
   })
   await publishUnchecked(await makeUser("earlier", "ADMINISTRATOR"), eventId, new Date(EVE))
+  // Only somebody who has heard of the meeting is told its former time.
+  await tellEverybody(new Date(EVE))
   await db().outboxMessage.deleteMany().finally(closeDb)
   return { meetingId: id, nine }
 }

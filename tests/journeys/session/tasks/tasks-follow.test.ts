@@ -1,4 +1,6 @@
+import type { Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
+import { alive } from "@/tests/journeys/steps/board"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { openMoreFields } from "@/tests/journeys/steps/more"
@@ -36,6 +38,27 @@ async function withLines(...lines: [title: string, rest: string][]) {
   return page
 }
 
+/** Copies the group's text with this sentence, ticks it, and undoes the tick, without leaving the page. */
+async function postAndUndo(page: Page, sentence: string, picture: string): Promise<void> {
+  const panel = page.locator("section", { has: page.getByRole("heading", { name: "发到群里" }), hasText: sentence })
+  await panel.waitFor()
+  await lookInBoth(page, picture)
+  await page.evaluate(() =>
+    document.addEventListener("copy", ({ target }) => {
+      document.body.dataset.copied = (target as HTMLTextAreaElement).value
+    }),
+  )
+  await panel.getByRole("button", { name: /^复制群发文字/ }).click()
+  await seeText(page, "已复制")
+  expect(await page.evaluate(() => document.body.dataset.copied)).toContain(sentence)
+  const tick = panel.getByRole("button", { name: /^已发到群（\d+ 人）/ })
+  const count = (await tick.innerText()).replace(/\D/g, "")
+  await tick.click()
+  await panel.waitFor({ state: "detached" })
+  await pressButton(page, `撤销“已发到群”（${count} 人）`)
+  expect(await tick.innerText()).toBe(`已发到群（${count} 人）`)
+}
+
 test("a meeting is moved late: the desk names whose deadlines move, they move, and the phone shows it", async () => {
   const meetingId = await sample.meetingId(eventId, "7")
   const page = await withLines(
@@ -58,9 +81,16 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
     开门通风: "01-14 06:30",
   })
 
-  await page.goto(
-    `/events/${eventId}/change?${new URLSearchParams({ what: "time", meetingId, day: "2027-01-14", from: "09:00" })}`,
-  )
+  // Everybody has had the first notice, so the move is news.
+  await rows(`update "HandMessage" set "toldAt" = "createdAt", how = 'direct' where "toldAt" is null`)
+  await page.goto(`/events/${eventId}/schedule?day=2027-01-14`)
+  await alive(page)
+  await page.locator(`[data-board] [data-meeting="${meetingId}"]`).click()
+  await page.getByRole("dialog").getByRole("button", { name: "修改", exact: true }).click()
+  const meetingForm = page.getByRole("dialog", { name: "修改会议" })
+  await meetingForm.getByLabel("开始", { exact: true }).fill("09:00")
+  await meetingForm.getByLabel("结束", { exact: true }).fill("11:30")
+  await meetingForm.getByRole("button", { name: "预览并通知" }).click()
   // With the three key tasks of the plenary. A working day before it is still the same day.
   await seeText(page, "5 项任务的期限随会议时间调整")
   const owners = page.getByText(/涉及负责人/)
@@ -74,6 +104,10 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
     借用钥匙: "01-13 17:30",
     开门通风: "01-14 07:00",
   })
+  const sentence = "第二次全体会议由8:30推迟至9:00，地点不变。"
+  await postAndUndo(page, sentence, "change-untold")
+  await page.goto(`/events/${eventId}/notices`)
+  await postAndUndo(page, sentence, "notices-untold")
 
   const { phone, path } = await phoneOf(eventId, await staffId("田思旭"))
   await phone.goto(`${path}/tasks`)

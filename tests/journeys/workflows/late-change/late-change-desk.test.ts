@@ -373,3 +373,25 @@ test("a scope that is chosen before the page has answered keeps the person", asy
   await page.waitForURL(/scope=day/)
   expect(new URL(page.url()).searchParams.get("who")).toBe(id)
 })
+
+test("the session is made a day longer, and its closing meeting moves to the new last day", async () => {
+  // The sample's draft has an error in this part of the closing meeting, which would move along.
+  await rows(
+    `update "Meeting" set "startsAt" = '2027-01-15 10:20+08', "endsAt" = '2027-01-15 10:40+08' where id = $1`,
+    [await sample.meetingId(eventId, "11.1")],
+  )
+  const { page, expectFewClicks } = await deskFor("调整会期")
+  expect(await page.getByLabel("新的结束日期").inputValue()).toBe("2027-01-16")
+  await page.getByRole("button", { name: "查看影响" }).click()
+  await page.getByText("会期延长一天").first().waitFor()
+  await lookInBoth(page, "change-days", "aside[aria-label] dl")
+  await confirm(page)
+  await expectFewClicks()
+  expect(
+    await rows(
+      `select e."endsOn", to_char(m."startsAt" at time zone e.zone, 'YYYY-MM-DD') as closing
+       from "Event" e join "Meeting" m on m."eventId" = e.id where e.id = $1 and m.title = '第三次全体会议（选举、闭幕）'`,
+      [eventId],
+    ),
+  ).toEqual([{ endsOn: "2027-01-16", closing: "2027-01-16" }])
+})

@@ -24,7 +24,7 @@ export async function PublishStep({ guide, pageData, actorId }: Props) {
           <LinkButton tone="primary" href={`${base}/print`}>
             {t("toPrint")}
           </LinkButton>
-          <LinkButton href={`${base}/notices`}>{t("toReceipts")}</LinkButton>
+          <LinkButton href={`${base}/notices?tab=receipts`}>{t("toReceipts")}</LinkButton>
           <LinkButton href={base}>{t("toOverview")}</LinkButton>
         </div>
       </Step>
