@@ -375,11 +375,11 @@ test("a scope that is chosen before the page has answered keeps the person", asy
 })
 
 test("the session is made a day longer, and its closing meeting moves to the new last day", async () => {
-  // The sample's draft has an error in this part of the closing meeting, which would move along.
-  await rows(
-    `update "Meeting" set "startsAt" = '2027-01-15 10:20+08', "endsAt" = '2027-01-15 10:40+08' where id = $1`,
-    [await sample.meetingId(eventId, "11.1")],
-  )
+  // The sample's draft has too small a room for this part of the closing meeting, which would move along.
+  await rows(`update "Meeting" set "roomId" = $2 where id = $1`, [
+    await sample.meetingId(eventId, "11.1"),
+    await sample.roomId("主席团会议室"),
+  ])
   const { page, expectFewClicks } = await deskFor("调整会期")
   expect(await page.getByLabel("新的结束日期").inputValue()).toBe("2027-01-16")
   await page.getByRole("button", { name: "查看影响" }).click()
