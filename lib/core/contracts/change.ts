@@ -182,6 +182,8 @@ export type Responder = {
   readonly beforeSeats?: boolean
   /** It reads little, and so is asked about each person however many change delegation together. */
   readonly isQuick?: boolean
+  /** It is undone as soon as the person withdraws their leave. Seats and roles wait for the office. */
+  readonly returnsWithPerson?: boolean
   /** Is asked for the kinds that the noun's `changes` name it for. Writes nothing. No lines: the change touches nothing here. */
   readonly answer: (change: Change, tx: Tx) => Promise<Answer>
   /** Runs while the rest of the change still stands. Its own `kept` is for `progress`. */

@@ -15,7 +15,7 @@ import { untickLinesAction } from "./actions"
 import { SharedTextControls } from "./shared-text"
 
 export const ROW = "border-line-2 border-b px-4 py-2.5 last:border-b-0"
-export const addressOf = (round: string): string => `/today/untold?${new URLSearchParams({ round })}`
+const addressOf = (round: string): string => `/today/untold?${new URLSearchParams({ round })}`
 /** The same page with everybody's line unfolded. */
 export const peopleAddressOf = (round: string): string => `${addressOf(round)}&view=people`
 /** Stays the same when a newer change joins the matter, so that its buttons remember what was copied. */

@@ -189,7 +189,9 @@ export const riders: Responder = {
       },
     }
   },
+  returnsWithPerson: true,
   async undo(undoing, kept) {
+    if (kept === null) return accept({ lines: [] })
     const { put, replaced } = keptSeats.parse(kept)
     if (put.length + replaced.length === 0) return accept({ lines: [] })
     const { buses, context } = await busesOf(undoing.event, undoing.tx)

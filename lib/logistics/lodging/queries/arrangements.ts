@@ -36,7 +36,9 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
       const at = noonOf(stay.arrivesOn)
       const values = { room: nameOf(stay.roomId), from: { day: at }, to: { day: noonOf(stay.leavesOn) } }
       const until = noonOf(stay.leavesOn) - (12 - NIGHT_ENDS) * 60
-      return [id, [{ key: "bed", at, until, sentence: { key: "mail.room", values } }]]
+      // A guest who has checked in needs no day of arrival.
+      const minorValues = own.length > 1 ? ["from"] : undefined
+      return [id, [{ key: "bed", at, until, minorValues, sentence: { key: "mail.room", values } }]]
     }),
   )
 }

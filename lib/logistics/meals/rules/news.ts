@@ -1,6 +1,7 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { isSame } from "@/lib/kernel/same"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import {
@@ -54,7 +55,7 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
   const sittings = groupedBy(all, ([{ key }]) => key)
   const topicOf = (meal: Difference): string | null =>
     meal.was && isPacked(meal.was) !== isPacked(meal) ? null : `${meal.key} ${meal.news} ${isPacked(meal)}`
-  return wordSharedTopics(news, topicOf, (first): Sentence | undefined => {
+  return wordSharedTopics(news, topicOf, (first, shared): Sentence | undefined => {
     const servings = sittings.get(first.key) ?? []
     const { sitting = "", place = "", packed = "", audience = "some" } = first.sentence.values
     const was = first.was ?? first
@@ -77,6 +78,8 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
       place: place || "none",
       packed,
     }
+    if (first.was && place && shared.every((meal) => isSame(meal.was?.sentence.values.time, meal.sentence.values.time)))
+      return { key: "mail.groupElsewhere", values }
     if (first.news === "changed") return { key: "mail.groupMoved", values }
     const routine = routineOf(servings, 0)
     const isUsual = [...sittings.values()].some(

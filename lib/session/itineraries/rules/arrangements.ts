@@ -35,9 +35,12 @@ export function byPerson(shared: Iterable<readonly [Arrangement, Iterable<string
   return found
 }
 
-function saysSame({ sentence, minorValues = [] }: Arrangement, { sentence: other }: Arrangement): boolean {
+function saysSame(
+  { sentence, minorValues = [] }: Arrangement,
+  { sentence: other, minorValues: otherMinor = [] }: Arrangement,
+): boolean {
   const agrees = (name: string): boolean =>
-    minorValues.includes(name) || isSame(sentence.values[name], other.values[name])
+    minorValues.includes(name) || otherMinor.includes(name) || isSame(sentence.values[name], other.values[name])
   return (
     sentence.key === other.key && Object.keys(sentence.values).every(agrees) && Object.keys(other.values).every(agrees)
   )

@@ -33,6 +33,7 @@ import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrang
 import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
 import { stateOf } from "../queries/work-out"
 import { NEWCOMER, newcomer } from "../rules/suppose"
+import { releaseReturningAnswers } from "./answers"
 import { peopleRegrouped } from "./regrouped"
 
 /** Each answer reads the whole event for each person. When more than so many go together, only the office's records are asked. */
@@ -130,6 +131,8 @@ async function takeBack(
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
+  if (leave && reporting.actor.kind === "delegate")
+    await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
   const differences = await watchArrangements(writing, { absentee, state })

@@ -3,12 +3,14 @@ import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { callLines } from "@/lib/workflows/publishing/store/carry-out"
+import { type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
 import type { GivenAnswer } from "../queries/answers"
 import { LAST_DAY } from "../queries/last-day"
 import { PROBLEMS } from "../rules/problems"
 import { cardsToMove } from "../rules/touched"
 import type { AnswerPart } from "../schema/lines"
 import type { Answered, ChangeRecord } from "../schema/record"
+import { recordFormat } from "../schema/record"
 
 /** What a record keeps of an answer: the lines that were acted on, without their choices. */
 const stored = (lines: readonly AnswerLine[], kept: unknown) => ({
@@ -67,4 +69,20 @@ export async function undoAnswers(writing: Writing, record: ChangeRecord): Promi
     done.told.unshift(...(undone.value.told ?? []))
   }
   return accept(done)
+}
+
+/** Moves what comes back with a person from the record of the late change that entered their leave to `place`. */
+export async function releaseReturningAnswers(writing: Writing, presenceId: string, place: KeptPlace): Promise<void> {
+  const { tx, event } = writing
+  const where = { eventId: event.id, undoneAt: null, record: { path: ["presenceId"], equals: presenceId } }
+  const change = await tx.lateChange.findFirst({ where })
+  const record = change && recordFormat.open(change.record)
+  if (!change || record?.what !== "leave") return
+  const returning = record.answers.filter(({ by }) => RESPONDERS.get(by)?.returnsWithPerson)
+  await keepAnswers(writing, place, record.subject, Object.fromEntries(returning.map(({ by, kept }) => [by, kept])))
+  const answers = record.answers.map((answer) => (returning.includes(answer) ? { ...answer, kept: null } : answer))
+  await tx.lateChange.update({
+    where: { id: change.id },
+    data: { record: recordFormat.freeze({ ...record, answers }) },
+  })
 }

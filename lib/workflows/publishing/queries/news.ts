@@ -17,6 +17,7 @@ import {
 } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Difference, differencesFromHeard, newsIn } from "@/lib/session/itineraries/rules/arrangements"
+import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { standingRemarks } from "../rules/news"
@@ -147,6 +148,13 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
     const only = count === 1 ? nouns[0] : undefined
     if (!openingIn && count === 0) continue
     const isExcused = remarks.some(({ key }) => key === aboutAbsence(WHOLE_EVENT))
+    // The confirmation of leave implies the lost rides and meals.
+    for (const { noun, differences } of isExcused ? nouns : [])
+      if (Object.values(ARRANGEMENTS).some(({ arranged }) => arranged.noun === noun && arranged.followsMeetings))
+        differences.set(
+          id,
+          (differences.get(id) ?? []).filter((found) => found.news !== "lost" || found.isRole),
+        )
     news.set(id, (locale): NewsWords => {
       const opening = openingIn?.(locale)
       const ownTitle =

@@ -65,10 +65,11 @@ test("leave lists no lost rides or meals, and its undo leaves nothing of it to t
   expect(await waitingFor("赵四")).not.toMatch(/请假|乘车|午餐/)
 })
 
-test("leave that its person withdraws is no longer confirmed, and one undo leaves no lost ride to tell", async () => {
+test("leave that its person withdraws gives the ride back, and leaves nothing of it to tell", async () => {
   const { withdraw, undo, waitingFor } = await onLeave()
   await withdraw()
-  expect(await waitingFor("赵四")).not.toMatch(/请假|午餐/)
+  expect(await waitingFor("赵四")).not.toMatch(/请假|午餐|乘车/)
+  expect(await waitingFor("李龚")).not.toContain("赵四")
   await undo()
   expect(await waitingFor("李龚")).not.toContain("赵四")
   expect(await waitingFor("赵四")).not.toContain("取消乘车")

@@ -90,6 +90,9 @@ class Person {
         const fact = truth.people[this.name][key]
         this.update(key, { ...fact, isLost: !fact })
       }
+      // A personal notice links to the seats, which its reader may have looked at.
+      for (const [key, fact] of Object.entries(message.way === "group" ? {} : truth.people[this.name]))
+        if (kindOf(key) === "seat" && isOfSession(key)) this.beliefs.set(key, [...this.believed(key), fact])
     }
     // Losses come first, because a change may be worded as a loss and a gain.
     for (const { key, sentence, values, isLoss } of this.read(message, truth).sort((a, b) => +b.isLoss - +a.isLoss)) {
@@ -130,7 +133,7 @@ export class Oracle {
   /** The last texts that were given to the first person who has a fault. */
   lastTexts(): string[] {
     return (
-      this.people.get(PEOPLE.find((name) => this.faults[0]?.detail.slice(0, 24).includes(name)))?.texts.slice(-4) ?? []
+      this.people.get(PEOPLE.find((name) => this.faults[0]?.detail.slice(0, 24).includes(name)))?.texts.slice(-3) ?? []
     )
   }
 
