@@ -86,6 +86,7 @@ async function loadAbsences({ tx }: Reading, heard: Heard): Promise<Map<string, 
 /** A first notice that waits with the confirmation of leave asks for no answer, and a group's text does not tell it. */
 const forExcused = (opening: Opening): Opening => ({
   ...opening,
+  body: "",
   wantsAnswer: false,
   forGroup: undefined,
   restated: undefined,

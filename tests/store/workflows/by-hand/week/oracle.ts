@@ -1,18 +1,21 @@
 // Keeps what each person believes, from the texts that they were given, and holds the three rules against it.
 
 import {
+  DEBATES,
+  DEPUTIES,
   type Facts,
   type Kind,
   kindOf,
   MEETINGS,
   type Message,
   PEOPLE,
+  PLENARIES,
   SMALL_MEETING,
   type Truth,
   type Values,
   WITH_MAIL,
 } from "./cast"
-import { isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
+import { isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
 
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
@@ -58,6 +61,16 @@ class Person {
     )
   }
 
+  /** After leave people count on their meetings, rides and meals again, as they last heard of them. */
+  comeBack({ common }: Truth): void {
+    for (const [key, beliefs] of this.beliefs)
+      if (isOfSession(key) && key in common)
+        this.beliefs.set(
+          key,
+          beliefs.map((belief) => ({ ...belief, isLost: !belief.time })),
+        )
+  }
+
   /** Nobody has to know their seat. */
   wrongBeliefs(key: string, facts: Facts): Belief[] {
     const fact = facts[key]
@@ -90,10 +103,15 @@ class Person {
         const fact = truth.people[this.name][key]
         this.update(key, { ...fact, isLost: !fact })
       }
+      // The handbook also has the meetings that somebody on leave misses.
+      const index = DEPUTIES.indexOf(this.name)
+      for (const key of index < 0 ? [] : [...PLENARIES, DEBATES[index % 2]])
+        if (!truth.people[this.name][key]) this.update(key, { ...truth.common[key], isLost: true })
       // A personal notice links to the seats, which its reader may have looked at.
       for (const [key, fact] of Object.entries(message.way === "group" ? {} : truth.people[this.name]))
         if (kindOf(key) === "seat" && isOfSession(key)) this.beliefs.set(key, [...this.believed(key), fact])
     }
+    if (isCalledBack(message.text)) this.comeBack(truth)
     // Losses come first, because a change may be worded as a loss and a gain.
     for (const { key, sentence, values, isLoss } of this.read(message, truth).sort((a, b) => +b.isLoss - +a.isLoss)) {
       // Seats and rides go with their meeting, and all of the session goes with leave.
@@ -167,11 +185,8 @@ export class Oracle {
     }
   }
 
-  /** Whoever withdraws their own leave counts on their meetings, rides and meals again, as they last heard of them. */
-  withdrawLeave(name: string, { common }: Truth): void {
-    const person = this.people.get(name)
-    for (const key of person.beliefs.keys())
-      if (isOfSession(key) && key in common) person.update(key, { isLost: false })
+  withdrawLeave(name: string, truth: Truth): void {
+    this.people.get(name).comeBack(truth)
   }
 
   /** Mail is read only when it is sent, so something may wait for those with mail unless the outbox is empty. */
