@@ -10,6 +10,7 @@ import { maySendNotices } from "@/lib/core/notices/policy"
 import { noticeRound } from "@/lib/core/notices/rules/mail-key"
 import { audience } from "@/lib/core/notices/schema"
 import type { SentNotice } from "@/lib/core/notices/store/create"
+import { markShownOnPaper } from "@/lib/core/notices/store/heard"
 import { writeNotice } from "@/lib/core/notices/store/send"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -237,6 +238,7 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, fields: Input, now
   const sent = await writeNotice(tx, actor, { ...input, gist, letterId: letter.id }, now)
   if (!sent.ok) return sent
   await tx.letter.update({ where: { id: letter.id }, data: { noticeId: sent.value.noticeId }, select: { id: true } })
+  await markShownOnPaper(tx, participationIds, "general", null, now)
   if (listsPeople(letter)) {
     const handedOut = { eventId: event.id, subject: { kind: "letter", id: letter.id, title: letter.title } }
     await writeAudit(

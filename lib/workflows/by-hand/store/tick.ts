@@ -3,7 +3,7 @@ import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/stor
 import { handMessages, IS_DERIVED } from "@/lib/core/notices/queries/by-hand"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { TextKind } from "@/lib/core/notices/schema/heard"
-import { markCopied, markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
+import { markCopied, markTold } from "@/lib/core/notices/store/heard"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -125,8 +125,6 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
         how = CASE WHEN ${IS_DERIVED} OR key = ANY(${lineKeys}) THEN ${how} ELSE 'joined' END
       WHERE key = ANY(${keys})`
     await markCopies(tx, keys, null, now)
-    const withLetter = parts.filter(({ line }) => line.isWhole).map(({ line }) => line.participationId)
-    if (withLetter.length > 0) await markShownOnPaper(tx, withLetter, "general", null, now)
     await writeAudits(
       tx,
       actor,

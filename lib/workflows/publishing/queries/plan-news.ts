@@ -43,7 +43,7 @@ function since({ event, plan, now }: PublishedReading, step: VersionStep): Since
   const occasions = [...occasionsOf(step.before, plan, ofInvitation)].filter(([id]) => changes.has(id))
   const expected = expectedAt(step.before?.meetings[0])
   const excused = (plan.meetings[0]?.away ?? []).flatMap(({ participationId: id }): [string, NoticeOccasion][] =>
-    expected.has(id) ? [[id, "away"]] : [],
+    expected.has(id) || !step.before ? [[id, "away"]] : [],
   )
   return { before: step.before, changes, occasions: new Map([...excused, ...occasions]) }
 }

@@ -127,7 +127,8 @@ test("open sessions are a choice and free time, except for their chair, and thei
   })
   const { shown } = (await changePageData(organiser, eventId, change, null, clock.now())).preview
   accepted(await confirmChange(organiser, { ...change, shown, publish: true, ahead: "" }, clock.now()))
-  for (const person of [ada, alan]) expect((await mailsTo(person)).at(-1)).toMatch(/Coins: Time.*11:00/)
+  for (const person of [ada, alan])
+    expect((await mailsTo(person)).at(-1)).toMatch(/Coins on 27 Mar now starts later, at 11:00/)
   await db().meeting.update({ where: { id: coins.id }, data: { cancelledAt: clock.now() } })
   await publish(3)
   expect((await mailsTo(ada)).at(-1)).toContain("Coins: Cancelled")

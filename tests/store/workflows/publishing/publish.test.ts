@@ -68,7 +68,7 @@ describe("publishing", () => {
     })
     const texts = mails.map((mail) => (mail.payload as { text: string }).text)
     expect(
-      texts.find((text) => text.includes("张三：") && text.includes("第一次全体会议：座位 1排3座 → 2排5座")),
+      texts.find((text) => text.includes("张三：") && text.includes("第一次全体会议，您的座位改为2排5座")),
     ).toBeDefined()
   })
 
