@@ -138,6 +138,6 @@ export async function announceVersion(writing: Writing, publishing: Publishing):
       where: { notice: { versionId }, participation: isMaker },
       data: { readAt: now },
     })
-  await dropCancelledOut(writing, [...news.keys()])
+  if (publishing.before) await dropCancelledOut(writing, [...news.keys()])
   return mails
 }

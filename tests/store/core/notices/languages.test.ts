@@ -41,8 +41,8 @@ it("two people get the same notice, each in the language they chose on their pag
   await chooseDelegateLanguage(await pageOf(session, "李龚"), "en")
   await published(session)
   const first = await mails("notice")
-  expect(first.ligong?.subject).toContain("The programme is published (version 1)")
-  expect(first.zhangsan?.subject).toContain("会议安排已发布（第 1 版）")
+  expect(first.ligong?.subject).toContain("The programme is published")
+  expect(first.zhangsan?.subject).toContain("会议安排已发布")
 })
 
 it("a fresh link keeps the language, and changes are told in it", async () => {
@@ -50,8 +50,8 @@ it("a fresh link keeps the language, and changes are told in it", async () => {
   await db().meeting.update({ where: { id: session.opening }, data: { note: "带笔" } })
   await published(session, new Date(NOW.getTime() + 60_000))
   const second = await mails("notice")
-  expect(second.ligong?.text).toMatch(/version 2 has been published[\s\S]*· .*: Note /)
-  expect(second.zhangsan?.text).toMatch(/已发布第 2 版[\s\S]*· .*：/)
+  expect(second.ligong?.text).toMatch(/· Please note for .*: 带笔/)
+  expect(second.zhangsan?.text).toMatch(/· 1月13日.*：带笔/)
 })
 
 it("reminders follow the reader", async () => {

@@ -56,10 +56,10 @@ test("leave for a whole day reads as that day", async () => {
 test("a page drops all that a change has said once it is taken back, and drops the return once there is leave again", async () => {
   const { leave, undo, news } = await newsDesk()
   const changeId = await leave("event")
-  expect((await news()).join()).toMatch(/取消李龚.*用车/)
+  expect((await news()).join()).toMatch(/原定房间.*已取消/)
   await undo(changeId)
   expect(ofLeave(await news())).toEqual([BACK])
-  expect((await news()).join()).not.toMatch(/取消李龚.*用车/)
+  expect((await news()).join()).not.toMatch(/原定房间.*已取消/)
   await leave("event")
   expect(ofLeave(await news())).toEqual(["您的请假已登记：全程"])
 })
