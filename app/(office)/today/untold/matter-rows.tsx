@@ -2,9 +2,11 @@ import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { LinkButton } from "@/components/ui/button"
 import { listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { currentLocale } from "@/lib/platform/i18n"
-import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
+import { wordsFor } from "@/lib/platform/messages"
 import { namerOf } from "@/lib/workflows/by-hand/rules/lines"
+import { groupText } from "@/lib/workflows/by-hand/rules/texts"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
 import { GroupButtons, MatterHead, matterKey, peopleAddressOf, ROW, titleOf } from "./parts"
 
@@ -12,16 +14,12 @@ const NAMED = 8
 
 /** Each round with the names of those who do not know yet, and the presses that tell a whole group. */
 export async function MatterRows({ matters }: { matters: readonly Matter[] }): Promise<ReactNode> {
-  const [t, locale, texts] = await Promise.all([
-    getTranslations("byHand"),
-    currentLocale(),
-    Promise.all(matters.map((matter) => groupTextOf(matter))),
-  ])
+  const [t, locale] = await Promise.all([getTranslations("byHand"), currentLocale()])
   return (
     <ul className="m-0 list-none p-0">
-      {matters.map((matter, at) => {
+      {matters.map((matter) => {
         const { open, round } = matter
-        const shared = texts[at]
+        const shared = groupText(matter, wordsFor(officeLocale(), "byHand"))
         const names = listed(open.slice(0, NAMED).map(namerOf(matter)), locale)
         const left = open.length - (shared?.covers.length ?? 0)
         const label = t(open.length > 0 ? "oneByOne" : "seeRecord")

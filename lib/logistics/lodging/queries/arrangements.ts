@@ -11,6 +11,7 @@ import { compareStays, staysForGroup } from "../rules/news"
 import { staysAfter } from "../rules/past-nights"
 import type { Proposal } from "../rules/propose"
 import { tonightOf } from "../rules/situation"
+import { staysOverview } from "../rules/summary"
 import { roomNamer } from "../rules/words"
 import type { Beds } from "../schema"
 import type { Placement } from "../schema/inputs"
@@ -19,6 +20,8 @@ import { bedsOf } from "./lodging"
 /** The stays that have a night to come. `changes`: those that are not as stored. */
 function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["changes"] = new Map()): Arrangements {
   const nameOf = roomNamer(beds)
+  const hotelNames = new Map(beds.hotels.map(({ id, name }) => [id, name]))
+  const hotelOf = new Map(beds.rooms.map(({ id, hotelId }) => [id, hotelNames.get(hotelId)]))
   const tonight = tonightOf(now, zone)
   const noons = new Map<string, number>()
   const noonOf = (day: string): number => {
@@ -34,10 +37,11 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
       const stay = own.at(-1)
       if (!stay || stay.leavesOn <= tonight) return [id, []]
       const at = noonOf(stay.arrivesOn)
-      const values = { room: nameOf(stay.roomId), from: { day: at }, to: { day: noonOf(stay.leavesOn) } }
+      const hotel = hotelOf.get(stay.roomId) ?? ""
+      const values = { hotel, room: nameOf(stay.roomId), from: { day: at }, to: { day: noonOf(stay.leavesOn) } }
       const until = noonOf(stay.leavesOn) - (12 - NIGHT_ENDS) * 60
       // A guest who has checked in needs no day of arrival.
-      const minorValues = own.length > 1 ? ["from"] : undefined
+      const minorValues = own.length > 1 ? ["hotel", "from"] : ["hotel"]
       return [id, [{ key: "bed", at, until, minorValues, sentence: { key: "mail.room", values } }]]
     }),
   )
@@ -47,6 +51,7 @@ function staysIn(beds: Beds, { zone }: EventHead, now: Date, changes: Proposal["
 export const arranged: Arranged = {
   noun: "lodging",
   comparison: compareStays,
+  overview: staysOverview,
   forGroup: staysForGroup,
   read: async ({ tx, event, now }) => staysIn(await bedsOf(event.id, tx), event, now),
 }

@@ -6,6 +6,7 @@ import type { Arranged } from "@/lib/session/itineraries/queries/arrangements"
 import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { byPerson } from "@/lib/session/itineraries/rules/arrangements"
 import { mealsForGroup } from "../rules/news"
+import { mealsOverview } from "../rules/summary"
 import { waveStart } from "../rules/waves"
 import { type CountedSitting, PORTIONS } from "../schema"
 import { mealsOf } from "./meals"
@@ -45,6 +46,7 @@ function servingsAt(
 export const arranged: Arranged = {
   noun: "meals",
   followsMeetings: true,
+  overview: mealsOverview,
   forGroup: mealsForGroup,
   async read({ tx, event, plan, now, state }) {
     if ((await tx.sitting.count({ where: { eventId: event.id } })) === 0) return new Map()

@@ -3,7 +3,10 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { isNounOff } from "@/lib/core/office/schema/areas"
+import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { markInName } from "@/lib/kernel/secret-marks"
+import type { Sentence } from "@/lib/kernel/sentence"
 import type { Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { type Arranged, differenceWords, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
@@ -11,6 +14,8 @@ import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { ownPartLines } from "../rules/first-mail"
+import { programmeLines } from "../rules/programme"
+import type { Overview } from "../schema/news"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
@@ -23,10 +28,20 @@ export async function arrangedInUse(tx: Tx): Promise<Arranged[]> {
     .map(([, { arranged }]) => arranged)
 }
 
-type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => string[]
+/** A text for several people lists so many meetings, and as many lines of each noun. */
+const MOST_LINES = 20
 
-/** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
-export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
+export type FirstLines = {
+  readonly linesOf: (id: string, locale: Locale) => string[]
+  readonly overviewOf: (locale: Locale, ids?: readonly string[]) => Overview
+  readonly hasPersonalPart: boolean
+}
+
+/** The details of first notices: programme, seat, chair, speeches, bed, bus and meals. Callers check permissions. */
+export async function firstLinesOf(
+  reading: PublishedReading,
+  entriesOf: (id: string) => ItineraryEntry[],
+): Promise<FirstLines> {
   const { tx, event, plan, now } = reading
   // Without a link there is no page that says the rest.
   const hasLinks = (await loadLinkAddress(tx)) !== null
@@ -37,13 +52,17 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
     t: wordsFor(locale, "notices"),
     changes: wordsFor(locale, "changes"),
   }))
-  const nouns: { arrangements: Arrangements; lineOf: ReturnType<typeof differenceWords> }[] = []
-  for (const { noun, read } of await arrangedInUse(tx))
-    nouns.push({ arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
+  const nouns: {
+    overview: Arranged["overview"]
+    arrangements: Arrangements
+    lineOf: ReturnType<typeof differenceWords>
+  }[] = []
+  for (const { noun, read, overview } of await arrangedInUse(tx))
+    nouns.push({ overview, arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
   const ownOf = (all: Arrangements, id: string): Arrangement[] =>
     (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)
-  return (id, entries, locale) => [
-    ...ownPart(id, entries, wording(locale)),
+  const linesOf: FirstLines["linesOf"] = (id, locale) => [
+    ...ownPart(id, entriesOf(id), wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
       ownOf(arrangements, id)
         .slice(0, most)
@@ -53,4 +72,33 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
       ? [wording(locale).t("published.further")]
       : []),
   ]
+  const overviewOf: FirstLines["overviewOf"] = (locale, ids) => {
+    const { t } = wording(locale)
+    const title = wordsFor(locale, "documents")("picture.untitled")
+    const meetings = plan.meetings.map((meeting) => (markInName(meeting.title) ? { ...meeting, title } : meeting))
+    const posted = { ...plan, meetings }
+    const programme = meetings.length > 1 ? programmeLines(posted, now, locale, t, ids && new Set(ids)) : []
+    const parts = nouns.map(({ overview, arrangements, lineOf }): Overview => {
+      const present = ids ? new Map(ids.map((id) => [id, ownOf(arrangements, id)])) : arrangements
+      const summary = overview?.(present, posted)
+      const write = (sentence: Sentence): string => lineOf({ sentence, news: "given" }, locale)
+      return {
+        lines: summary?.lines.map((line) => clauses(line.map(write), locale)) ?? [],
+        leftFor: (id) => summary?.leftOf(ownOf(arrangements, id)).map(write) ?? [],
+      }
+    })
+    const lists = [programme, ...parts.map(({ lines }) => lines)]
+    return {
+      lines: lists.flatMap((lines) =>
+        lines.length > MOST_LINES ? [...lines.slice(0, MOST_LINES), t("published.restFollows")] : lines,
+      ),
+      leftFor: (id) => [
+        ...parts.flatMap(({ leftFor }) => leftFor(id)),
+        ...ownPart(id, entriesOf(id), wording(locale), true),
+      ],
+    }
+  }
+  const hasPersonalPart =
+    plan.seating.some(({ seats }) => seats.length > 0) || nouns.some(({ arrangements }) => arrangements.size > 0)
+  return { linesOf, overviewOf, hasPersonalPart }
 }

@@ -9,26 +9,25 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
 import { meetingNoticeWords, type NoticeOccasion, placeIn } from "../rules/meeting-notice"
-import type { Opening } from "../schema/news"
-import { firstLinesOf } from "./first-lines"
+import type { Opening, Overview } from "../schema/news"
+import { type FirstLines, firstLinesOf } from "./first-lines"
 import { noticeSenderOf } from "./notice-sender"
 
 type OwnParts = {
   readonly entriesOf: (id: string) => ItineraryEntry[]
-  readonly linesOf: (id: string, locale: Locale) => string[]
+  readonly firstLines: FirstLines | null
   readonly requestTo: NameRequests
 }
 
 /** What is personal in the first notices of these people. Their schedules are worked out when the first is asked for. */
 async function loadOwnParts(reading: PublishedReading, ids: readonly string[]): Promise<OwnParts> {
-  const firstLines = ids.length > 0 ? await firstLinesOf(reading) : null
   const requestTo = await loadNameRequests(reading.tx, reading.event.id)
   let itineraries: Map<string, ItineraryEntry[]> | undefined
   const entriesOf = (id: string): ItineraryEntry[] => {
     itineraries ??= itinerariesOf(reading.plan, new Set(ids))
     return itineraries.get(id) ?? []
   }
-  return { entriesOf, requestTo, linesOf: (id, locale) => firstLines?.(id, entriesOf(id), locale) ?? [] }
+  return { entriesOf, requestTo, firstLines: ids.length > 0 ? await firstLinesOf(reading, entriesOf) : null }
 }
 
 /** Words the first notices of these people of a session. `isLate`: they were added after the first version. Callers check permissions. */
@@ -37,26 +36,35 @@ export async function loadSessionOpenings(
   ids: readonly string[],
 ): Promise<(id: string, isLate: boolean, locale: Locale) => Opening> {
   const { event, plan, now } = reading
-  const { entriesOf, linesOf, requestTo } = await loadOwnParts(reading, ids)
+  const { entriesOf, firstLines, requestTo } = await loadOwnParts(reading, ids)
   const opening = openingOf(plan, now)
+  const forAll = perLanguage((locale) => ({ overview: firstLines?.overviewOf(locale) }))
   const common = perLanguage((locale) => {
     const t = wordsFor(locale, "notices")
+    const overview = (readerIds?: readonly string[]): Overview => {
+      const found = readerIds ? firstLines?.overviewOf(locale, readerIds) : forAll(locale).overview
+      return {
+        lines: found?.lines ?? [],
+        leftFor: (id) => [...(found?.leftFor(id) ?? []), requestTo(id, locale)?.request ?? ""].filter(Boolean),
+      }
+    }
     return {
       t,
+      overview,
       dates: datesLine(event, locale, t),
       first: { title: t("published.title", { numbered: "no", number: 1 }), body: firstBody(plan, opening, locale, t) },
       late: { title: t("published.joinedTitle"), body: t("published.joined", { event: event.title }) },
     }
   })
   return (id, isLate, locale) => {
-    const { t, dates, first, late } = common(locale)
+    const { t, dates, first, late, overview } = common(locale)
     const { request, wanted } = requestTo(id, locale) ?? {}
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
       const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
       return {
         essentials: [dates, ...(namesNext ? firstMeetingLines(next, event.zone, locale, t) : [])],
-        lines: [...linesOf(id, locale), ...(request ? [request] : [])],
+        lines: [...(firstLines?.linesOf(id, locale) ?? []), ...(request ? [request] : [])],
         short: next?.room
           ? {
               kind: "plan",
@@ -72,6 +80,8 @@ export async function loadSessionOpenings(
       ...(isLate ? late : first),
       forGroup: isLate ? undefined : restated,
       restated,
+      overview,
+      hasPersonalPart: firstLines?.hasPersonalPart,
       isFirst: true,
       wantsAnswer: true,
       wanted,
@@ -91,7 +101,7 @@ export async function loadMeetingOpenings(
   const { tx, event, plan } = reading
   const [meeting] = plan.meetings
   const sender = await noticeSenderOf(tx, event)
-  const { linesOf, requestTo } = await loadOwnParts(reading, invitedIds)
+  const { firstLines, requestTo } = await loadOwnParts(reading, invitedIds)
   return (id, { occasion, before, isUncertain }, locale) => {
     const t = wordsFor(locale, "notices")
     const wordsOf = (wordedAs: NoticeOccasion, calledId?: string): { title: string; body: string } =>
@@ -109,7 +119,7 @@ export async function loadMeetingOpenings(
       .filter(Boolean)
       .join(" ")
     const details: Opening["details"] = () => ({
-      lines: [...(isFirst ? linesOf(id, locale) : []), ...(request ? [request] : [])],
+      lines: [...(isFirst ? (firstLines?.linesOf(id, locale) ?? []) : []), ...(request ? [request] : [])],
       short:
         isFirst && meeting?.startsAt
           ? {
@@ -122,6 +132,7 @@ export async function loadMeetingOpenings(
     })
     const forGroup = wantsAnswer || occasion === "cancelled" ? body : undefined
     const own = isFirst && call ? wordsOf(occasion, id) : { title: common.title, body }
-    return { ...own, forGroup, restated, isFirst, wantsAnswer, wanted, details }
+    const hasPersonalPart = isFirst && firstLines?.hasPersonalPart
+    return { ...own, hasPersonalPart, forGroup, restated, isFirst, wantsAnswer, wanted, details }
   }
 }

@@ -119,20 +119,20 @@ function unitSeatsAt(
   return ids.flatMap((placeId) => itineraries.get(placeId)?.find((entry) => entry.meetingId === meetingId)?.seat ?? [])
 }
 
-/** Words a person's own part in the meetings to come: whom they stand in for, their schedule or first seat, and each meeting that they chair or speak at. */
+/** Words a person's own part in the meetings to come: whom they stand in for, their schedule or first seat, and each meeting that they chair or speak at. `isBrief`: without the schedule. */
 export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
   assembly: Assembly,
   hasLinks = true,
-): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => string[] {
+): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording, isBrief?: boolean) => string[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
     .filter(({ from }) => from > now)
     .sort((a, b) => a.from.getTime() - b.from.getTime())
     .map((part) => ({ ...part, speeches: speechesAt(part.meeting, plan) }))
   const places = plan.people.filter(isPlaceholder)
-  return (id, entries, { locale, t, changes }) => {
+  return (id, entries, { locale, t, changes }, isBrief = false) => {
     const seated = nextEntry(
       entries.filter(({ seat }) => seat),
       now,
@@ -146,7 +146,9 @@ export function ownPartLines(
       seat &&
       (unitSeats.length > 0
         ? t(isOnly ? "unitSeats" : "unitSeatsAt", { seats: listed(unitSeats, locale), title: seated.title })
-        : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title: seated.title }))
+        : isBrief
+          ? withRemark(seat, seated.title, locale)
+          : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title: seated.title }))
     const own = new Map(entries.map((entry) => [entry.meetingId, entry]))
     const roles = toCome.flatMap(({ meeting, from, speeches }) => {
       const { role, away } = own.get(meeting.id) ?? {}
@@ -169,13 +171,13 @@ export function ownPartLines(
     const names = [
       ...new Set(absent.flatMap(({ participationId }) => listedAs(plan.people, participationId)?.name ?? [])),
     ]
+    const { mailsSchedule } = ASSEMBLIES[assembly]
+    const listsSchedule = !isBrief && (mailsSchedule || (!hasLinks && !isOnly))
+    const namesSeat = !listsSchedule || (!mailsSchedule && unitSeats.length > 0)
     return [
       ...names.map((name) => t("published.standsFor", { name })),
-      ...(ASSEMBLIES[assembly].mailsSchedule
-        ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes }, hasLinks)
-        : seatLine
-          ? [seatLine]
-          : []),
+      ...(listsSchedule ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes }, hasLinks) : []),
+      ...(seatLine && namesSeat ? [seatLine] : []),
       ...roles,
     ]
   }

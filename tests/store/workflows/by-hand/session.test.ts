@@ -1,4 +1,4 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test } from "vitest"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -7,13 +7,14 @@ import { printDocument } from "@/lib/session/documents/store/print"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
-import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
+import { sayTo, unitTexts } from "@/lib/workflows/by-hand/rules/texts"
 import { tickInput } from "@/lib/workflows/by-hand/schema"
 import { copySharedText, tickLines, untickLines } from "@/lib/workflows/by-hand/store/tick"
 import { freshDatabase } from "@/tests/support/database"
 import { addBus, move, session, when } from "../coverage/ground"
 import { ontoRostrum } from "../coverage/steps"
 import { later } from "../late-change/desk"
+import { adoptBeds, adoptBuses, prepared } from "../publishing/arranged-session"
 import { accepted, published } from "../publishing/flow"
 
 freshDatabase()
@@ -139,4 +140,23 @@ test("nobody is to be told of their own change", async () => {
   await db().user.update({ where: { id: s.organiser.id }, data: { personId } })
   await moveTo("09:30")
   expect([await textTo("赵四"), await versionOf("赵四"), await versionOf("王伟")]).toEqual(["", 1, 2])
+})
+
+test("the first texts have the programme and what is shared, and only a liaison's has rooms and buses", async () => {
+  const s = await prepared()
+  onTestFinished(() => s.now.mockRestore())
+  await db().person.updateMany({ data: { email: "" } })
+  await adoptBeds(s)
+  await adoptBuses(s)
+  await published(s)
+  const [matter] = (await untoldFor(s.organiser, later(1), s.eventId)).matters
+  const { text } = await groupTextOf(matter)
+  const [unit] = unitTexts({ ...matter, open: matter.open.map((line) => ({ ...line, groupName: "一团" })) }, t)
+  const shared = ["08:30 · 第一次全体会议", "住宿：云溪宾馆，1月12日", "7:50发车", "午餐：1月13日 12:00 食堂"]
+  for (const part of shared) for (const whole of [text, unit.text]) expect(whole.split(part), part).toHaveLength(2)
+  expect(text).not.toMatch(/王伟|号车|宾馆 30/)
+  expect(unit.text).toMatch(/王伟.*：.*云溪宾馆 30\d/)
+  expect(unit.text).toMatch(/乘\d号车/)
+  expect(unit.text).not.toContain("您的")
+  expect(matter.open[0].news.opening.hasPersonalPart).toBe(true)
 })
