@@ -43,7 +43,7 @@ export function Marks({ keys }: { keys: readonly MenuPage["key"][] }) {
       {count ? (
         <span className={`font-normal text-[13px] ${TONES[count.tone]}`}>
           {count.tone === "alarm" ? <span aria-hidden="true">●</span> : null}
-          {count.count}
+          {count === marks.counts.notices ? t("unanswered", { count: count.count }) : count.count}
         </span>
       ) : null}
     </>

@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { loadJustPosted, loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
 import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
+import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { MatterDesk } from "./matter-desk"
 import { matterKey, UndoGroup } from "./parts"
 
@@ -38,9 +39,12 @@ export async function EventUntold({ actor, eventId, matters, now }: Props): Prom
         </MatterDesk>
       ))}
       {matters.length === 0 ? needless : null}
+      {matters.length === 0 && posted?.rest[0]?.subject === "plan" ? (
+        <SchedulePictures actor={actor} eventId={eventId} withSlips />
+      ) : null}
       {posted ? (
         <div>
-          <UndoGroup round={posted.round} ticks={await loadTicks(posted)} />
+          <UndoGroup matter={posted} ticks={await loadTicks(posted)} />
         </div>
       ) : null}
     </div>

@@ -15,6 +15,8 @@ import { toldBesideGroup, toldByText } from "@/lib/workflows/by-hand/rules/settl
 import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import type { HandLine, Matter } from "@/lib/workflows/by-hand/schema"
 import { noteNumbersShown } from "@/lib/workflows/by-hand/store/own-text"
+import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
+import { AddPhoneLink } from "./add-phone-link"
 import { GroupButtons, matching, peopleAddressOf, SHOWN_PEOPLE, titleOf } from "./parts"
 import { OpenRow, PeopleList, UnitRow } from "./people"
 
@@ -54,7 +56,8 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
     const left = shared && !toldBesideGroup(line, shared.leftFor).isWhole ? shared.leftFor(line) : []
     const say = covered.has(line)
       ? ""
-      : left.map(({ text }) => text).join("\n") || sayTo(line, wordsFor(officeLocale(), "byHand"))
+      : [...new Set(left.map(({ text, besideGroup }) => besideGroup ?? text))].join("\n") ||
+        sayTo(line, wordsFor(officeLocale(), "byHand"))
     const isPartlyTold = ownTicks.some(
       (tick) => tick.participationId === participationId && messages.some((own) => own.round === tick.round),
     )
@@ -72,6 +75,9 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
   }
   const access = open.some(({ groupName }) => groupName !== "") ? await eventFor(actor, matter.eventId) : null
   const isByDelegation = access !== null && assemblyOf(access.event) === "congress"
+  const omitsPersonal =
+    shared !== null && open.some(({ news }) => news?.opening?.forGroup && news.opening.hasPersonalPart)
+  const way = t(units.length === 0 ? "oneByOne" : isByDelegation ? "byDelegation" : "byUnit")
   const link = page ? null : (
     <Link
       href={peopleAddressOf(round)}
@@ -90,6 +96,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
         >
           <div className="p-4">
             <GroupButtons matter={matter} shared={shared} tone={tone} showsText />
+            <AddPhoneLink actor={actor} matter={matter} text={shared.text} />
           </div>
           {units.length > 0 ? (
             <details className="border-line-2 border-t">
@@ -105,9 +112,12 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
       ) : null}
       <div className="flex min-w-0 flex-col gap-4">
         <Panel title={t("besides")} aside={t("people", { count: singles.length })} actions={link}>
-          {covered.size === open.length ? (
-            <p className="m-0 px-4 py-2.5 text-ink-2">{t("groupIsEnough")}</p>
-          ) : (
+          {omitsPersonal || covered.size === open.length ? (
+            <p className="m-0 px-4 py-2.5 text-ink-2">
+              {omitsPersonal ? t("personalLeft", { way }) : t("groupIsEnough")}
+            </p>
+          ) : null}
+          {covered.size === open.length ? null : (
             <PeopleList count={singles.length}>{singles.slice(0, limit).map(rowOf)}</PeopleList>
           )}
           {page && others.length > 0 ? (
@@ -117,6 +127,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
             </details>
           ) : null}
         </Panel>
+        {omitsPersonal && !page ? <SchedulePictures actor={actor} eventId={matter.eventId} withSlips /> : null}
         {children}
       </div>
     </div>

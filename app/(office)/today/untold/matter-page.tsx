@@ -34,7 +34,7 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
     loadWaitingBeside(actor, matter, now),
     loadTicks(matter),
   ])
-  const { round, rest, eventId } = matter
+  const { rest, eventId } = matter
   const { open } = waiting
   const record = matching(rest, search).sort((a, b) => Number(b.knownAt) - Number(a.knownAt))
   const known = rest.filter(isKnown).length
@@ -46,7 +46,7 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
         lead={`${titleOf(matter)} · ${t("ofAll", { count: matter.open.length + rest.length, known })}`}
         actions={
           <>
-            <UndoGroup round={round} ticks={ticks} />
+            <UndoGroup matter={matter} ticks={ticks} />
             <LinkButton tone={isReplaced ? "primary" : "plain"} href="/today/untold">
               {t("back")}
             </LinkButton>
@@ -69,9 +69,11 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
             >
               {await noLinksNote()}
             </MatterDesk>
-            {open[0]?.subject === "plan" ? <SchedulePictures actor={actor} eventId={eventId} /> : null}
             <Colleagues actor={actor} eventId={eventId} />
           </>
+        ) : null}
+        {(open[0] ?? rest[0])?.subject === "plan" ? (
+          <SchedulePictures actor={actor} eventId={eventId} withSlips />
         ) : null}
         {record.length > 0 ? (
           <Panel title={t("record")}>

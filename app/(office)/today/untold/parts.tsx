@@ -61,12 +61,14 @@ export function GroupButtons({ matter, shared, tone = "primary", showsText }: Gr
 }
 
 /** Takes back the last 已发到群 among these ticks, if there is one. */
-export function UndoGroup({ round, ticks }: { round: string; ticks: readonly Tick[] }): ReactNode {
+export function UndoGroup({ matter, ticks }: { matter: Matter; ticks: readonly Tick[] }): ReactNode {
   const t = useTranslations("byHand")
-  const count = new Set(lastPress(ticks).map(({ participationId }) => participationId)).size
-  return count > 0 ? (
-    <ActionButton label={t("undoGroup", { count })} action={untickLinesAction} input={{ round }} />
-  ) : null
+  const locale = useLocale() as Locale
+  const pressed = lastPress(ticks)
+  if (!pressed[0]) return null
+  const count = new Set(pressed.map(({ participationId }) => participationId)).size
+  const label = t("undoGroup", { count, time: dayAndTime(pressed[0].at, matter.zone, locale) })
+  return <ActionButton label={label} action={untickLinesAction} input={{ round: matter.round }} />
 }
 
 /** So many people are shown in each part of a round's page. The search finds the others. */

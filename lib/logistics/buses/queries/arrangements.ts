@@ -10,9 +10,10 @@ import { asPublished } from "@/lib/session/itineraries/queries/as-held"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { byPerson } from "@/lib/session/itineraries/rules/arrangements"
 import { leadersArrangements } from "../rules/leader-news"
-import { ridesForGroup } from "../rules/news"
+import { ridesForGroup, summarizeRides } from "../rules/news"
 import type { RidersProposal } from "../rules/propose"
 import { ridesOf, shuttlesOf, withSeats } from "../rules/shuttles"
+import { ridesOverview } from "../rules/summary"
 import type { Shuttle } from "../schema"
 import type { Arrival } from "../schema/arrival"
 import { busesOf, type EventBuses } from "./buses"
@@ -45,7 +46,9 @@ function pickUpOf({ participationId, at, station }: Arrival, request: ServedRequ
 export const arranged: Arranged = {
   noun: "buses",
   followsMeetings: true,
+  overview: ridesOverview,
   forGroup: ridesForGroup,
+  summarize: summarizeRides,
   async read({ tx, event, plan, now, state }) {
     const own = { eventId: event.id }
     if ((await tx.bus.count({ where: own })) + (await tx.arrival.count({ where: { participation: own } })) === 0)

@@ -1,6 +1,5 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { isSame } from "@/lib/kernel/same"
 import type { Sentence } from "@/lib/kernel/sentence"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import {
@@ -13,11 +12,15 @@ import {
 } from "@/lib/session/itineraries/rules/group-news"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
-const isRide = ({ sentence }: Arrangement): boolean => sentence.key === "mail.ride"
+export const isRide = ({ sentence }: Arrangement): boolean => sentence.key === "mail.ride"
 const isOutward = ({ key }: Arrangement): boolean => key.endsWith(" out")
-const busOf = ({ sentence }: Arrangement): string => String(sentence.values.bus)
-const stopOf = (ride: Arrangement): string => String(ride.sentence.values[isOutward(ride) ? "start" : "end"])
+export const busOf = ({ sentence }: Arrangement): string => String(sentence.values.bus)
+export const stopOf = (ride: Arrangement): string => String(ride.sentence.values[isOutward(ride) ? "start" : "end"])
 const venueOf = (ride: Arrangement): string => String(ride.sentence.values[isOutward(ride) ? "end" : "start"])
+const departureOf = ({ at, sentence }: Arrangement): number => {
+  const { time } = sentence.values
+  return typeof time === "object" && "dayAndTime" in time ? time.dayAndTime : at
+}
 
 /** One time for all, or else one for each stop, or else one for each bus. */
 function departuresIn(rides: readonly Arrangement[], plan: PlanSnapshot): string[] {
@@ -32,7 +35,7 @@ function departuresIn(rides: readonly Arrangement[], plan: PlanSnapshot): string
 }
 
 /** The values of one sentence about these rides of a meeting. */
-function timetableOf(rides: readonly Arrangement[], first: Arrangement, plan: PlanSnapshot): Sentence["values"] {
+export function timetableOf(rides: readonly Arrangement[], first: Arrangement, plan: PlanSnapshot): Sentence["values"] {
   const outward = rides.filter(isOutward)
   const back = rides.filter((ride) => !isOutward(ride))
   const earliest = outward[0] ?? back[0] ?? first
@@ -82,9 +85,24 @@ export function ridesForGroup(news: GroupNews): GroupSentences {
       buses: hasNamesake ? { list: [...new Set(own.map(busOf))] } : "none",
       venue: shared.some(({ was }) => was && venueOf(was) !== venueOf(first)) ? venueOf(first) : "none",
       retimed: String(
-        shared.some(({ was, sentence }) => was && !isSame(was.sentence.values.time, sentence.values.time)),
+        shared.some((ride) => ride.was && clockText(ride.was.at, plan) !== clockText(departureOf(ride), plan)),
       ),
+      stops: new Set(own.map(stopOf)).size,
+      brief: "false",
     }
     return { key: first.news === "lost" ? "mail.groupCancelled" : "mail.groupRides", values }
+  })
+}
+
+/** One sentence for somebody who now makes all their rides on another bus. A ride at a new time also keeps its own. */
+export function summarizeRides(differences: Difference[], present: readonly Arrangement[]): Difference[] {
+  const rides = present.filter(isRide)
+  const first = rides.find(isOutward)
+  if (!first || rides.some((ride) => busOf(ride) !== busOf(first) || stopOf(ride) !== stopOf(first))) return differences
+  const summary = { key: "mail.otherBus", values: first.sentence.values }
+  return differences.map((ride) => {
+    const { was } = ride
+    if (!was || !isRide(ride) || busOf(was) === busOf(ride) || venueOf(was) !== venueOf(ride)) return ride
+    return was.at === departureOf(ride) ? { ...ride, comparison: summary } : { ...ride, besideGroup: summary }
   })
 }

@@ -45,7 +45,14 @@ export function staysForGroup(news: GroupNews): GroupSentences {
     const added = Math.max(0, Math.round((minuteOf(day) - minuteOf(was)) / DAY))
     return {
       key: "mail.groupNights",
-      values: { end, was, day, except, added, rooms: list.length > 0 ? { list } : "none" },
+      values: {
+        end,
+        was: { shortDay: minuteOf(was) },
+        day: { shortDay: minuteOf(day) },
+        except,
+        added,
+        rooms: list.length > 0 ? { list } : "none",
+      },
     }
   })
 }

@@ -1,8 +1,10 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
 import type { Sentence } from "@/lib/kernel/sentence"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import {
   clockText,
@@ -48,6 +50,17 @@ function timesOf(servings: Servings, plan: PlanSnapshot): Sentence["values"] | n
   return { time: rest.time, waves: { list }, inWaves: String(list.length > 0) }
 }
 
+/** The meals of one day that are served as usual share a sentence. */
+function joinUsualMeals(sentences: GroupSentences, { event }: PlanSnapshot): GroupSentences {
+  const usual = [...sentences].filter(([, { key }]) => key === "mail.groupUsual").sort(([a], [b]) => a.at - b.at)
+  for (const meals of groupedBy(usual, ([{ at }]) => dayOf(fromMinutes(at), event.zone)).values()) {
+    const list = [...new Set(meals.map(([, { values }]) => String(values.sitting)))]
+    const joined = { key: "mail.groupUsual", values: { ...meals[0]?.[1].values, sitting: { list } } }
+    for (const [meal] of meals) sentences.set(meal, joined)
+  }
+  return sentences
+}
+
 /** One sentence for each sitting that is added, moved or cancelled. */
 export function mealsForGroup(news: GroupNews): GroupSentences {
   const { plan } = news
@@ -55,7 +68,7 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
   const sittings = groupedBy(all, ([{ key }]) => key)
   const topicOf = (meal: Difference): string | null =>
     meal.was && isPacked(meal.was) !== isPacked(meal) ? null : `${meal.key} ${meal.news} ${isPacked(meal)}`
-  return wordSharedTopics(news, topicOf, (first, shared): Sentence | undefined => {
+  const sentences = wordSharedTopics(news, topicOf, (first, shared): Sentence | undefined => {
     const servings = sittings.get(first.key) ?? []
     const { sitting = "", place = "", packed = "", audience = "some" } = first.sentence.values
     const was = first.was ?? first
@@ -95,4 +108,5 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
     const like = { likeDay: { shortDay: model?.at ?? first.at }, like: model?.sentence.values.sitting ?? "" }
     return { key: "mail.groupAdded", values: { ...values, ...like, audience } }
   })
+  return joinUsualMeals(sentences, plan)
 }

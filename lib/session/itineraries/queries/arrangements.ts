@@ -10,6 +10,7 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Arrangements, type Difference, differencesOf, type HeardArrangements } from "../rules/arrangements"
 import type { GroupNews, GroupSentences } from "../rules/group-news"
+import type { Summary } from "../rules/summary"
 import type { PlanSnapshot } from "../schema"
 
 /** An event as its people know it: by the published `plan`, whatever the draft says. */
@@ -30,7 +31,11 @@ export type Arranged = {
   readonly followsMeetings?: boolean
   /** Words a change with its former value. */
   readonly comparison?: (was: Sentence, is: Sentence) => Sentence
+  /** Gives several of one person's differences the same sentence, which is then said once. */
+  readonly summarize?: (differences: Difference[], present: readonly Arrangement[]) => Difference[]
   readonly forGroup?: (news: GroupNews) => GroupSentences
+  /** Its part of a first notice for several people. */
+  readonly overview?: (present: Arrangements, plan: PlanSnapshot) => Summary
 }
 
 /** Adds to each change the sentence that names its former value, if the noun has one. */

@@ -18,6 +18,8 @@ export type Difference = Arrangement & {
   readonly comparison?: Sentence
   /** A sentence that tells it in a group without naming anybody, and is true for all who read it there. */
   readonly forGroup?: Sentence
+  /** What is left to say if a group is told of the same arrangement. */
+  readonly besideGroup?: Sentence
 }
 
 /** What people heard last of the arrangements that have changed since, by person and key. Null: nothing. */

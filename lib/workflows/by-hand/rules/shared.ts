@@ -1,6 +1,8 @@
 import type { HandWords } from "@/lib/core/notices/schema/by-hand"
 import { factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { usesChineseScript } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import type { NewsLine } from "@/lib/workflows/publishing/schema/news"
 import type { HandLine, Matter } from "../schema"
 
@@ -25,6 +27,22 @@ function sentencesFor(lines: readonly Pick<NewsLine, "forGroup" | "restated">[])
   return texts.length > 1 ? distinct(shared.map(({ forGroup, restated }) => restated ?? forGroup)) : texts
 }
 
+/** Meetings come first, each in one item with its buses. Then comes what else is arranged. */
+function itemsOf(lines: readonly NewsLine[]): string[] {
+  const facts = groupedBy(lines, (line) => line.factId)
+  const sentences = new Map(Array.from(facts, ([id, own]) => [id, sentencesFor(own)]))
+  const leadOf = ({ sequel }: NewsLine): string | undefined => sequel && sentences.get(sequel.factId)?.at(-1)
+  const sequels = groupedBy(lines, leadOf)
+  const leads = [...facts]
+    .sort(([a], [b]) => Number(b.startsWith(PLAN_PART)) - Number(a.startsWith(PLAN_PART)))
+    .flatMap(([, own]) => sentencesFor(own.filter((line) => !leadOf(line))))
+  return distinct(leads).map((lead) =>
+    distinct([lead, ...(sequels.get(lead) ?? []).map(({ sequel }) => sequel?.text)]).join(
+      usesChineseScript(officeLocale()) ? "" : " ",
+    ),
+  )
+}
+
 function deadlineOf(readers: readonly HandLine[]): string | null {
   const deadlines = readers.flatMap(({ words }) => words.answerBy ?? [])
   return deadlines.find(Boolean) ?? deadlines[0] ?? null
@@ -34,14 +52,13 @@ function derivedPart(readers: readonly HandLine[], first: HandLine, usualTitle: 
   const openings = readers.flatMap(({ news }) => (news?.opening?.forGroup ? news.opening : []))
   const [body = ""] = sentencesFor(openings)
   const lines = [...new Set(readers.flatMap(({ news }) => news?.lines ?? []))]
-  // Meetings come before what is arranged around them.
-  const facts = [...groupedBy(lines, (line) => line.factId)].sort(
-    ([a], [b]) => Number(b.startsWith(PLAN_PART)) - Number(a.startsWith(PLAN_PART)),
-  )
-  const sentences = distinct(facts.flatMap(([, own]) => sentencesFor(own)))
+  const sentences = itemsOf(lines)
+  const sharedFacts = new Set(lines.flatMap((line) => (line.forGroup ? line.factId : [])))
   const leftFor = ({ news }: HandLine): NewsLine[] => {
     const { opening, lines: own = [] } = news ?? {}
-    const left = own.filter(({ forGroup }) => !forGroup)
+    const left = own
+      .filter(({ forGroup }) => !forGroup)
+      .map((line) => (line.besideGroup && !sharedFacts.has(line.factId) ? { ...line, besideGroup: undefined } : line))
     if (!opening || opening.forGroup || (body && opening.restated)) return left
     return [
       { factId: OPENING, text: opening.body, isPrivate: true },

@@ -1,7 +1,8 @@
 import type { Translator } from "next-intl"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { listed } from "@/lib/kernel/listed"
+import { clauses, listed, withRemark } from "@/lib/kernel/listed"
 import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
+import type { Overview } from "@/lib/workflows/publishing/schema/news"
 import type { HandLine, Matter, SharedText } from "../schema"
 import { namerOf } from "./lines"
 import { OPENING, type SharedPart, sharedPart } from "./shared"
@@ -12,6 +13,8 @@ type Say = Translator<"byHand">
 const MOST_SINGLY = 5
 /** Characters of changes by name that a group is asked to read. */
 const MOST_BY_NAME = 1500
+/** What more than this share of a unit is told names the others instead. */
+const NEARLY_ALL = 2 / 3
 
 const joined = (parts: readonly string[]): string => parts.filter((part) => part !== "").join("\n")
 
@@ -48,7 +51,7 @@ const namesOf = (lines: readonly HandLine[], nameOf: Namer): string => listed(li
 
 /** Each sentence once, after the names of those whom it concerns. */
 function byName(readers: readonly HandLine[], textsTo: (line: HandLine) => string[], nameOf: Namer, t: Say): string[] {
-  const pairs = readers.flatMap((line) => textsTo(line).map((text) => ({ text, line })))
+  const pairs = readers.flatMap((line) => Array.from(new Set(textsTo(line)), (text) => ({ text, line })))
   return [...groupedBy(pairs, ({ text }) => text)].map(([text, own]) =>
     t("text.byName", {
       text,
@@ -59,6 +62,53 @@ function byName(readers: readonly HandLine[], textsTo: (line: HandLine) => strin
     }),
   )
 }
+
+const SECOND_PERSON = /您|\byour?\b/i
+
+/** What all or nearly all readers share, once. Then a line for each person, or for those with the same, such as a room. */
+function byReader(
+  readers: readonly HandLine[],
+  textsTo: (line: HandLine) => string[],
+  nameOf: Namer,
+  t: Say,
+): string[] {
+  const all = readers.map((line) => ({ line, texts: [...new Set(textsTo(line))] }))
+  const common = [
+    ...groupedBy(
+      all.flatMap(({ texts }) => texts),
+      (text) => text,
+    ),
+  ]
+    .filter(([, { length }]) =>
+      length === all.length ? length > 1 : length > Math.max(MOST_SINGLY, all.length * NEARLY_ALL),
+    )
+    .map(([text]) => text)
+  const shared = common.map((text) => {
+    const others = all.flatMap(({ line, texts }) => (texts.includes(text) ? [] : line))
+    return others.length > 0
+      ? withRemark(text, t("text.except", { names: namesOf(others, nameOf) }), officeLocale())
+      : text
+  })
+  const own = all.flatMap(({ line, texts }) => {
+    const left = texts.filter((text) => !common.includes(text)).map((text) => text.replace(/[。.]$/, ""))
+    return left.length > 0 ? { line, text: clauses(left, officeLocale()) } : []
+  })
+  const alike = groupedBy(own, ({ line, text }) => (SECOND_PERSON.test(text) ? line : text))
+  const named = Array.from(alike.values(), (same) =>
+    t("text.byName", {
+      text: same[0]?.text ?? "",
+      names: namesOf(
+        same.map(({ line }) => line),
+        nameOf,
+      ),
+    }),
+  )
+  return [...shared, ...named]
+}
+
+/** Undefined unless the text for these readers is an event's first notice. */
+const overviewFor = (readers: readonly HandLine[], ids?: readonly string[]): Overview | undefined =>
+  readers.find(({ news }) => news?.opening?.forGroup)?.news?.opening?.overview?.(ids)
 
 const numberedItems = (items: readonly string[], t: Say): readonly string[] =>
   items.length > 1 ? items.map((text, at) => t("text.item", { number: at + 1, text })) : items
@@ -85,20 +135,25 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
   const leftFor: SharedText["leftFor"] = (line) =>
     shared.leftFor(line).filter(({ isPrivate }) => isPrivate || named.length === 0)
   const opening = open[0]?.kind === "reminder" ? t("text.silent", { names: namesOf(open, nameOf) }) : bodyOf(words)
-  const content = joined([
-    opening,
-    ...(open[0]?.news ? numberedItems(shared.sentences, t) : shared.sentences),
-    ...named,
-  ])
-  if (content === "") return null
-  const text = joined([
-    headOf(words, t),
-    content,
-    askFor(words, "group", t),
-    words.answerBy === null ? "" : askForNames(matter, t),
-    ...words.signature,
-  ])
-  return { text, covers: open.filter((line) => leftFor(line).length === 0), leftFor }
+  const content = joined([...(open[0]?.news ? numberedItems(shared.sentences, t) : shared.sentences), ...named])
+  if (opening === "" && content === "") return null
+  const write = (): string =>
+    joined([
+      headOf(words, t),
+      opening,
+      ...(overviewFor(open)?.lines ?? []),
+      content,
+      askFor(words, "group", t),
+      words.answerBy === null ? "" : askForNames(matter, t),
+      ...words.signature,
+    ])
+  return {
+    covers: open.filter((line) => leftFor(line).length === 0),
+    leftFor,
+    get text() {
+      return write()
+    },
+  }
 }
 
 /** For the contact of each delegation or unit: all its people who do not know yet, with what is their own. */
@@ -109,21 +164,27 @@ export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string 
     if (!shared || (shared.words.body === "" && shared.sentences.length === 0)) return []
     const { words } = shared
     const covers = readers.filter((line) => shared.leftFor(line).every(({ factId }) => factId !== OPENING))
-    const textsTo = (line: HandLine): string[] => [
-      ...(line.news?.opening?.details().lines ?? []),
-      ...shared.leftFor(line).map(({ text }) => text),
-    ]
-    const write = (): string =>
-      joined([
+    const write = (): string => {
+      const overview = overviewFor(
+        covers,
+        covers.map(({ participationId }) => participationId),
+      )
+      const textsTo = (line: HandLine): string[] => [
+        ...(line.news?.opening ? (overview?.leftFor(line.participationId) ?? line.news.opening.details().lines) : []),
+        ...shared.leftFor(line).map(({ text }) => text),
+      ]
+      return joined([
         t("text.greeting", { name: unit }),
         headOf(words, t),
         bodyOf(words),
+        ...(overview?.lines ?? []),
         ...shared.sentences,
         t("text.passOn", { names: namesOf(covers, nameOf), count: covers.length }),
-        ...byName(covers, textsTo, nameOf, t),
+        ...byReader(covers, textsTo, nameOf, t),
         askFor(words, "unit", t),
         ...words.signature,
       ])
+    }
     return {
       unit,
       covers,

@@ -45,7 +45,7 @@ export async function loadHomeNews(
     if (!words) continue
     // The home lists the tasks that the person still has.
     const texts = words.lines.filter(({ isLoss }) => ownKind !== "task" || isLoss).map(({ text }) => text)
-    lines.push(...newsRow(words.title, texts))
+    lines.push(...newsRow(words.title, [...new Set(texts)]))
   }
   return lines
 }

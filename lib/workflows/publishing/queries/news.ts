@@ -6,7 +6,8 @@ import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
-import { messageOfData } from "@/lib/kernel/sentence"
+import { oncePer } from "@/lib/kernel/recent"
+import { messageOfData, type Sentence } from "@/lib/kernel/sentence"
 import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import {
@@ -43,7 +44,10 @@ async function arrangedSources(reading: PublishedReading): Promise<FactSource[]>
       const sentences =
         all.size > 1 ? arranged.forGroup?.({ plan: reading.plan, present, differences: all }) : undefined
       return new Map(
-        Array.from(all, ([id, own]) => [id, own.map((found) => ({ ...found, forGroup: sentences?.get(found) }))]),
+        Array.from(all, ([id, own]) => {
+          const worded = own.map((found) => ({ ...found, forGroup: sentences?.get(found) }))
+          return [id, arranged.summarize?.(worded, present.get(id) ?? []) ?? worded]
+        }),
       )
     },
   }))
@@ -98,14 +102,24 @@ type NounNews = {
   say: ReturnType<typeof differenceWords>
 }
 
+/** A sentence with the value `brief` can leave out its meeting. */
+const briefly = oncePer(({ key, values }: Sentence): Sentence => ({ key, values: { ...values, brief: "true" } }))
+
 const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Locale): NewsLine[] =>
-  (differences.get(id) ?? []).map((difference) => ({
-    factId: factId({ part: noun, key: difference.key }),
-    text: say(difference, locale),
-    forGroup: difference.forGroup && say({ sentence: difference.forGroup, news: difference.news }, locale),
-    isPrivate: true,
-    isLoss: difference.news === "lost",
-  }))
+  (differences.get(id) ?? []).map((difference) => {
+    const { key, news, meetingId, forGroup, besideGroup } = difference
+    const word = (sentence: Sentence): string => say({ sentence, news }, locale)
+    const ofMeeting = factId({ part: PLAN_PART, key: `meeting ${meetingId}` })
+    return {
+      factId: factId({ part: noun, key }),
+      text: say(difference, locale),
+      forGroup: forGroup && word(forGroup),
+      sequel: forGroup?.values.brief ? { factId: ofMeeting, text: word(briefly(forGroup)) } : undefined,
+      besideGroup: besideGroup && word(besideGroup),
+      isPrivate: true,
+      isLoss: news === "lost",
+    }
+  })
 
 /**
  * What these people of one event have yet to hear: the difference between the present facts and what they `heard` last. People

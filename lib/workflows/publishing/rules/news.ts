@@ -86,7 +86,7 @@ export function messageOf({ title, opening, lines }: NewsWords): ToldWords {
     wanted: opening?.wanted,
     lines: [
       ...details.lines,
-      ...lines.map(({ text }) => text).filter((text) => !details.lines.some((line) => line === text)),
+      ...new Set(lines.map(({ text }) => text).filter((text) => !details.lines.some((line) => line === text))),
     ],
   }
 }

@@ -10,11 +10,18 @@ export type NewsLine = {
   readonly forGroup?: string
   /** The same without the former value, for a group whose people have heard different ones. */
   readonly restated?: string
+  /** A shorter `forGroup`, to follow the sentence about the fact with this id. */
+  readonly sequel?: { readonly factId: string; readonly text: string }
+  /** What is left of `text` for somebody who also reads the group's text. */
+  readonly besideGroup?: string
   /** It is never said after a name in a group. */
   readonly isPrivate?: boolean
   /** It says that an arrangement or a task is gone. */
   readonly isLoss?: boolean
 }
+
+/** A first notice for several people: what they share, and in brief what that leaves for each. */
+export type Overview = { readonly lines: readonly string[]; readonly leftFor: (participationId: string) => string[] }
 
 /** What a first notice, or any notice of a small meeting, opens with. */
 export type Opening = Pick<ToldWords, "title" | "body"> &
@@ -23,6 +30,10 @@ export type Opening = Pick<ToldWords, "title" | "body"> &
     readonly wantsAnswer: boolean
     /** Whom a unit is asked to name. */
     readonly wanted?: string
+    /** An event's programme and common arrangements, for these people or else for all. */
+    readonly overview?: (ids?: readonly string[]) => Overview
+    /** It is a first notice, and there are seats, rooms or buses, which a group's text leaves out. */
+    readonly hasPersonalPart?: boolean
     /** The reader's own part, such as seat and bed. A group's text tells them enough without it. */
     readonly details: () => Pick<ToldWords, "essentials" | "lines" | "short">
   }

@@ -55,7 +55,7 @@ async function postAndUndo(page: Page, sentence: string, picture: string): Promi
   const count = (await tick.innerText()).replace(/\D/g, "")
   await tick.click()
   await panel.waitFor({ state: "detached" })
-  await pressButton(page, `撤销“已发到群”（${count} 人）`)
+  await pressButton(page, new RegExp(`^撤销“已发到群”（.+:\\d\\d，${count} 人）`))
   expect(await tick.innerText()).toBe(`已发到群（${count} 人）`)
 }
 

@@ -172,7 +172,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   // Two neighbours look at their phones as well, and the office sees that they know.
   moved.delete(gone.id)
   for (const id of [...moved].slice(0, 2)) await (await phoneOf(id)).getByRole("button", { name: "已知悉" }).waitFor()
-  await page.getByText(`${people.length - 3} 人尚未查看`).waitFor()
+  await page.getByText(`${people.length - 3} 人尚未知悉`).waitFor()
   await page.getByRole("link", { name: "前往办理" }).first().click()
   await page.waitForURL(/tasks$/)
   await page.getByText(`调整桌牌：${gone.name}变动`).locator("visible=true").first().waitFor()

@@ -155,3 +155,10 @@ test.each([
     )[0].title,
   ).toBe(heading)
 })
+
+test("buses stand in the item of their meeting, or alone if it has none", () => {
+  const bus = { ...BUS, sequel: { factId: MOVE.factId, text: "班车顺延。" } }
+  const textOf = (...lines: Reader["lines"]) => groupText(derivedMatter({ 张: { lines }, 李: { lines } }), t).text
+  expect(textOf(bus, MOVE).split("\n").slice(1, -1)).toEqual(["由8点改为9点。班车顺延。"])
+  expect(textOf(bus)).toContain(BUS.forGroup)
+})

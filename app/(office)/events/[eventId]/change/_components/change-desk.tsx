@@ -64,6 +64,8 @@ export function ChangeDesk(props: ChangeDeskProps) {
     onDone: ({ changeId }) => {
       if (details) forgetEnteredPerson(eventId)
       router.push(`/events/${eventId}/change/${changeId}`)
+      // The sidebar shows the event's days, and navigation keeps its layout.
+      if (what === "days") router.refresh()
     },
   })
   const go = (next: Record<string, string>): void => {
