@@ -1,5 +1,4 @@
-import { z } from "zod"
-import type { OnChange, Responder, Told } from "@/lib/core/contracts/change"
+import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { leadContextOf, openDeadlinesOf } from "@/lib/core/events/queries/deadlines"
 import { movedDeadlines } from "@/lib/core/events/rules/lead-time"
@@ -10,8 +9,6 @@ import { cardTasks } from "./card-tasks"
 import { areaRoles, taskRoles } from "./task-roles"
 
 const say = wordsOf("tasks")
-const toOwners = (ids: readonly string[]): Told[] =>
-  ids.map((id) => ({ id, part: "tasks", about: "deadlines", words: say((t) => t("onChange.deadlines.told")) }))
 
 /** Deadlines move with their meetings by themselves. This counts them, and keeps the ids of their owners, whom the job tells. */
 const deadlines: Responder = {
@@ -32,11 +29,10 @@ const deadlines: Responder = {
     )
     return {
       lines: moving.length > 0 ? [{ key: "deadlines", words }] : [],
-      told: toOwners(ids),
       apply: async () => accept(ids),
     }
   },
-  undo: async (_, kept) => accept({ lines: [], told: toOwners(z.array(z.string()).parse(kept)) }),
+  undo: async () => accept({ lines: [] }),
 }
 
 /** The cards come first, so that they are taken back last: their task for the way back goes to whoever has them again. */
