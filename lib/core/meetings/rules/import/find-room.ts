@@ -74,9 +74,7 @@ export function findRoom(text: string, rooms: readonly RoomDto[]): RoomFound {
 }
 
 function lookUp(wanted: string, rooms: readonly RoomDto[]): RoomFound {
-  const { byTitle } = indexOf(rooms)
-  // The title of a room that is named like its venue has that name once.
-  const [full] = byTitle.get(wanted) ?? byTitle.get(wanted + wanted) ?? []
+  const [full] = indexOf(rooms).byTitle.get(wanted) ?? []
   if (full) return { roomId: full.id }
   const byName = indexOf(rooms).byName.get(wanted) ?? []
   if (byName.length === 1 && byName[0]) return { roomId: byName[0].id }
