@@ -54,6 +54,8 @@ export const copyInput = z.object({
   round,
   unit: z.string().min(1).max(500).optional(),
   isSelection: z.boolean().optional(),
+  /** The first notice of a unit that was told in a group. */
+  isRepeat: z.boolean().optional(),
 })
 export const callInput = lineInput.extend({ result: z.enum(["calling", "noAnswer"]) })
 /** Ticks one person, all of a unit, or with neither what the group's text says. */

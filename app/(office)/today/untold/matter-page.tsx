@@ -10,12 +10,14 @@ import type { Actor } from "@/lib/kernel/actor"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
 import { isKnown, isLapsed, isWaiting, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
+import { groupInvitees } from "@/lib/workflows/by-hand/rules/texts"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
 import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { Colleagues } from "./colleagues"
 import { MatterDesk } from "./matter-desk"
 import { matching, matterKey, SHOWN_PEOPLE, titleOf, UndoGroup } from "./parts"
 import { PeopleList, RecordRow } from "./people"
+import { UnitDetails } from "./unit-details"
 
 type Props = { actor: Actor; matter: Matter; search: string; isUnfolded: boolean; now: Date }
 
@@ -72,6 +74,7 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
             <Colleagues actor={actor} eventId={eventId} />
           </>
         ) : null}
+        <UnitDetails round={matter.round} units={[...groupInvitees(matter).keys()]} />
         {(open[0] ?? rest[0])?.subject === "plan" ? (
           <SchedulePictures actor={actor} eventId={eventId} withSlips />
         ) : null}

@@ -3,6 +3,7 @@ import { loadHeard } from "@/lib/core/notices/queries/heard"
 import { loadSignature } from "@/lib/core/notices/queries/mail-writer"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
+import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -34,4 +35,17 @@ export async function loadLines(
     }
   }
   return linesOf(waiting, derived)
+}
+
+/** The first notices of the readers of these messages, with today's facts, whatever they have heard. Callers check permissions. */
+export function loadFirstNotices(tx: Tx, messages: readonly HandMessage[], now: Date): Promise<HandLine[]> {
+  const unheard = messages.map(({ participationId, round }): [string, HeardRow[]] => [
+    participationId,
+    [{ part: PLAN_PART, key: INVITATION, value: 0, round, copiedFor: [] }],
+  ])
+  const derived = messages.map((message) => ({
+    ...message,
+    words: { ...message.words, isDerived: message.subject === "plan" },
+  }))
+  return loadLines(tx, derived, now, new Map(unheard))
 }

@@ -1,4 +1,5 @@
 import type { Translator } from "next-intl"
+import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses, listed, withRemark } from "@/lib/kernel/listed"
 import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
@@ -155,6 +156,15 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
     },
   }
 }
+
+/** Those who got their first notice in a group, and so without their room, bus and seat, by delegation. */
+export const groupInvitees = ({ rest }: Matter): Map<string, HandMessage[]> =>
+  groupedBy(
+    rest.filter(
+      ({ words, how, hasLapsed, groupName }) => words.isFirst && how === "group" && !hasLapsed && groupName !== "",
+    ),
+    ({ groupName }) => groupName,
+  )
 
 /** For the contact of each delegation or unit: all its people who do not know yet, with what is their own. */
 export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string })[] {

@@ -4,7 +4,6 @@ import { recordHandOutOnce } from "@/lib/core/audit/store"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
-import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { markCopied } from "@/lib/core/notices/store/heard"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { Actor } from "@/lib/kernel/actor"
@@ -14,7 +13,7 @@ import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
-import { loadLines } from "../queries/lines"
+import { loadFirstNotices } from "../queries/lines"
 import { matterFor } from "../queries/list"
 import { personText } from "../rules/texts"
 import type { HandLine, lineInput, Matter } from "../schema"
@@ -42,10 +41,7 @@ async function signatureOf({ eventId, participationId, personId, kind, words }: 
 
 /** A unit that was told in a group still needs its link to give a name. */
 async function invitationAgain(message: HandMessage | undefined, now: Date): Promise<HandLine | undefined> {
-  if (!message?.awaitsName) return undefined
-  const unheard = { part: PLAN_PART, key: INVITATION, value: 0, round: message.round, copiedFor: [] }
-  const derived = { ...message, words: { ...message.words, isDerived: message.subject === "plan" } }
-  return (await loadLines(db(), [derived], now, new Map([[message.participationId, [unheard]]])))[0]
+  return message?.awaitsName ? (await loadFirstNotices(db(), [message], now))[0] : undefined
 }
 
 /** The private message for one line. Its address counts as shown to the actor. Refusals: no_such_notice, line_gone. */

@@ -3,12 +3,15 @@ import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/stor
 import { handMessages, IS_DERIVED } from "@/lib/core/notices/queries/by-hand"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { TextKind } from "@/lib/core/notices/schema/heard"
-import { markCopied, markTold } from "@/lib/core/notices/store/heard"
+import { markCopied, markShownOnPaper, markTold } from "@/lib/core/notices/store/heard"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { loadFirstNotices } from "../queries/lines"
 import { matterFor } from "../queries/list"
 import { scopeOf } from "../queries/scope"
 import { groupTextOf, unitsOf } from "../queries/texts"
@@ -25,6 +28,7 @@ import {
   toldByText,
   upToRound,
 } from "../rules/settle"
+import { groupInvitees, unitTexts } from "../rules/texts"
 import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } from "../schema"
 
 /** So many calls to one person are kept with a message. */
@@ -86,9 +90,29 @@ async function chosenIn(
   return { kind: "group", readers: matter.open, shown, contact: "" }
 }
 
+async function repeatForUnit(tx: Tx, actor: Actor, matter: Matter, unit: string, now: Date): Promise<Outcome<string>> {
+  const open = await loadFirstNotices(tx, groupInvitees(matter).get(unit) ?? [], now)
+  const [shared] = unitTexts({ ...matter, open }, wordsFor(officeLocale(), "byHand"))
+  if (!shared) return refuse({ code: "line_gone" })
+  await markShownOnPaper(
+    tx,
+    open.map(({ participationId }) => participationId),
+    "slip",
+    null,
+    now,
+  )
+  await writeAudit(tx, actor, matterRecord("hand.copy", matter))
+  return accept(shared.text)
+}
+
 /** The present text for a unit or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
-export const copySharedText = (actor: Actor, { round, unit, isSelection }: z.output<typeof copyInput>, now: Date) =>
+export const copySharedText = (
+  actor: Actor,
+  { round, unit, isSelection, isRepeat }: z.output<typeof copyInput>,
+  now: Date,
+) =>
   withMatter<string>(actor, round, now, async (tx, matter) => {
+    if (unit && isRepeat) return repeatForUnit(tx, actor, matter, unit, now)
     const shared = unit ? (await unitsOf(matter, tx)).find((own) => own.unit === unit) : await groupTextOf(matter, tx)
     if (!shared && !isSelection) return refuse({ code: "line_gone" })
     const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)

@@ -159,4 +159,8 @@ test("the first texts have the programme and what is shared, and only a liaison'
   expect(unit.text).toMatch(/乘\d号车/)
   expect(unit.text).not.toContain("您的")
   expect(matter.open[0].news.opening.hasPersonalPart).toBe(true)
+  const { round } = matter
+  accepted(await tickLines(s.organiser, tickInput.parse({ round, how: "group" }), later(2)))
+  const repeat = { round, unit: matter.open.find(({ name }) => name === "王伟").groupName, isRepeat: true }
+  expect(accepted(await copySharedText(s.organiser, repeat, later(3)))).toMatch(/云溪宾馆 30\d/)
 })
