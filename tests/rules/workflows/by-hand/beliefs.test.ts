@@ -5,15 +5,13 @@ import { standingRemarks } from "@/lib/workflows/publishing/rules/news"
 
 /** "a1* a2": the fact a had the value 1, the text of its change was copied, and it changed again from 2. */
 const rows = (history: string, read: (value: string) => unknown): HeardRow[] =>
-  history
-    .split(" ")
-    .map((step, at) => ({
-      part: "part",
-      key: step[0],
-      value: read(step[1]),
-      round: String(at),
-      copiedFor: step.endsWith("*") ? ["group"] : [],
-    }))
+  history.split(" ").map((step, at) => ({
+    part: "part",
+    key: step[0],
+    value: read(step[1]),
+    round: String(at),
+    copiedFor: step.endsWith("*") ? ["group"] : [],
+  }))
 
 test.each([
   ["a1 a2", { a: [1] }],

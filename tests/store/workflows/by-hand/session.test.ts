@@ -17,7 +17,7 @@ import { later } from "../late-change/desk"
 import { adoptBeds, adoptBuses, prepared } from "../publishing/arranged-session"
 import { accepted, published } from "../publishing/flow"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 
 const t = wordsFor("zh-CN", "byHand")
 
@@ -57,7 +57,7 @@ test("a moved meeting and its buses are one text in a clerk's words, which one t
   await moveTo("09:15")
   await moveTo("09:30")
   const { text } = await groupTextOf(await waiting())
-  expect(text).toMatch(/一、1月13日第一次全体会议由8:30推迟至9:30，地点不变。\n二、[^\n]*8:45/)
+  expect(text).toMatch(/1月13日第一次全体会议由8:30推迟至9:30，地点不变。班车发车时间改为8:45，返程时间改为11:40。$/)
   expect(text).not.toMatch(/王伟|座位|→|版|接龙|9:15/)
   await tick()
   expect(await waiting()).toBeUndefined()
