@@ -1,5 +1,6 @@
 import type { Namespace } from "next-intl"
 import { routedPeople } from "@/lib/core/channels/queries"
+import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { EventState, Told } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
