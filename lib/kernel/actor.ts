@@ -32,8 +32,11 @@ export type Actor = UserActor | LinkHolder | SystemActor
 export const isLinkHolder = (actor: Actor): actor is LinkHolder =>
   actor.kind === "delegate" || actor.kind === "standingLink"
 
+/** The `actorId` of whoever holds this standing link, or the personal link of this participation. */
+export const linkActorId = (id: string): string => `link:${id}`
+
 export function actorId(actor: Actor): string {
-  if (isLinkHolder(actor)) return `link:${actor.kind === "standingLink" ? actor.linkId : actor.participationId}`
+  if (isLinkHolder(actor)) return linkActorId(actor.kind === "standingLink" ? actor.linkId : actor.participationId)
   return actor.kind === "user" ? actor.id : "system"
 }
 

@@ -2,7 +2,7 @@ import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
-import { actorId } from "@/lib/kernel/actor"
+import { linkActorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -94,17 +94,14 @@ const oncePerUnit = <P extends { name: string; isPlaceholder: boolean }>(people:
   )
 
 /** Those of these people who have made a change, with their account or by their link. */
-async function makersAmong<P extends { id: string; personId: string; name: string }>(
+async function makersAmong<P extends { id: string; personId: string }>(
   tx: Tx,
-  eventId: string,
   people: readonly P[],
   madeBy: readonly string[],
 ): Promise<P[]> {
   const users = await tx.user.findMany({ where: { id: { in: [...madeBy] } }, select: { personId: true } })
   return people.filter(
-    ({ id, personId, name }) =>
-      users.some((user) => user.personId === personId) ||
-      madeBy.includes(actorId({ kind: "delegate", participationId: id, eventId, name })),
+    ({ id, personId }) => users.some((user) => user.personId === personId) || madeBy.includes(linkActorId(id)),
   )
 }
 
@@ -128,7 +125,7 @@ export async function tellPeople(
     eventId,
     to.flatMap((id) => id ?? []),
   )
-  const makers = madeBy ? await makersAmong(tx, eventId, addressed, madeBy) : []
+  const makers = madeBy ? await makersAmong(tx, addressed, madeBy) : []
   const people = oncePerUnit(addressed).filter((person) => !makers.includes(person))
   const ownFacts = makers.flatMap(({ id, personId }) =>
     (heard?.(id) ?? []).map((fact) => ({ ...fact, personId, eventId })),
