@@ -1,5 +1,6 @@
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
 import { PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
@@ -28,6 +29,7 @@ export async function loadMissedOnLeave(
 ): Promise<Told[]> {
   const returning = returningIn(before, after)
   if (returning.size === 0) return []
+  const unaware = await loadUnawareOfSeats(tx, [...returning])
   const lines: Told[] = []
   for (const [id, entries] of itinerariesOf(after, returning)) {
     const rows = await tx.itinerary.findMany({
@@ -47,7 +49,8 @@ export async function loadMissedOnLeave(
         versions.at(-1)
       if (!heard || heard === versions[0]) continue
       for (const change of diffItineraries(heard.entries.filter(isOfMeeting), [entry])) {
-        if (isSeatChange(change)) continue
+        // A seat that they get is news of the version itself.
+        if (isSeatChange(change) && (change.code !== "seat_withdrawn" || unaware.has(id))) continue
         const words = say((t, locale) => changeWords(change, t, event.zone, locale))
         lines.push({ id, words, part: PLAN_PART, about: factKeyOf(change, event, after), heard: heard.number })
       }
