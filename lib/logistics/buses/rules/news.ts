@@ -48,7 +48,15 @@ export function timetableOf(rides: readonly Arrangement[], first: Arrangement, p
   }
 }
 
-/** One sentence for the buses of each meeting. Whoever gets another bus or stop is told singly. */
+const hasOnlyNewStop = ({ was, ...ride }: Difference): boolean =>
+  was !== undefined &&
+  isRide(ride) &&
+  stopOf(was) !== stopOf(ride) &&
+  busOf(was) === busOf(ride) &&
+  venueOf(was) === venueOf(ride) &&
+  was.at === departureOf(ride)
+
+/** One sentence for the buses of each meeting, and one for each bus with a new stop. Whoever gets another bus is told by name. */
 export function ridesForGroup(news: GroupNews): GroupSentences {
   const { plan, present, differences } = news
   const rides = [...holdersOf(present).keys()].filter(isRide)
@@ -57,15 +65,22 @@ export function ridesForGroup(news: GroupNews): GroupSentences {
   const isShared = (ride: Difference, id: string): boolean => {
     if (ride.news === "lost") return !running.has(ride.key)
     const isAlike = (other: Arrangement): boolean => busOf(other) === busOf(ride) && stopOf(other) === stopOf(ride)
-    if (ride.was) return isAlike(ride.was)
+    const tellsStop = (other: Difference): boolean => hasOnlyNewStop(other) && isAlike(other)
+    if (ride.was)
+      return isAlike(ride.was) || (busOf(ride.was) === busOf(ride) && (differences.get(id) ?? []).some(tellsStop))
     const known = (present.get(id) ?? []).filter(
       (other) => isRide(other) && !differences.get(id)?.some(({ key, was }) => key === other.key && !was),
     )
     return known.length > 0 && known.every(isAlike)
   }
   const topicOf = (ride: Difference, id: string): string | null =>
-    isRide(ride) && isShared(ride, id) ? `${ride.meetingId} ${ride.news}` : null
+    hasOnlyNewStop(ride)
+      ? `${busOf(ride)} ${stopOf(ride)}`
+      : isRide(ride) && isShared(ride, id)
+        ? `${ride.meetingId} ${ride.news}`
+        : null
   return wordSharedTopics(news, topicOf, (first, shared): Sentence | undefined => {
+    if (hasOnlyNewStop(first)) return { key: "mail.groupStop", values: { bus: busOf(first), stop: stopOf(first) } }
     const meeting = meetings.get(first.meetingId ?? "")
     if (!meeting) return undefined
     const keys = new Set(shared.map(({ key }) => key))
@@ -76,7 +91,9 @@ export function ridesForGroup(news: GroupNews): GroupSentences {
     const hasNamesake = rides.some(
       (other) =>
         other.meetingId !== meeting.id &&
-        meetings.get(other.meetingId ?? "")?.title === meeting.title &&
+        (["title", "startsAt"] as const).some(
+          (field) => meetings.get(other.meetingId ?? "")?.[field] === meeting[field],
+        ) &&
         isOnSameDay(other, own[0] ?? first, plan),
     )
     const values = {

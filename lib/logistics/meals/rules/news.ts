@@ -44,18 +44,20 @@ function timesOf(servings: Servings, plan: PlanSnapshot): Sentence["values"] | n
       groups: new Set(own.flatMap(([, ids]) => ids.map((id) => groupOf.get(id) ?? ""))),
     }))
   const unnamed = waves.filter(({ groups }) => groups.has(""))
-  const rest = unnamed[0] ?? waves.at(-1)
-  if (!rest || unnamed.length > 1) return null
+  const rest = waves.length === 1 ? waves[0] : unnamed[0]
+  if (waves.length === 0 || unnamed.length > 1) return null
   const list = waves.filter((wave) => wave !== rest).map(({ groups, time }) => `${[...groups].join("/")} ${time}`)
-  return { time: rest.time, waves: { list }, inWaves: String(list.length > 0) }
+  return { time: rest?.time ?? "none", waves: { list }, inWaves: String(list.length > 0) }
 }
 
-/** The meals of one day that are served as usual share a sentence. */
-function joinUsualMeals(sentences: GroupSentences, { event }: PlanSnapshot): GroupSentences {
-  const usual = [...sentences].filter(([, { key }]) => key === "mail.groupUsual").sort(([a], [b]) => a.at - b.at)
-  for (const meals of groupedBy(usual, ([{ at }]) => dayOf(fromMinutes(at), event.zone)).values()) {
+/** The meals of one day that are served as usual, or cancelled, share a sentence. */
+function joinMeals(key: string, sentences: GroupSentences, { event }: PlanSnapshot): GroupSentences {
+  const alike = [...sentences]
+    .filter(([, own]) => own.key === key && own.values.wasPlace === "none")
+    .sort(([a], [b]) => a.at - b.at)
+  for (const meals of groupedBy(alike, ([{ at }]) => dayOf(fromMinutes(at), event.zone)).values()) {
     const list = [...new Set(meals.map(([, { values }]) => String(values.sitting)))]
-    const joined = { key: "mail.groupUsual", values: { ...meals[0]?.[1].values, sitting: { list } } }
+    const joined = { key, values: { ...meals[0]?.[1].values, sitting: { list } } }
     for (const [meal] of meals) sentences.set(meal, joined)
   }
   return sentences
@@ -108,5 +110,5 @@ export function mealsForGroup(news: GroupNews): GroupSentences {
     const like = { likeDay: { shortDay: model?.at ?? first.at }, like: model?.sentence.values.sitting ?? "" }
     return { key: "mail.groupAdded", values: { ...values, ...like, audience } }
   })
-  return joinUsualMeals(sentences, plan)
+  return joinMeals("mail.groupCancelled", joinMeals("mail.groupUsual", sentences, plan), plan)
 }

@@ -116,7 +116,8 @@ const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Local
       forGroup: forGroup && word(forGroup),
       sequel: forGroup?.values.brief ? { factId: ofMeeting, text: word(briefly(forGroup)) } : undefined,
       besideGroup: besideGroup && word(besideGroup),
-      isPrivate: true,
+      // Who takes which bus to a meeting is no secret.
+      isPrivate: meetingId === undefined || news === "lost",
       isLoss: news === "lost",
     }
   })

@@ -1,4 +1,5 @@
 import type { Translator } from "next-intl"
+import { findGroupSlots } from "@/lib/core/meetings/rules/group-slots"
 import { withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf, shortDay, timeOf } from "@/lib/kernel/zoned"
@@ -43,6 +44,17 @@ function clearTitle(
       ),
   )
   return isAmbiguous ? withRemark(is.title, is.scopeText || placeIn(before, was), locale) : is.title
+}
+
+/** The title of the meeting's slot, if all its groups are moved in time or cancelled alike. */
+function sharedTitle(is: SnapshotMeeting, { before, after, changes }: FactChange): string | undefined {
+  if (changes.some(({ code }) => code !== "time_changed" && code !== "meeting_cancelled")) return undefined
+  const slot = findGroupSlots(before.meetings).get(is.id)
+  const isAlike = slot?.members.every(({ meeting }) => {
+    const present = after.meetings.find(({ id }) => id === meeting.id)
+    return timing(present) === timing(is) && present?.roomId === meeting.roomId
+  })
+  return isAlike ? slot?.title : undefined
 }
 
 const roleIn = ({ chair, speak, serve }: SnapshotMeeting, id: string): string =>
@@ -134,7 +146,8 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
   const text = joined(moves ? [move(), ...rest] : rest)
   const restated = moves ? joined([t("changes.restated", values), ...rest]) : undefined
   if (oldCall || call) return { text, restated }
-  if (!present || changes.every(({ code }) => OF_MEETING.includes(code))) return { text, restated, forGroup: text }
+  if (!present || changes.every(({ code }) => OF_MEETING.includes(code)))
+    return { text, restated, forGroup: text.replaceAll(values.title, (own) => sharedTitle(is, fact) ?? own) }
   const isNewToAll = has("meeting_added") && (!old || old.cancelled) && roleIn(is, id) === "ATTEND"
   const people = is.open ? "open" : is.scopeText
   return { text, forGroup: isNewToAll && people ? t("changes.added", { ...values, people }) : undefined }

@@ -48,6 +48,12 @@ test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
     [RIDES[0], RIDES[0]],
     Array(2).fill(ride("08:20", "东楼", "东楼", 14)),
   ],
+  [
+    "buses",
+    "3号车改在北门上下车。",
+    Array(2).fill(ride("08:20", "东楼", "3号车")),
+    Array(2).fill(ride("08:20", "北门", "3号车")),
+  ],
   ["buses", "", RIDES, RIDES.toReversed()],
   [
     "lodging",
@@ -66,7 +72,7 @@ test.each<[keyof typeof WORDING, string, Arrangement[], Arrangement[]]>([
   ["meals", "1月13日为住会人员安排午餐，12:00用餐。", [], LUNCH],
   [
     "meals",
-    "原定1月13日的午餐，改在1月13日分批用餐：城关镇 12:30，其他人员 12:45。",
+    "原定1月13日的午餐，改在1月13日分批用餐：城关镇 12:30、南坪镇 12:45。",
     LUNCH,
     [meal("12:30"), meal("12:45")],
   ],

@@ -29,6 +29,8 @@ export class NothingToDo extends Error {}
 
 export type Scene = Office & {
   readonly truth: cast.Truth
+  /** Nobody asks for leave from a session that they have not heard of. */
+  readonly isInvited: (name: string) => boolean
   readonly pick: <T>(choices: readonly T[]) => T
   /** `undoable`: the last late change, until the plan changes again or time passes. */
   readonly plan: { hasDraft: boolean; undoable: string[] }
@@ -242,7 +244,7 @@ export const CHANGES = {
     return { what: name }
   },
   async "leave by phone"(scene) {
-    const name = scene.pick(holderOf(scene, CLOSING))
+    const name = scene.pick(holderOf(scene, CLOSING).filter(scene.isInvited))
     const participationId = scene.ids[name]
     await fromPhone(participationId, "leave", { scope: "event", reason: "生病", version: "0" })
     const { id } = await db().presence.findFirstOrThrow({

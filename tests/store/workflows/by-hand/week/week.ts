@@ -102,7 +102,16 @@ export class Week {
       return picker(choices)
     }
     try {
-      const { what } = await STEPS[name]({ ...this.office, truth: this.truth, plan: this.plan, pick }, this)
+      const { what } = await STEPS[name](
+        {
+          ...this.office,
+          truth: this.truth,
+          plan: this.plan,
+          pick,
+          isInvited: (person) => this.oracle.isInvited(person),
+        },
+        this,
+      )
       await this.look()
       return what
     } catch (error) {

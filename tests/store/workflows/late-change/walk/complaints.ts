@@ -227,7 +227,8 @@ export async function wronglyTold(
     const hasLeft = placesOf(after, id).length < placesOf(before, id).length
     if (own.length === 0 && touched.includes(id) && !death && !hasLeft && !isRenamedTeller(before, after, id))
       complaints.push({ text: `${name} was not told` })
-    if (own.length > 0 && (death || !mayHear.includes(id)))
+    // An undo deletes the task of moving cards, and tells its owner.
+    if (own.some(({ text }) => !text.includes("不再由您办理 · 调整桌牌")) && (death || !mayHear.includes(id)))
       complaints.push({ text: `${name} was told for nothing: ${own[0].text}` })
   }
   return complaints
