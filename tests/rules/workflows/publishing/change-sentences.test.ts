@@ -119,3 +119,15 @@ test("a restated move names no former time, and one of two meetings with a title
   const { restated } = sentences(hours("09:30", "11:30"), TIME, "zh-CN", [{ ...MEETING, id: "other", roomId: "B" }])
   expect(restated).toBe("M（A）定于1月13日（周三）9:30在A举行，请以本通知为准。")
 })
+
+test.each([
+  [2, "1月13日代表团会议由9:00提前至8:30，地点不变。"],
+  [1, "1月13日石桥代表团会议由9:00提前至8:30，地点不变。"],
+])("when %i of a slot's two groups move, the group reads %s", (count, expected) => {
+  const before = ["石桥", "东岭"].map((id) => ({ ...MEETING, id, title: `${id}代表团会议`, scopeText: `${id}代表团` }))
+  const after = before.map((meeting, at) => (at < count ? { ...meeting, ...hours("08:30", "11:00") } : meeting))
+  const changes = [{ ...TIME, meetingId: "石桥", beforeEndsAt: MEETING.endsAt, endsAt: MEETING.endsAt }]
+  const fact = { participationId: "p", changes, before: plan(before), after: plan(after) }
+  const wording = { locale: "zh-CN", t: wordsFor("zh-CN", "notices"), changes: wordsFor("zh-CN", "changes") }
+  expect(changeSentences(fact, wording).forGroup).toBe(expected)
+})
