@@ -43,6 +43,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
 const NAMED_AT: Readonly<Record<string, string>> = {
   alarmMinutes: "channels",
   checkAfterwards: "events.customs",
+  entryInNotice: "channels",
   headsFirst: "channels",
   invitations: "channels",
   ladder: "channels",

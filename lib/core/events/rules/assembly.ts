@@ -76,7 +76,7 @@ export const ASSEMBLIES: Readonly<Record<Assembly, AssemblyTraits>> = {
 }
 
 /** Where a new event of each type differs from the schema's defaults. */
-const INITIAL_SETTINGS: Readonly<Record<EventType, object>> = {
+const INITIAL_SETTINGS: Readonly<Record<EventType, Record<string, unknown> & { notices?: object }>> = {
   congress: {},
   ordinary: {
     secondCheck: false,
@@ -116,6 +116,7 @@ export const initialSettings = (eventType: EventType = usualEventType()): EventS
   eventSettings.parse({
     ...INITIAL_SETTINGS[eventType],
     ...initialNameOrder(eventType),
+    notices: { ...INITIAL_SETTINGS[eventType].notices, entryInNotice: !isCongressOffice() || !isInChina() },
     ...(isInChina() ? {} : { arriveEarlyMinutes: 0 }),
     eventType,
   })

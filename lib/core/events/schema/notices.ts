@@ -8,6 +8,8 @@ export const CHASE_STEPS = ["remind", "liaison", "phone"] as const
 export const noticeSettings = z.object({
   /** Whether publishing sends calendar invitations by mail. */
   invitations: z.boolean().default(false),
+  /** Without `invitations`: whether a mailed notice about a single meeting carries its calendar entry. */
+  entryInNotice: z.boolean().default(false),
   /** Minutes before a meeting at which calendars remind; 0 = not at all. */
   alarmMinutes: z.int().min(0).max(1440).default(60),
   /** Whether leave needs the head of delegation's consent before the secretariat approves it. */

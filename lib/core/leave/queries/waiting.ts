@@ -1,9 +1,11 @@
 import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { isForOldTime } from "@/lib/core/notices/queries/said-about"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
+import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
@@ -31,13 +33,14 @@ export const waiting: Waiting = async (input) => {
   const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`
-    SELECT p.id, pa."eventId", person.name, p.answer::text, p.reason, p."substituteName", p."saidById", p."meetingId",
-      m.title AS meeting, p."from", p."to", coalesce(m."startsAt", p."from", (
+    SELECT said.id, pa."eventId", person.name, said.answer::text, said.reason, said."substituteName", said."saidById", said."meetingId",
+      m.title AS meeting, said."from", said."to", coalesce(m."startsAt", said."from", (
         SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = pa."eventId" AND "cancelledAt" IS NULL AND "endsAt" > ${input.now})) AS "startsAt"
-    FROM "Presence" p JOIN "Participation" pa ON pa.id = p."participationId" JOIN "Person" person ON person.id = pa."personId"
-      LEFT JOIN "Meeting" m ON m.id = p."meetingId"
-    WHERE p.decision = 'PENDING' AND p."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
-    ORDER BY p."saidAt", p.id`
+    FROM "Presence" said JOIN "Participation" pa ON pa.id = said."participationId" JOIN "Person" person ON person.id = pa."personId"
+      LEFT JOIN "Meeting" m ON m.id = said."meetingId"
+    WHERE said.decision = 'PENDING' AND said."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
+      AND (num_nonnulls(said."meetingId", said."noticeId", said."from") > 0 OR NOT ${isForOldTime(Prisma.sql`pa."eventId"`)})
+    ORDER BY said."saidAt", said.id`
   const byEvent = [...groupedBy(requests, ({ eventId }) => eventId)]
   return (await Promise.all(byEvent.map(([eventId, rows]) => itemsOf(input, eventId, rows)))).flat()
 }

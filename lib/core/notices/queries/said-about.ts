@@ -25,9 +25,9 @@ function differsFromAnswered(codes: readonly string[], upTo: Prisma.Sql): Prisma
   ) END FROM (${moves}) counted)`
 }
 
-/** SQL condition: `said` promises to come to a small meeting at a time that is neither its present one nor that of version `upTo`. */
+/** SQL condition: `said` is a yes or an undecided request for a small meeting at a time that is neither its present one nor that of version `upTo`. */
 export const isForOldTime = (eventId: Prisma.Sql, upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
-  Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
+  Prisma.sql`CASE WHEN (said.answer = 'ATTEND' OR said.decision = 'PENDING') AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
   THEN ${differsFromAnswered(["time_changed"], upTo)} ELSE false END`
 
 const IS_FOR_OLD_TIME = isForOldTime(

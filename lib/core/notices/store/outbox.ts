@@ -4,6 +4,7 @@ import { purgeLookups } from "@/lib/platform/channels/members"
 import { db, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
+import { UNDO_SECONDS } from "../rules/retry"
 import type { MailPayload } from "../schema"
 
 export type OutgoingMail = {
@@ -37,6 +38,12 @@ export const enqueueWith = (messages: readonly OutgoingMail[], now: Date, after:
   messages.length === 0
     ? Prisma.empty
     : Prisma.sql`${insertRows("OutboxMessage", rowsOf(messages, now), after)} ON CONFLICT DO NOTHING`
+
+/** Lets the event's messages that were written `now` wait, unless they are urgent, so that a quick correction replaces them. */
+export const delayNewMessages = (tx: Tx, eventId: string, now: Date): Promise<number> =>
+  tx.$executeRaw`
+    UPDATE "OutboxMessage" SET "nextTryAt" = ${new Date(now.getTime() + UNDO_SECONDS * 1000)}
+    WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND "urgentBy" IS NULL AND "createdAt" = ${now} AND payload->>'eventId' = ${eventId}`
 
 /** How long mails are kept, in days: what was sent until nobody asks about it, what failed until somebody has seen it. */
 const KEPT = { sent: 30, failed: 180 }

@@ -28,6 +28,7 @@ import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { personalEntry } from "@/lib/session/itineraries/templates/calendar"
 import { type InvitationState, invitationWords, nextInvitation } from "../rules"
+import { listNoticeReaders } from "./waiting-entries"
 
 const NEVER_SENT: InvitationState = { sequence: 0, cancelled: true, timing: "", wording: "" }
 
@@ -35,17 +36,19 @@ type Part = readonly [participationId: string, entries: readonly ItineraryEntry[
 
 /**
  * Brings these people's calendars up to their schedules by mail (iMIP), for meetings that are not over. Only those who take mail
- * get any. New ones go out if the event asks for them; those that were sent are kept up to date also when it no longer does. Returns the number of mails.
+ * get any. New ones go out if the event asks for them, or in a notice about that meeting alone. Those that were sent are always kept
+ * up to date. Returns the number of mails.
  */
 export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Part[], now: Date): Promise<number> {
   const { id: eventId, zone, shortTitle } = event
-  const { invitations, alarmMinutes } = event.settings.notices
+  const { invitations, entryInNotice, alarmMinutes } = event.settings.notices
   const ids = parts.map(([id]) => id)
   const meetingIds = [...new Set(parts.flatMap(([, entries]) => entries.map(({ meetingId }) => meetingId)))]
   const [stored] = await tx.$queryRaw<
     { rows: Prisma.InvitationModel[] | null }[]
   >`SELECT json_agg(one) AS rows FROM "Invitation" one WHERE "eventId" = ${eventId} AND "meetingId" = ANY(${meetingIds})`
-  if (!invitations && !stored?.rows) return 0
+  const notified = new Set(entryInNotice ? await listNoticeReaders(tx, eventId, now) : [])
+  if (!invitations && notified.size === 0 && !stored?.rows) return 0
   const known = new Map(stored?.rows?.map((row) => [row.participationId + row.meetingId, row]))
   const { open, people } = await routedPeople(tx, eventId, ids)
   const listedNow = new Map(people.map((person) => [person.id, person]))
@@ -64,10 +67,12 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     if (person && (person.isPlaceholder || !person.route.includes("mail"))) return []
     const locale = languageOfPerson(participationId)
     const { t, words, times } = wording(locale)
+    const fitsNotice = entries.length === 1 && notified.has(participationId) && open.has("mail")
     return entries.flatMap((entry) => {
       const before = known.get(participationId + entry.meetingId)
       const email = person?.email ?? before?.email
-      const state = (invitations || before) && new Date(entry.endsAt) > now && nextInvitation(before, entry)
+      const state =
+        (invitations || fitsNotice || before) && new Date(entry.endsAt) > now && nextInvitation(before, entry)
       if (!state || !email) return []
       const id = before?.id ?? randomUUID()
       rows.push({ ...state, id, eventId, participationId, meetingId: entry.meetingId, email })

@@ -11,6 +11,14 @@ const HAS_SIBLING = Prisma.sql`(m."orderKey" IN (SELECT "orderKey" FROM "OutboxM
 const isFreeIn = (eventId: string, now: Date): Prisma.Sql =>
   Prisma.sql`${isFree(now)} AND payload->>'eventId' = ${eventId}`
 
+/** The participation ids of those whose notice of the plan was written `now`, and waits as a mail. */
+export async function listNoticeReaders(tx: Tx, eventId: string, now: Date): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT payload->>'pageOf' AS id FROM "OutboxMessage"
+    WHERE kind = 'notice' AND channel = 'mail' AND payload->'derived' IS NOT NULL AND "createdAt" = ${now} AND ${isFreeIn(eventId, now)}`
+  return rows.map(({ id }) => id)
+}
+
 /** Gives an entry its own mail again if it is outdated, or its notice is among `goneIds`. The caller has locked the messages `ids`. */
 export const detachEntries = (tx: Tx, ids: readonly string[], goneIds: readonly string[]): Promise<number> =>
   tx.$executeRaw`

@@ -11,7 +11,7 @@ import type { UnitMember } from "../schema"
 type ReplyMark = { readonly id: string; readonly isBeforeMove: boolean; readonly refusal: string | null }
 export type ReplyMarks = ReadonlyMap<string, ReplyMark>
 
-/** Leave and a substitute hold for the new time and place too, but a yes is given again. */
+/** Approved leave and substitutes hold for the new time and place too, but a yes is given again. */
 export const awaitsConfirming = ({ id, standing }: UnitMember, marks: ReplyMarks): boolean =>
   (standing === "attends" || standing === "unanswered") && marks.get(id)?.isBeforeMove === true
 

@@ -1,3 +1,4 @@
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { draftSlots, foldSlots } from "@/lib/core/meetings/rules/group-slots"
 import { familyOf } from "@/lib/core/meetings/rules/tree"
@@ -32,10 +33,11 @@ type NewEnd = {
  * meeting and those after it move to the new last day, and the other meetings of a lost day are cancelled.
  */
 export function planLastDay(
-  { endsOn, zone }: Pick<EventHead, "endsOn" | "zone">,
+  event: EventHead,
   meetings: readonly MeetingPlan[],
   { lastDay, start, now, chosen }: NewEnd,
 ): { fates: MeetingFate[]; moved: MeetingPlan[]; cancelled: MeetingPlan[] } {
+  const { endsOn, zone } = event
   const dayAt = (minute: number): string => dayOf(fromMinutes(minute), zone)
   const [first, last] = lastDay < endsOn ? [lastDay, endsOn] : [endsOn, lastDay]
   const open = scheduledOf(meetings).filter(
@@ -43,7 +45,8 @@ export function planLastDay(
   )
   const roots = open.filter(({ parentId }) => open.every(({ id }) => id !== parentId))
   const sessions = roots.filter(({ kind }) => beginsTogether(kind))
-  const closing = sessions.findLast(({ title }) => /闭幕|\bclosing\b/i.test(title)) ?? sessions.at(-1)
+  const fallback = eventTraits(event).followsCongressRules ? sessions.at(-1) : undefined
+  const closing = sessions.findLast(({ title }) => /闭幕|\bclosing\b/i.test(title)) ?? fallback
   const fates = foldSlots(roots, draftSlots(meetings)).map(({ meeting: { id, title, from }, slot }) => {
     const day = dayAt(from)
     const options: Fate[] = day > lastDay ? ["move", "cancel"] : day < lastDay ? ["stay", "move"] : ["stay", "cancel"]

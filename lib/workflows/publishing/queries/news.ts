@@ -146,7 +146,10 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
     })
   }
   const absences = await loadAbsences(reading, heard)
-  const usualTitle = perLanguage((locale) => wordsFor(locale, "notices")("changes.title"))
+  const titles = perLanguage((locale) => {
+    const t = wordsFor(locale, "notices")
+    return { programme: t("changes.title"), personal: t("changes.personalTitle") }
+  })
   const news = new Map<string, News>()
   for (const [id, rows] of heard) {
     const { opening: openingIn, lines = [] } = ofPlan?.get(id) ?? {}
@@ -173,13 +176,15 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
         )
     news.set(id, (locale): NewsWords => {
       const opening = openingIn?.(locale)
+      const planLines = lines.map((line) => line(locale))
+      const isShared = planLines.some(({ forGroup }) => forGroup)
       const ownTitle =
         only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
       return {
-        title: opening?.title ?? ownTitle ?? usualTitle(locale),
+        title: opening?.title ?? ownTitle ?? titles(locale)[isShared ? "programme" : "personal"],
         opening: isExcused && opening?.isFirst ? forExcused(opening) : opening,
         lines: [
-          ...lines.map((line) => line(locale)),
+          ...planLines,
           ...remarks.map(({ key, words }) => ({
             factId: factId({ part: REMARK_PART, key }),
             text: textIn(words, locale),

@@ -3,6 +3,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { restrictEventIn } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { delayNewMessages } from "@/lib/core/notices/store/outbox"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
@@ -81,7 +82,10 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
     })
     const were = { from: before.startsAt && toMinutes(before.startsAt), to: before.endsAt && toMinutes(before.endsAt) }
     const followed = written.ok ? await followAtOnce({ tx, actor, eventId, meetingId: before.id, now }, were) : written
-    return followed.ok ? passOn(tx, actor, before.id, now) : followed
+    if (!followed.ok) return followed
+    const announced = await passOn(tx, actor, before.id, now)
+    await delayNewMessages(tx, eventId, now)
+    return announced
   })
 
 /** 取消: calls a small meeting off, frees its room, its number and its cars, and tells those who have had the notice. */

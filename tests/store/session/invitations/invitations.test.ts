@@ -99,6 +99,18 @@ it("invites only those concerned, and raises the sequence for a time but not for
   expect(accepted(await inviteEverybody(session.organiser, session, minute(0)))).toBe(0)
 })
 
+it("a notice about one meeting carries its entry without invitations, in one mail", async () => {
+  await db().outboxMessage.deleteMany({ where: { kind: "calendar" } })
+  await db().invitation.deleteMany()
+  const settings = noticeSettingsInput.parse({ eventId: session.eventId, entryInNotice: true })
+  accepted(await saveNoticeSettings(session.organiser, settings))
+  await arrived()
+  expect(accepted(await inviteEverybody(session.organiser, session, minute(0)))).toBe(0)
+  await changeDebate(MOVED)
+  expect(await arrived()).toMatchObject([{ step: "REQUEST 0", start: MOVED.startsAt }])
+  expect(smtp.received).toHaveLength(2 + 1)
+})
+
 it("an update replaces an invitation that has to be tried again", async () => {
   expectConsole(/mail_server/)
   reply = () => 451

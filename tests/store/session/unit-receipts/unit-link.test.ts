@@ -132,14 +132,17 @@ test("a unit's replies before a move are marked, and count for the new notice on
   await move({ day: "2027-03-11" })
   const answered = async () => (await noticeBoard(admin, eventId)).notices.map((notice) => notice.answered)
   expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["unanswered", [0, 2]])
-  expect((await rowOf("李乙")).isBeforeMove).toBe(true)
+  expect((await rowOf("李乙")).standing).toBe("unanswered")
   expect(await textOf(await page())).toMatch(/已变更.*3月11日.*王甲.*变更前的回执/s)
   expect(await home()).toContain("已变更")
   const events = new Map((await currentEvents(admin, NOW)).map((event) => [event.id, event]))
-  const requests = await waiting({ actor: admin, now: NOW, locale: "zh-CN", events })
-  expect(requests.find((item) => item.eventId === eventId).due).toEqual(new Date("2027-03-11T01:00:00Z"))
+  const request = async () =>
+    (await waiting({ actor: admin, now: NOW, locale: "zh-CN", events })).find((item) => item.eventId === eventId)
+  expect(await request()).toBeUndefined()
   await say("王甲", { answer: "ATTEND" })
   expect([(await rowOf("王甲")).standing, await answered()]).toEqual(["attends", [1, 2]])
+  await say("李乙", { answer: "LEAVE", reason: "出差" })
+  expect((await request()).due).toEqual(new Date("2027-03-11T01:00:00Z"))
 })
 
 test("an appointed liaison replaces the directory's, and the unit's page is not their own notice", async () => {

@@ -194,6 +194,9 @@ it("a clerk of an empty office holds a meeting from pasted names, sends, prints,
   const { recipientId } = (await receipts()).find(({ name }) => name === "孟凡宁")
   valueIn(await enterAnswer(clerk, recipientId, answerFields.parse({ answer: "ATTEND" }), NOW))
   expect(valueIn(await corrected(meetingId, { agenda: "听取情况汇报\n座谈" })).people).toBe(5)
+  expect((await db().outboxMessage.findFirst({ orderBy: { number: "desc" } })).nextTryAt).toEqual(
+    new Date(+NOW + 30_000),
+  )
   expect(await beforeMove()).toEqual([])
   const cui = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "崔毅" } } })
   valueIn(await corrected(meetingId, { title: "预算座谈会", without: [cui.personId], roomId: otherRoomId }))

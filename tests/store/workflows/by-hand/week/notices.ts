@@ -2,6 +2,7 @@
 
 import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -61,6 +62,7 @@ export const runJobs = (): Promise<unknown> => remindOfTasks(clock.now())
 /** Sends all mail that waits, and returns it in the order of sending. */
 export async function sendMail(): Promise<Message[]> {
   const mails: Message[] = []
+  await db().outboxMessage.updateMany({ where: { nextTryAt: { gt: clock.now() } }, data: { nextTryAt: clock.now() } })
   await rewordOutbox(clock.now())
   await drainOutbox(() => clock.now(), {
     async send({ to, subject, text }) {

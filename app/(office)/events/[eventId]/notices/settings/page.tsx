@@ -68,7 +68,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
   const access = (await eventFor(actor, eventId)) ?? notFound()
   const { people } = (await audienceChoices(actor, eventId, locale)) ?? notFound()
   const offered = offeredChannels(await openChannels())
-  const { invitations, alarmMinutes, headsFirst, ladder, shortTexts } = access.event.settings.notices
+  const { invitations, entryInNotice, alarmMinutes, headsFirst, ladder, shortTexts } = access.event.settings.notices
   const assembly = assemblyOf(access.event)
   return (
     <NoticeTabPage
@@ -125,6 +125,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
             <FieldGroup least={320}>
               <CheckField name="headsFirst" label={t("headsFirst", { assembly })} defaultChecked={headsFirst} />
               <div className={offered.includes("mail") ? "contents" : "hidden"}>
+                <CheckField name="entryInNotice" label={t("entryInNotice")} defaultChecked={entryInNotice} />
                 <CheckField name="invitations" label={t("invitations")} defaultChecked={invitations} />
                 <TextField
                   name="alarmMinutes"
