@@ -7,7 +7,7 @@ import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/sc
 import { placeIn } from "./meeting-notice"
 
 /** A slot's line names the rooms of so many groups. */
-const MOST_ROOMS = 6
+const MOST_ROOMS = 30
 /** A meeting with this share of the largest one's people is for everybody. */
 const NEARLY_ALL = 0.8
 
@@ -30,6 +30,7 @@ export function programmeLines(
     return { meeting, slot, size: new Set(people).size }
   })
   const largest = Math.max(...rows.map(({ size }) => size))
+  let lastRooms = ""
   return rows.map(({ meeting, slot, size }) => {
     const { title } = slot ?? meeting
     const scope = slot ? sharedText(slot, ({ scopeText }) => scopeText) : meeting.scopeText
@@ -37,10 +38,13 @@ export function programmeLines(
     const rooms = slot?.members.map((member) => withRemark(member.group, placeIn(plan, member.meeting), locale)) ?? [
       placeIn(plan, meeting),
     ]
+    const isAsBefore = slot !== undefined && listed(rooms, locale) === lastRooms
+    if (slot) lastRooms = listed(rooms, locale)
+    const where = isAsBefore ? t("published.sameRooms") : listed(rooms, locale)
     return [
       dayAndTime(new Date(meeting.startsAt ?? now), plan.event.zone, locale),
       meeting.open ? t("published.optional", { title }) : withRemark(title, who, locale),
-      rooms.length > MOST_ROOMS ? t("published.roomsFollow") : listed(rooms, locale),
+      rooms.length > MOST_ROOMS ? t("published.roomsFollow") : where,
     ]
       .filter(Boolean)
       .join(" · ")
