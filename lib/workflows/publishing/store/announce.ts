@@ -119,10 +119,13 @@ export async function announceVersion(writing: Writing, publishing: Publishing):
     madeBy,
   } as const
   const isMaker = { eventId: event.id, person: { users: { some: { id: { in: [...madeBy] } } } } }
-  const invitedMakers = await tx.participation.findMany({
-    where: { ...isMaker, receipts: { some: { notice: { kind: "PUBLISHED", wantsAnswer: true } } } },
-    select: { id: true },
-  })
+  const invitedMakers =
+    madeBy.length === 0
+      ? []
+      : await tx.participation.findMany({
+          where: { ...isMaker, receipts: { some: { notice: { kind: "PUBLISHED", wantsAnswer: true } } } },
+          select: { id: true },
+        })
   const needsCopy = (id: string): boolean => news.has(id) && !invitedMakers.some((maker) => maker.id === id)
   let mails = 0
   for (const { ids, ...notice } of await noticesOf(writing, publishing)) {

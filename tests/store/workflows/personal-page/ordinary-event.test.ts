@@ -131,7 +131,7 @@ test("open sessions are a choice and free time, except for their chair, and thei
     expect((await mailsTo(person)).at(-1)).toMatch(/Coins on 27 Mar now starts later, at 11:00/)
   await db().meeting.update({ where: { id: coins.id }, data: { cancelledAt: clock.now() } })
   await publish(3)
-  expect((await mailsTo(ada)).at(-1)).toContain("Coins: Cancelled")
+  expect((await mailsTo(ada)).at(-1)).toContain("Coins, planned for Sat 27 Mar at 11:00, is cancelled")
 })
 
 test("somebody with only open sessions is still asked to reply", async () => {
