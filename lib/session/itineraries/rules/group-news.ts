@@ -11,6 +11,8 @@ export type GroupNews = {
   readonly plan: PlanSnapshot
   readonly present: Arrangements
   readonly differences: ReadonlyMap<string, readonly Difference[]>
+  /** The group is about to get a first notice, which gives the common times anyway. */
+  readonly isWithFirstNotice?: boolean
 }
 
 /** The sentence in which a group is told each difference. A difference without one is told singly. */
@@ -37,7 +39,7 @@ export function holdersOf(present: Arrangements): Map<Arrangement, string[]> {
 
 /** Words each topic that several people share, once. `topicOf` gives null for a personal difference. */
 export function wordSharedTopics(
-  { differences }: GroupNews,
+  { differences, isWithFirstNotice }: GroupNews,
   topicOf: (difference: Difference, id: string) => string | null,
   word: (first: Difference, all: readonly Difference[]) => Sentence | undefined,
 ): GroupSentences {
@@ -45,7 +47,9 @@ export function wordSharedTopics(
   const sentences: GroupSentences = new Map()
   for (const [topic, shared] of groupedBy(entries, ({ id, difference }) => topicOf(difference, id))) {
     const [first] = shared
-    if (topic === null || !first || shared.every(({ id }) => id === first.id)) continue
+    if (topic === null || !first) continue
+    const isForOne = shared.every(({ id }) => id === first.id)
+    if (isForOne && !(isWithFirstNotice && first.difference.news === "changed")) continue
     const all = shared.map(({ difference }) => difference)
     const sentence = word(first.difference, all)
     if (sentence) for (const difference of all) sentences.set(difference, sentence)

@@ -1,6 +1,6 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
-import { factId, type HeardRow, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
+import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
 import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
 import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
@@ -35,14 +35,16 @@ function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unkno
 }
 
 /** Beds, buses and meals, which follow the published plan. */
-async function arrangedSources(reading: PublishedReading): Promise<FactSource[]> {
+async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boolean): Promise<FactSource[]> {
   return (await arrangedInUse(reading.tx)).map((arranged) => ({
     noun: arranged.noun,
     async compare(_, heard) {
       const present = await arranged.read(reading)
       const all = withComparisons(arranged, differencesFromHeard(heard, present, reading.now))
       const sentences =
-        all.size > 1 ? arranged.forGroup?.({ plan: reading.plan, present, differences: all }) : undefined
+        all.size > 1 || isWithFirstNotice
+          ? arranged.forGroup?.({ plan: reading.plan, present, differences: all, isWithFirstNotice })
+          : undefined
       return new Map(
         Array.from(all, ([id, own]) => {
           const worded = own.map((found) => ({ ...found, forGroup: sentences?.get(found) }))
@@ -132,8 +134,11 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
   const plan = step?.after ?? (await latestPublished(tx, event.id))?.snapshot
   const published = plan && { ...reading, plan }
   const ofPlan = published && (await loadPlanNews(published, beliefsAbout(PLAN_PART, heard) as PlanBeliefs, step))
+  const isWithFirstNotice = [...heard.values()].some((rows) =>
+    rows.some(({ key, value }) => key === INVITATION && value === 0),
+  )
   const sources = [
-    ...(published ? await arrangedSources(published) : []),
+    ...(published ? await arrangedSources(published, isWithFirstNotice) : []),
     ...Object.values(FACT_SOURCES).map(({ factSource }) => factSource),
   ]
   const ofNouns: NounNews[] = []

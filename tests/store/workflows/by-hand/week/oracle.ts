@@ -15,7 +15,7 @@ import {
   type Values,
   WITH_MAIL,
 } from "./cast"
-import { isCalledBack, isFirstNotice, needsNoNews, readText, type Statement, withoutOverview } from "./reader"
+import { isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
 
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
@@ -158,11 +158,8 @@ export class Oracle {
   /** `truth`: as it was when the text was worded. */
   hear(message: Message, truth: Truth): void {
     for (const person of message.readers.map((name) => this.people.get(name))) {
-      // In a group, people read only the changes in an invitation that they have had.
-      const own =
-        message.way === "group" && person.hasFirstNotice ? { ...message, text: withoutOverview(message.text) } : message
-      person.hear(own, truth)
-      for (const { key } of person.read(own, truth)) person.repeatable.delete(key)
+      person.hear(message, truth)
+      for (const { key } of person.read(message, truth)) person.repeatable.delete(key)
     }
   }
 

@@ -17,8 +17,6 @@ type Token = { readonly value: string; readonly index: number; readonly isOld: b
 
 export const isFirstNotice = (text: string): boolean => /会期：|会议安排已发布|二次会议定于/.test(text)
 export const isCalledBack = (text: string): boolean => text.includes("请按日程出席")
-export const withoutOverview = (text: string): string =>
-  text.replace(/^(?:(?:班车|住宿)：|[午晚]餐[：（]|.* · ).*$/gm, "")
 /** Reminders and decisions on leave are due although no fact has changed. */
 export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假/.test(text)
 
