@@ -2,13 +2,13 @@ import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import type { EventHead } from "@/lib/core/events/schema"
-import { linkActorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
 import { loadMailWriter, loadSignature, quietHoursOf } from "../queries/mail-writer"
+import { loadMakerIds } from "../queries/makers"
 import { UNDO_SECONDS } from "../rules/retry"
 import type { HandWords } from "../schema/by-hand"
 import { type HeardValue, PLAN_PART } from "../schema/heard"
@@ -93,18 +93,6 @@ const oncePerUnit = <P extends { name: string; isPlaceholder: boolean }>(people:
       person === people.find(({ name, isPlaceholder }) => isPlaceholder && name === person.name),
   )
 
-/** Those of these people who have made a change, with their account or by their link. */
-async function makersAmong<P extends { id: string; personId: string }>(
-  tx: Tx,
-  people: readonly P[],
-  madeBy: readonly string[],
-): Promise<P[]> {
-  const users = await tx.user.findMany({ where: { id: { in: [...madeBy] } }, select: { personId: true } })
-  return people.filter(
-    ({ id, personId }) => users.some((user) => user.personId === personId) || madeBy.includes(linkActorId(id)),
-  )
-}
-
 /** When a round to so many people begins. An urgent one does not wait. */
 export const roundStart = (people: number, now: Date, urgent = false): Date =>
   new Date(now.getTime() + (people >= MASS && !urgent ? UNDO_SECONDS * 1000 : 0))
@@ -125,7 +113,13 @@ export async function tellPeople(
     eventId,
     to.flatMap((id) => id ?? []),
   )
-  const makers = madeBy ? await makersAmong(tx, addressed, madeBy) : []
+  const makerIds = await loadMakerIds(
+    tx,
+    eventId,
+    addressed.map(({ id }) => id),
+    madeBy ?? [],
+  )
+  const makers = addressed.filter(({ id }) => makerIds.has(id))
   const people = oncePerUnit(addressed).filter((person) => !makers.includes(person))
   const ownFacts = makers.flatMap(({ id, personId }) =>
     (heard?.(id) ?? []).map((fact) => ({ ...fact, personId, eventId })),

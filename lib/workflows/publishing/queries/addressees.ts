@@ -1,6 +1,7 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
+import { loadMakerIds } from "@/lib/core/notices/queries/makers"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isSame } from "@/lib/kernel/same"
 import { db } from "@/lib/platform/db"
@@ -100,9 +101,7 @@ export async function withoutMakers(
   madeBy: readonly string[],
 ): Promise<Set<string>> {
   const others = new Set(ids)
-  if (madeBy.length === 0) return others
-  const where = { eventId: event.id, person: { users: { some: { id: { in: [...madeBy] } } } } }
-  for (const { id } of await tx.participation.findMany({ where, select: { id: true } })) others.delete(id)
+  for (const id of await loadMakerIds(tx, event.id, [...others], madeBy)) others.delete(id)
   return others
 }
 

@@ -1,5 +1,6 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import { possibleBeliefs, withoutUnheardChanges } from "@/lib/core/notices/rules/heard"
+import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { factId, type HeardRow, INVITATION, PLAN_PART, REMARK_PART } from "@/lib/core/notices/schema/heard"
 import { aboutAbsence } from "@/lib/core/presence/rules/remarks"
 import { scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
@@ -69,7 +70,11 @@ async function loadDifferences(
       const open = [...own].filter(
         ([key, values]) => nth < values.length && !found.get(id)?.some((news) => news.key === key),
       )
-      if (open.length > 0) asked.set(id, new Map(open.map(([key, values]) => [key, values[nth] as Arrangement | null])))
+      if (open.length > 0)
+        asked.set(
+          id,
+          new Map(open.map(([key, values]) => [key, values[nth] ? storedArrangement.parse(values[nth]) : null])),
+        )
     }
     if (asked.size === 0) return found
     for (const [id, own] of await compare(reading, asked)) {

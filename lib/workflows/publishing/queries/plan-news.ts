@@ -152,6 +152,7 @@ export async function loadPlanNews(
   beliefs: PlanBeliefs,
   step?: VersionStep,
 ): Promise<Map<string, PlanNews>> {
+  if (beliefs.size === 0) return new Map()
   const changed = await loadChanges(reading, beliefs, step)
   const openings = await loadOpenings(reading, beliefs, changed)
   const write = lineWriter()

@@ -2,6 +2,7 @@ import type { Translator } from "next-intl"
 import { findGroupSlots } from "@/lib/core/meetings/rules/group-slots"
 import { withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, shortDay, timeOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
@@ -46,10 +47,12 @@ function clearTitle(
   return isAmbiguous ? withRemark(is.title, is.scopeText || placeIn(before, was), locale) : is.title
 }
 
+const slotsOf = oncePer((plan: PlanSnapshot) => findGroupSlots(plan.meetings))
+
 /** The title of the meeting's slot, if all its groups are moved in time or cancelled alike. */
 function sharedTitle(is: SnapshotMeeting, { before, after, changes }: FactChange): string | undefined {
   if (changes.some(({ code }) => code !== "time_changed" && code !== "meeting_cancelled")) return undefined
-  const slot = findGroupSlots(before.meetings).get(is.id)
+  const slot = slotsOf(before).get(is.id)
   const isAlike = slot?.members.every(({ meeting }) => {
     const present = after.meetings.find(({ id }) => id === meeting.id)
     return timing(present) === timing(is) && present?.roomId === meeting.roomId

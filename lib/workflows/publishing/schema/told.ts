@@ -1,5 +1,5 @@
 import { z } from "zod"
-import type { Arrangement } from "@/lib/core/contracts/arrangement"
+import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 
 /** Lines of the type `Told`, as a late change stores them until it is published. Only add to it, with defaults. */
 export const storedLines = z.array(
@@ -13,6 +13,6 @@ export const storedLines = z.array(
     until: z.number().optional(),
     meetingId: z.string().optional(),
     part: z.string().optional(),
-    heard: z.custom<Arrangement | number>().optional(),
+    heard: z.union([storedArrangement, z.number()]).optional(),
   }),
 )

@@ -3,6 +3,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { handMessages, IS_DERIVED, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { loadHeard } from "@/lib/core/notices/queries/heard"
+import { loadMakerIds } from "@/lib/core/notices/queries/makers"
 import { copyOfKey } from "@/lib/core/notices/rules/mail-key"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
@@ -118,9 +119,10 @@ export async function announceVersion(writing: Writing, publishing: Publishing):
     news,
     madeBy,
   } as const
-  const isMaker = { eventId: event.id, person: { users: { some: { id: { in: [...madeBy] } } } } }
+  const makerIds = await loadMakerIds(tx, event.id, [...addressees.keys()], madeBy)
+  const isMaker = { id: { in: [...makerIds] } }
   const invitedMakers =
-    madeBy.length === 0
+    makerIds.size === 0
       ? []
       : await tx.participation.findMany({
           where: { ...isMaker, receipts: { some: { notice: { kind: "PUBLISHED", wantsAnswer: true } } } },
@@ -136,7 +138,7 @@ export async function announceVersion(writing: Writing, publishing: Publishing):
     if (copies.length > 0) mails += (await createNotice(tx, actor, { ...draft, ...notice }, copies)).mails
   }
   // Somebody who has added themselves needs a copy to answer, and knows what it says.
-  if (madeBy.length > 0)
+  if (makerIds.size > 0)
     await tx.noticeRecipient.updateMany({
       where: { notice: { versionId }, participation: isMaker },
       data: { readAt: now },

@@ -2,6 +2,7 @@ import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { Answer, EventState, Told, Writing } from "@/lib/core/contracts/change"
 import { handMessages, waitedUntil } from "@/lib/core/notices/queries/by-hand"
 import { loadHeard } from "@/lib/core/notices/queries/heard"
+import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { INVITATION } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
@@ -75,9 +76,10 @@ async function compareForAbsentee(
 ): Promise<Difference[]> {
   const place: KeptPlace = { area: "absence", key: `${noun} ${id}` }
   const [stored] = await takeKept(writing, [place])
-  const setAside = ((stored?.answers[0]?.kept ?? []) as unknown as Arrangement[]).filter(
-    ({ at, until = at }) => until > toMinutes(now),
-  )
+  const setAside = storedArrangement
+    .array()
+    .parse(stored?.answers[0]?.kept ?? [])
+    .filter(({ at, until = at }) => until > toMinutes(now))
   const heard = new Map([...setAside, ...before].map((arrangement) => [arrangement.key, arrangement]))
   const differences = differencesOf(new Map([[id, [...heard.values()]]]), new Map([[id, after]])).get(id) ?? []
   const lost = differences.filter(({ news, isRole }) => news === "lost" && !isRole)
