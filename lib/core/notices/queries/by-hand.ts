@@ -83,9 +83,12 @@ const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   LEFT JOIN LATERAL (${KNOWN}) known ON true
   WHERE e."archivedAt" IS NULL AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id) AND ${which}`
 
-/** The rounds of the messages that `which` selects. Callers check permissions. */
-export async function roundsOf(tx: Tx, which: Prisma.Sql): Promise<string[]> {
-  const rows = await tx.$queryRaw<{ round: string }[]>`SELECT DISTINCT m.round ${rowsWhere(which)}`
+/** The rounds in which a message that `which` selects still waits. Each is read up to the first. Callers check permissions. */
+export async function waitingRounds(tx: Tx, which: Prisma.Sql, now: Date): Promise<string[]> {
+  const waits = Prisma.sql`m.round = unticked.round AND ${stillWaits(now)} AND ${which}`
+  const rows = await tx.$queryRaw<{ round: string }[]>`
+    SELECT round FROM (SELECT DISTINCT round FROM "HandMessage" WHERE "toldAt" IS NULL) unticked,
+      LATERAL (SELECT ${rowsWhere(waits)} LIMIT 1) found`
   return rows.map(({ round }) => round)
 }
 
@@ -104,7 +107,7 @@ export async function countLapsed(tx: Tx, which: Prisma.Sql, now: Date): Promise
   return row?.count ?? 0
 }
 
-type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: unknown; calls: unknown }
+type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: string; calls: unknown }
 
 /**
  * The messages by hand that `which` selects, oldest first, without those of the dead and of people who have left their list. `which`
@@ -112,7 +115,7 @@ type Row = Omit<HandMessage, "words" | "calls" | "hasNamesake"> & { words: unkno
  */
 export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promise<HandMessage[]> {
   const rows = await tx.$queryRaw<Row[]>`
-    SELECT m.key, m.round, m.kind, m."participationId", m.words, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
+    SELECT m.key, m.round, m.kind, m."participationId", m.words::text, m.failure, m.urgent, m."createdAt", m.calls, m.via, m."toldBy",
       CASE WHEN 'PUBLISHED' IN (n.kind, successor.kind) THEN 'plan'
         WHEN ${IS_DERIVED} THEN ${DERIVED_SUBJECT}
         ELSE coalesce(successor.id, n.id, m.kind) END AS subject,
@@ -130,10 +133,17 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
     SELECT "eventId" || name AS key FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
     WHERE "eventId" = ANY(${[...new Set(rows.map(({ eventId }) => eventId))]}) GROUP BY "eventId", name HAVING count(*) > 1`
   const namesakes = new Set(shared.map(({ key }) => key))
+  // The messages of a round mostly have the same words.
+  const parsed = new Map<string, HandMessage["words"]>()
+  const wordsIn = (json: string): HandMessage["words"] => {
+    const words = parsed.get(json) ?? withoutPast(handWords.parse(JSON.parse(json)), toMinutes(now))
+    parsed.set(json, words)
+    return words
+  }
   return rows.map((row) => ({
     ...row,
     hasNamesake: namesakes.has(row.eventId + row.name),
-    words: withoutPast(handWords.parse(row.words), toMinutes(now)),
+    words: wordsIn(row.words),
     calls: handCalls.parse(row.calls),
   }))
 }

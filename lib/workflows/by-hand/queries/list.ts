@@ -1,4 +1,4 @@
-import { countLapsed, handMessages, roundsOf, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { countLapsed, handMessages, stillWaits, waitingRounds } from "@/lib/core/notices/queries/by-hand"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -10,9 +10,6 @@ import { isOfEvents, scopeOf } from "./scope"
 
 /** So many rounds are shown in the record. */
 const RECORDED_ROUNDS = 30
-
-const waitingRounds = (tx: Tx, scope: Prisma.Sql, now: Date): Promise<string[]> =>
-  roundsOf(tx, Prisma.sql`${stillWaits(now)} AND ${scope}`)
 
 /** The matters of these rounds. All else that waits in their events is read too, because it may join or replace their lines. */
 async function mattersIn(tx: Tx, scope: Prisma.Sql, rounds: readonly string[], now: Date): Promise<Matter[]> {
