@@ -34,6 +34,17 @@ async function pairedPhone(office: Page, { base, deputy }: Opening): Promise<Pag
   return phone
 }
 
+/** The first request of a reloaded page may start before the browser's offline mode applies, so the page's own fetch fails too. */
+async function setOffline(page: Page, isOffline: boolean): Promise<void> {
+  await page.evaluate((value) => sessionStorage.setItem("offline", value), isOffline ? "yes" : "")
+  if (isOffline)
+    await page.addInitScript(`{
+      const send = fetch
+      window.fetch = (...input) => sessionStorage.getItem("offline") ? Promise.reject(new TypeError("offline")) : send(...input)
+    }`)
+  await page.context().setOffline(isOffline)
+}
+
 async function arriveOneByOne(east: Page, west: Page, { deputy }: Opening): Promise<void> {
   const checkedIn = (door: Page, place: number) => doorSays(door, new RegExp(`已签到.*${deputy(place).name}`))
   await scanWithGun(west, deputy(9).code, [])
@@ -60,11 +71,12 @@ async function arriveOneByOne(east: Page, west: Page, { deputy }: Opening): Prom
       timeout: 60_000,
     })
     .toBe(true)
-  await east.context().setOffline(true)
+  await seeText(east, "在线 · 0 条待上传")
+  await setOffline(east, true)
   await scanWithGun(east, "0012345678")
   await checkedIn(east, 2)
   await east.reload()
-  await seeText(east, /离线 · \d 条待上传/)
+  await seeText(east, "离线 · 1 条待上传")
   await scanWithGun(east, "FFFFFFFFFFFFFF")
   await doorSays(east, /无效的签到码/)
   await pressButton(east, "扫码")
@@ -104,6 +116,7 @@ async function arriveByDelegation(door: Page, except: readonly string[]): Promis
   await pressButton(door, "按名单")
   for (const { name } of await rows<{ name: string }>(`select name from "Group" where kind = 'DELEGATION'`)) {
     await pressButton(door, new RegExp(`^${name}`))
+    await door.getByRole("button", { name: "人全部签到" }).waitFor()
     for (const box of await door.getByRole("checkbox", { name: new RegExp(except.join("|")) }).all())
       await box.uncheck()
     await pressButton(door, "人全部签到")
@@ -143,9 +156,10 @@ test("the first plenary: doors, board, report, vote, reconciliation", async () =
   await office.getByRole("checkbox", { name: deputy(6).name }).check()
   await sendDialog(office)
   await office.goto(`/board/${eventId}/${meetingId}`)
-  await seeText(office, "缺席4人")
+  await seeText(east, "离线 · 3 条待上传")
+  await expect.poll(() => office.locator("body").innerText()).toContain("缺席4人")
   await seeText(office, "联系不上")
-  await east.context().setOffline(false)
+  await setOffline(east, false)
   const sentence = await office.getByText(/^应出席代表233人.*缺席1人，符合法定人数。$/).innerText()
   await pressButton(office, "定格并打印")
   expect(await readPaper(office, "出席情况报告单（第1号）", "head-count")).toContain(sentence)
