@@ -37,14 +37,12 @@ export async function deputy(desk: UserActor, name: string, phone: string): Prom
   return signerOfLink(await linkOf(desk, { personId: id }))
 }
 
-let lastNumber = 0
-
 /** An item of these signers that the desk has handed to these units. Returns the ids of its assignments. */
 export const handed = async (desk: UserActor, signers: SignerActor[], ...units: ItemUnit[]): Promise<string[]> =>
   accepted(
     await inTransaction(async (tx) => {
       const intakeId = await ledgerIntake(tx, { title: "县十九届人大一次会议", year: 2026 })
-      const number = String(++lastNumber)
+      const number = String((await tx.suggestion.count()) + 1)
       const [{ id }] = await enterItems(tx, desk.name, [
         {
           intakeId,
