@@ -5,7 +5,7 @@ export const SUITES = {
   quick: { command: "npm test", holds: "all rules and the main store tests" },
   db: { command: "npm run test:db", holds: "the other store tests" },
   e2e: { command: "npm run test:e2e", holds: "journeys in a browser" },
-  areas: { command: "npm run drill -- areas", holds: "journeys through the optional areas" },
+  areas: { command: "npm run drill -- areas", holds: "stores and journeys of the optional areas" },
   sweeps: { command: "npm run drill -- sweeps", holds: "exhaustive sweeps" },
   compatibility: {
     command: "npm run drill -- compatibility",
@@ -50,14 +50,18 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/follow-up/follow-up/ledger",
       "journeys/follow-up/minutes/record-and-issue",
       "journeys/integration/neighbours/joint-meeting",
+      "journeys/logistics/buses/buses-and-meals",
+      "journeys/logistics/lodging/lodging",
       "journeys/logistics/visits/visits",
       "journeys/veterans/check-up",
+      "journeys/workflows/coverage/late-name",
       "journeys/workflows/year/year",
     ],
   ],
   [
     "sweeps",
     [
+      "journeys/app/english-demo",
       "journeys/app/every-page",
       "journeys/app/manual",
       "journeys/releases/read-back",
@@ -68,6 +72,8 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/session/documents/sweep",
       "store/core/people/faults-import",
       "store/workflows/publishing/faults-publish",
+      "store/workflows/publishing/who-is-told",
+      "store/cli/repair-times",
     ],
   ],
   [
@@ -77,7 +83,12 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
   ["days", ["store/cli/demo-days"]],
 ]
 
+/** The store tests of optional areas. Those of logistics run in CI, because notices and late changes depend on them. */
+const OF_AREAS =
+  /^tests\/store\/(cars|veterans|follow-up|deputies|integration|day\/(duty|incidents)|workflows\/(archive|year))\//
+
 const USUAL = { rules: "quick", store: "db", journeys: "e2e" } as const
 
 export const suiteOf = (file: string): Suite =>
-  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ?? USUAL[projectOf(file)]
+  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ??
+  (OF_AREAS.test(file) ? "areas" : USUAL[projectOf(file)])
