@@ -47,6 +47,8 @@ export const presenceTables = {
       selfApproved: flag,
       decidedAt: moment,
       decisionNote: prose(),
+      beginsAt: moment,
+      returnedAt: moment,
       endedAt: moment,
     },
     { internal: "decidedById" },

@@ -1,7 +1,7 @@
 import type { Bar, DecisionState, GivenAnswer } from "../schema"
 import { isAway, receiptStateOf, type Standing } from "./answer"
 import type { ApprovalWords } from "./approval"
-import { type Held, type PresenceScope, partOf, scopeCovers } from "./scope"
+import { type Occasion, type PresenceScope, partOf, scopeCovers } from "./scope"
 
 /** What holds of somebody's coming to the event or a part of it. */
 export type Said = {
@@ -19,9 +19,14 @@ export type Said = {
   readonly substitutePost: string
   /** The substitute on the event's list; null before the approval. */
   readonly substituteId: string | null
-  /** The meetings that had closed when it was said, for which it does not count. */
+  /** It counts for the moments from `since` and before `until`. For meetings, `notAt` and `onlyAt` say the same. */
+  readonly since?: Date
+  readonly until?: Date
+  /** No answer, but a time in which the person is not on the list or may not attend. No answer overrides it. */
+  readonly exclusion?: "unlisted" | Bar
+  /** The meetings that were over when it began, for which it does not count. */
   readonly notAt?: readonly string[]
-  /** It has ended, and counts only for these meetings, which closed while it stood. */
+  /** It has ended, and counts only for these meetings, which were over by then. */
   readonly onlyAt?: readonly string[]
   /** It is no leave, for the person may not attend. Only `presenceOfPeople` says so. */
   readonly bar?: Bar
@@ -47,9 +52,16 @@ export const presenceBy = (presence: Presence, at: Date): Presence =>
 /** 0 = the whole event, 1 = a span of time, 2 = one meeting. */
 const narrowness = ({ scope }: Said): number => (partOf(scope) === null ? 0 : scope.meetingId === null ? 1 : 2)
 
-/** Whether what was said is about this meeting. */
-export const countsAt = ({ scope, notAt, onlyAt }: Said, meeting: Held): boolean =>
-  scopeCovers(scope, meeting) && !notAt?.includes(meeting.meetingId) && (onlyAt?.includes(meeting.meetingId) ?? true)
+/** Whether what was said is about this meeting or moment. */
+export function countsAt({ scope, notAt, onlyAt, since, until }: Said, occasion: Occasion): boolean {
+  if (!scopeCovers(scope, occasion)) return false
+  if (occasion instanceof Date) return (!since || since <= occasion) && (until ? occasion < until : !onlyAt)
+  return !notAt?.includes(occasion.meetingId) && (onlyAt?.includes(occasion.meetingId) ?? true)
+}
+
+/** Why somebody cannot be expected at all, or undefined. */
+export const exclusionAt = (presence: Presence, id: string, occasion: Occasion): Said["exclusion"] =>
+  presence.get(id)?.find((entry) => entry.exclusion && countsAt(entry, occasion))?.exclusion
 
 export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | "attends" | "refused"> }
 
@@ -58,7 +70,8 @@ export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | 
  * they come to a part of it comes to that part; saying that one comes to the event ends no leave from a part. An
  * approved absence goes before a requested one, then the newest counts.
  */
-export function awayFrom(presence: Presence, participationId: string, meeting: Held): Away | null {
+export function awayFrom(presence: Presence, participationId: string, meeting: Occasion): Away | null {
+  if (exclusionAt(presence, participationId, meeting) === "unlisted") return null
   const receipts = presence.get(participationId)?.filter((receipt) => countsAt(receipt, meeting)) ?? []
   const attends = receipts.filter((receipt) => receipt.answer === "ATTEND")
   const absences = receipts.flatMap((receipt): Away[] => {
@@ -75,7 +88,7 @@ export function awayFrom(presence: Presence, participationId: string, meeting: H
 }
 
 /** The approved absences among these people, in the given order. */
-export const absentOf = (ids: Iterable<string>, presence: Presence, meeting: Held): Away[] =>
+export const absentOf = (ids: Iterable<string>, presence: Presence, meeting: Occasion): Away[] =>
   presence.size === 0
     ? []
     : [...new Set([...ids].filter((id) => presence.has(id)))].flatMap((id) => {
@@ -87,23 +100,24 @@ export const absentOf = (ids: Iterable<string>, presence: Presence, meeting: Hel
  * Who really comes of those a meeting is for: without people on leave, and with substitutes in the place of those they
  * stand for. Each once, in the given order.
  */
-export const whoComes = (ids: Iterable<string>, presence: Presence, meeting: Held): string[] =>
+export const whoComes = (ids: Iterable<string>, presence: Presence, meeting: Occasion): string[] =>
   withSubstitutes([...ids], presence, meeting, { keepAbsent: false })
 
 /** Everybody on a meeting's lists: those it is for, each followed by their substitute. */
-export const listedAt = (ids: Iterable<string>, presence: Presence, meeting: Held): string[] =>
+export const listedAt = (ids: Iterable<string>, presence: Presence, meeting: Occasion): string[] =>
   withSubstitutes([...ids], presence, meeting, { keepAbsent: true })
 
 function withSubstitutes(
   ids: readonly string[],
   presence: Presence,
-  meeting: Held,
+  meeting: Occasion,
   { keepAbsent }: { keepAbsent: boolean },
 ): string[] {
   const absent = new Map(absentOf(ids, presence, meeting).map((away) => [away.participationId, away.substituteId]))
   const listed = new Set<string>()
   for (const id of ids) {
-    if (keepAbsent || !absent.has(id)) listed.add(id)
+    const exclusion = exclusionAt(presence, id, meeting)
+    if (keepAbsent ? exclusion !== "unlisted" : !exclusion && !absent.has(id)) listed.add(id)
     const substitute = absent.get(id)
     if (substitute) listed.add(substitute)
   }

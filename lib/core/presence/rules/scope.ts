@@ -47,12 +47,15 @@ export function partOfSpan(from: Date, to: Date, day: string, zone: Zone): "day"
 }
 
 export type Held = { readonly meetingId: string; readonly startsAt: Date | null }
+/** A meeting, or a moment. */
+export type Occasion = Held | Date
 
 /**
  * Whether an answer for this scope covers the meeting. A meeting belongs to the half of the day in which it begins. One
  * without a time is covered by no span.
  */
-export function scopeCovers(scope: PresenceScope, { meetingId, startsAt }: Held): boolean {
+export function scopeCovers(scope: PresenceScope, occasion: Occasion): boolean {
+  const { meetingId, startsAt } = occasion instanceof Date ? { meetingId: null, startsAt: occasion } : occasion
   if (scope.meetingId !== null) return scope.meetingId === meetingId
   return scope.from === null || (startsAt !== null && scope.from <= startsAt && startsAt < scope.to)
 }

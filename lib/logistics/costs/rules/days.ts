@@ -4,7 +4,7 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
-import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { occasionsOfDay } from "@/lib/core/presence/rules/is-here"
 
 export type ExpectedPeople = {
   readonly event: Pick<EventHead, "startsOn" | "endsOn" | "zone">
@@ -25,8 +25,6 @@ export type KeptRegister = {
 /** A meeting with check-ins that is not closed. Who had to be there is settled only then, so they do not count yet. */
 export type OpenRegister = { readonly meetingId: string; readonly title: string }
 
-const NOON = 12 * 60
-
 /**
  * Who is expected on each day of the event, with their substitutes: those who come to one of their meetings of that day, and those
  * without any unless they are away for the whole of it.
@@ -39,13 +37,11 @@ export function plannedDays({ event, participants, meetings, presence }: Expecte
     eventDays(event).map(({ iso, from, to }) => {
       const ofDay = meetings.filter((meeting) => meeting.from !== null && from <= meeting.from && meeting.from < to)
       const taking = ofDay.filter(({ cancelled }) => !cancelled)
-      const occasions = (taking.length > 0 ? taking : [{ id: "", from: from + NOON, scopes: [] }]).map((meeting) => ({
-        held: heldOf(meeting),
-        invited: resolveScope(meeting.scopes, participants),
-      }))
+      const invited = taking.map(({ scopes }) => resolveScope(scopes, participants))
       const coming = asking.flatMap((id) => {
-        const own = occasions.filter(({ invited }) => invited.has(id))
-        return (own.length > 0 ? own : occasions).flatMap(({ held }) => whoComes([id], presence, held))
+        const own = taking.filter((_, index) => invited[index]?.has(id))
+        const occasions = occasionsOfDay({ from, to }, own.length > 0 ? own : taking)
+        return occasions.flatMap((occasion) => whoComes([id], presence, occasion))
       })
       return [iso, new Set([...sure, ...coming])]
     }),

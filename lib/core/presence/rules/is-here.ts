@@ -1,0 +1,38 @@
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { type Presence, whoComes } from "./at-meeting"
+import { heldOf } from "./meeting-lists"
+import type { Occasion } from "./scope"
+
+type Timed = Pick<MeetingPlan, "id" | "from" | "cancelled">
+
+/**
+ * Whether somebody is on the list, may attend and has no approved absence: at a meeting, at a moment, or at any of the occasions
+ * of a day or an event.
+ */
+export const isHere = (presence: Presence, id: string, when: Occasion | readonly Occasion[]): boolean =>
+  !presence.has(id) || [when].flat().some((occasion) => whoComes([id], presence, occasion).includes(id))
+
+/** A day's meetings, or else its middle. `from` and `to` are minutes. */
+export function occasionsOfDay({ from, to }: { from: number; to: number }, meetings: readonly Timed[]): Occasion[] {
+  const own = meetings.filter(
+    (meeting) => !meeting.cancelled && meeting.from !== null && from <= meeting.from && meeting.from < to,
+  )
+  return own.length > 0 ? own.map(heldOf) : [fromMinutes((from + to) / 2)]
+}
+
+/** An event's meetings, or else the middles of its days. With `since`, only those still to begin, or else the last. */
+export function occasionsOfEvent(
+  event: Pick<EventHead, "startsOn" | "endsOn" | "zone">,
+  meetings: readonly Timed[],
+  since?: Date,
+): Occasion[] {
+  const timed = meetings.filter(({ cancelled, from }) => !cancelled && from !== null)
+  const startOf = (occasion: Occasion): number => Number(occasion instanceof Date ? occasion : occasion.startsAt)
+  const all: Occasion[] =
+    timed.length > 0 ? timed.map(heldOf) : eventDays(event).flatMap((day) => occasionsOfDay(day, []))
+  const coming = all.filter((occasion) => !since || startOf(occasion) >= +since)
+  return coming.length > 0 ? coming : all.sort((a, b) => startOf(a) - startOf(b)).slice(-1)
+}
