@@ -17,6 +17,7 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { planTable } from "@/lib/kernel/tables/table"
+import { formerPosts } from "./schema/former-posts"
 import { frozenGroupV1, frozenPersonV1 } from "./schema/frozen"
 
 export const peopleTables = {
@@ -28,6 +29,7 @@ export const peopleTables = {
       ethnicity: personal(),
       unit: personal(),
       post: personal(),
+      formerPosts: personal(formerPosts),
       phone: contact(),
       email: contact(),
       keptColumns: personal(keptColumns),

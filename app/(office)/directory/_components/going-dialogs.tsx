@@ -6,7 +6,7 @@ import type { ReactNode } from "react"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import type { UnitLine } from "@/lib/core/directory/queries/units"
 import {
   createBodyAction,
@@ -74,6 +74,7 @@ export function UnitDialog({ unit }: { unit?: UnitLine }) {
         required
         maxLength={200}
       />
+      {unit ? <CheckField name="isCorrection" label={t("isCorrection")} /> : null}
       <TextField name="shortName" label={t("unit.shortName")} defaultValue={unit?.shortName} maxLength={20} />
       <TextAreaField
         name="otherNames"

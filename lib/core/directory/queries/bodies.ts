@@ -5,6 +5,7 @@ import type { Body, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { BODY_KINDS, type BodyHead, type BodyMemberRow, bodySettings } from "../schema/body"
+import { loadMemberDetails, MEMBER_DETAILS } from "./term-posts"
 
 export const bodyHeadOf = ({ id, name, kind, term, settings, archivedAt, shared }: Body): BodyHead => ({
   id,
@@ -57,7 +58,7 @@ export async function memberRows(
 ): Promise<BodyMemberRow[]> {
   const rows = await tx.bodyMember.findMany({
     where,
-    include: { person: { select: { name: true, unit: true, post: true } } },
+    include: { person: MEMBER_DETAILS },
     orderBy: [
       ...orderBy,
       { rank: { sort: "asc", nulls: "last" } },
@@ -66,7 +67,11 @@ export async function memberRows(
     ],
     ...page,
   })
-  return rows.map(({ person, bodyId: _, listNumber: __, ...member }) => ({ ...member, ...person }))
+  const detailsOf = await loadMemberDetails(tx, rows)
+  return rows.map(({ person, bodyId, listNumber: _, ...member }) => ({
+    ...member,
+    ...detailsOf({ person, bodyId, untilDay: member.untilDay }),
+  }))
 }
 
 /** The members of a body on an ISO day, by rank. None for a body that the actor does not keep. */

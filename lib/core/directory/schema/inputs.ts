@@ -11,6 +11,8 @@ export const MOST_PICKED = 500
 const perhapsId = z.string().max(64).default("")
 const perhapsDay = z.union([z.literal(""), calendarDay]).default("")
 const picked = z.array(idInput).max(MOST_PICKED).default([])
+/** The old text was a mistake, so past meetings get the new one too. */
+const isCorrection = z.boolean().optional()
 const perhapsCategory = z.enum(["", ...CATEGORIES]).default("")
 
 /** What the address of a list may say. Anything else reads as the default. */
@@ -93,7 +95,7 @@ const newPerson = personDetails.extend({ namesake: z.boolean().default(false), u
 export type NewPerson = z.output<typeof newPerson>
 /** Without a body the person is kept in the directory alone. */
 export const addPersonInput = newPerson.extend({ bodyId: perhapsId, fromDay: perhapsDay })
-export const updatePersonInput = personDetails.extend({ personId: idInput })
+export const updatePersonInput = personDetails.extend({ personId: idInput, isCorrection })
 /** The successor is picked, or else entered. `fromDay`: their first day. */
 export const replaceMemberInput = oneMemberInput.extend({
   fromDay: calendarDay,
@@ -115,6 +117,7 @@ export const unitInput = z.object({
   liaisonIds: z.array(idInput).max(1).default([]),
   /** Without them, those that it has stay. */
   otherNames: z.array(FIELDS.unit.input.min(1)).max(100).optional(),
+  isCorrection,
 })
 export const liaisonsInput = z.object({ personIds: z.array(idInput).max(5000).default([]) })
 /** The unit `gone` becomes part of the unit `kept`. */

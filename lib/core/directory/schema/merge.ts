@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { formerPosts } from "@/lib/core/people/schema/former-posts"
 
 const row = z.record(z.string(), z.json())
 
@@ -17,6 +18,8 @@ export const mergeRecord = z.object({
   phoneKept: z.boolean().default(false),
   /** The kept columns that the kept record lacked and took from the other. */
   keptColumns,
+  /** What the kept record took for the past lists of the other. */
+  formerPosts,
   /** For each column that refers to a person: the keys of the rows that passed over, and whole rows that both had. */
   references: z.array(z.object({ table: z.string(), column: z.string(), moved: z.array(row), doubled: z.array(row) })),
 })

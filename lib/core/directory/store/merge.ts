@@ -1,12 +1,15 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { mergedPosts, type PostHistory } from "@/lib/core/people/rules/former-posts"
 import { BLANK_PERSON, PERSON_FIELDS } from "@/lib/core/people/schema/fields"
+import { type FormerPosts, formerPosts } from "@/lib/core/people/schema/former-posts"
 import { personData } from "@/lib/core/people/store/person-data"
 import { type Person, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { checkMerge } from "../queries/merge-clashes"
 import { answersFor, personFor } from "../queries/person"
@@ -44,6 +47,28 @@ export async function passOver(tx: Tx, reference: PersonReference, keptId: strin
   return { table: reference.table, column: reference.column, moved: moved.map(({ key }) => key), doubled }
 }
 
+/** Keeps the units and posts on the past lists of the record that goes. Returns the entries that the kept record got for that. */
+async function passPosts(tx: Tx, keptId: string, gone: Person, now: Date): Promise<FormerPosts> {
+  const historyOf = (person: Person): PostHistory => ({ ...person, formerPosts: formerPosts.parse(person.formerPosts) })
+  const kept = historyOf(await tx.person.findUniqueOrThrow({ where: { id: keptId } }))
+  const lists = await tx.$queryRaw<{ id: string }[]>`
+    SELECT "eventId" AS id FROM "Participation" WHERE "personId" = ${gone.id}
+    UNION SELECT "bodyId" FROM "BodyMember" WHERE "personId" = ${gone.id}`
+  const listIds = lists.map(({ id }) => id)
+  const passed = mergedPosts(kept, historyOf(gone), listIds, now)
+  if (passed.length > 0)
+    await tx.person.update({ where: { id: keptId }, data: { formerPosts: [...passed, ...kept.formerPosts] } })
+  return passed
+}
+
+/** Takes those entries away again. Their texts may have been corrected since. */
+async function dropPosts(tx: Tx, kept: Person, passed: FormerPosts): Promise<void> {
+  const own = formerPosts
+    .parse(kept.formerPosts)
+    .filter((former) => !passed.some(({ until, listIds }) => until === former.until && isSame(listIds, former.listIds)))
+  if (passed.length > 0) await tx.person.update({ where: { id: kept.id }, data: { formerPosts: own } })
+}
+
 /** `mergePersons` in the transaction of a caller who has checked the right and locked both. A refusal has written nothing. */
 export async function joinRecords(
   tx: Tx,
@@ -58,6 +83,7 @@ export async function joinRecords(
   if (!checked.ok) return checked
   const filled = PERSON_FIELDS.filter((field) => !kept[field] && gone[field])
   await writeDetails(tx, actor, keptId, personData(kept), pick(gone, filled))
+  const passedPosts = await passPosts(tx, keptId, gone, now)
   const staysForOther = kept.keptFor !== "" && gone.keptFor !== null
   if (staysForOther) await tx.person.update({ where: { id: keptId }, data: { keptFor: gone.keptFor } })
   const own = keptColumns.parse(kept.keptColumns)
@@ -77,6 +103,7 @@ export async function joinRecords(
     person: deleted?.person,
     filled,
     keptColumns: taken,
+    formerPosts: passedPosts,
     keptFor: staysForOther ? kept.keptFor : undefined,
     references: touched,
   })
@@ -155,7 +182,9 @@ export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInp
       if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
       if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
         return refuse({ code: "no_such_merge" })
-      const { person, filled, keptFor, phoneKept, references, keptColumns: taken } = mergeRecord.parse(merge.record)
+      const record = mergeRecord.parse(merge.record)
+      const { person, filled, keptFor, phoneKept, references, keptColumns: taken } = record
+      await dropPosts(tx, kept, record.formerPosts)
       const own = keptColumns
         .parse(kept.keptColumns)
         .filter((column) => !taken.some(({ heading, text }) => heading === column.heading && text === column.text))
@@ -168,7 +197,7 @@ export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInp
         if (stored) await passBack(tx, reference, stored, kept.id, merge.goneId)
       }
       const borrowed = PERSON_FIELDS.filter((field) => filled.includes(field) && kept[field] === person[field])
-      await writeDetails(tx, actor, kept.id, personData(kept), pick(BLANK_PERSON, borrowed))
+      await writeDetails(tx, actor, kept.id, personData(kept), pick(BLANK_PERSON, borrowed), "undo")
       const subject = { kind: "person", id: kept.id, title: kept.name }
       await writeAudit(tx, actor, { action: "directory.split", subject, after: pick(person, ["name", "unit", "post"]) })
       return accept({ personId: merge.goneId })

@@ -5,8 +5,10 @@ import { officeShares } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { withUnitMeant } from "@/lib/core/people/queries/unit-names"
 import { cleanValues } from "@/lib/core/people/rules/clean"
+import type { DetailsEdit } from "@/lib/core/people/rules/former-posts"
 import { personData } from "@/lib/core/people/store/person-data"
 import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/shared-details"
+import { updatePersons } from "@/lib/core/people/store/update-persons"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -79,13 +81,17 @@ export const addPerson = (actor: Actor, input: z.output<typeof addPersonInput>) 
 type DetailsChange = { personId: string; before: PersonDetails; change: Partial<PersonDetails> }
 
 /** Changes persons' own details, and tells the events that use them. Callers check the right. */
-export async function writeDetailsOfAll(tx: Tx, actor: Actor, changes: readonly DetailsChange[]): Promise<void> {
+export async function writeDetailsOfAll(
+  tx: Tx,
+  actor: Actor,
+  changes: readonly DetailsChange[],
+  edit?: DetailsEdit,
+): Promise<void> {
   const changed: ChangedDetails[] = []
   for (const { personId, before, change } of changes) {
     const old = new Map(Object.entries(before))
     const differing = Object.entries(change).filter(([field, value]) => old.get(field) !== value)
     if (differing.length === 0) continue
-    await tx.person.update({ where: { id: personId }, data: change, select: { id: true } })
     changed.push({
       personId,
       name: before.name,
@@ -93,9 +99,10 @@ export async function writeDetailsOfAll(tx: Tx, actor: Actor, changes: readonly 
       after: Object.fromEntries(differing),
     })
   }
+  await updatePersons(tx, "", changed, edit)
   await tellOtherEvents(tx, actor, "", changed)
   const records = changed.map(({ personId, name, before, after }) => ({
-    action: "directory.person_update",
+    action: edit === "correction" ? "directory.person_correct" : "directory.person_update",
     subject: { kind: "person", id: personId, title: name },
     before,
     after,
@@ -110,7 +117,8 @@ export const writeDetails = (
   personId: string,
   before: PersonDetails,
   change: Partial<PersonDetails>,
-): Promise<void> => writeDetailsOfAll(tx, actor, [{ personId, before, change }])
+  edit?: DetailsEdit,
+): Promise<void> => writeDetailsOfAll(tx, actor, [{ personId, before, change }], edit)
 
 /** Refusals: no_such_person, details_elsewhere, name_empty, phone_wrong, and person_known when another has this name and phone. */
 export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonInput>, isCurrent?: Precondition) =>
@@ -130,7 +138,14 @@ export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonIn
       (await personsNamed(tx, actor, [name])).some((other) => other.id !== person.id && other.phone === phone)
     )
       return refuse({ code: "person_known", name })
-    await writeDetails(tx, actor, person.id, personData(person), cleaned.value)
+    await writeDetails(
+      tx,
+      actor,
+      person.id,
+      personData(person),
+      cleaned.value,
+      input.isCorrection ? "correction" : "change",
+    )
     return accept(null)
   })
 

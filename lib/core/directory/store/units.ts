@@ -1,8 +1,11 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { pastEndSql } from "@/lib/core/people/queries/past-details"
+import type { DetailsEdit } from "@/lib/core/people/rules/former-posts"
 import { tellOtherEvents } from "@/lib/core/people/store/shared-details"
-import type { Unit } from "@/lib/generated/prisma/client"
+import { updatePersons } from "@/lib/core/people/store/update-persons"
+import { Prisma, type Unit } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -19,7 +22,13 @@ import { endStandingLinks } from "./standing-links"
 import { checkUnitName, claimUnitName, keepUnit, lockUnits } from "./unit-names"
 
 /** Gives the people and plans of a unit another unit's name. Refuses unit_shared unless the actor may change all its people. */
-async function passName(tx: Tx, actor: Actor, before: string, name: string): Promise<Outcome<null>> {
+async function passName(
+  tx: Tx,
+  actor: Actor,
+  before: string,
+  name: string,
+  edit: DetailsEdit = "change",
+): Promise<Outcome<null>> {
   const people = await tx.person.findMany({ where: { unit: before }, select: { id: true, name: true } })
   const visible = await tx.person.count({ where: { unit: before, AND: await joinablePersons(tx, actor) } })
   const readOnly = await readOnlyPersons(
@@ -28,17 +37,18 @@ async function passName(tx: Tx, actor: Actor, before: string, name: string): Pro
     people.map(({ id }) => id),
   )
   if (visible < people.length || readOnly.size > 0) return refuse({ code: "unit_shared" })
-  await tx.person.updateMany({ where: { unit: before }, data: { unit: name } })
   const changed = people.map((person) => ({
     personId: person.id,
     name: person.name,
     before: { unit: before },
     after: { unit: name },
   }))
+  await updatePersons(tx, "", changed, edit)
   await tellOtherEvents(tx, actor, "", changed)
-  // Events know their liaisons by the unit's name.
+  // Events know their liaisons by the unit's name, and those that are over keep the old one.
+  const endedAt = pastEndSql(Prisma.raw('agent."eventId"'))
   await tx.$executeRaw`
-    UPDATE "UnitAgent" agent SET unit = ${name} WHERE unit = ${before}
+    UPDATE "UnitAgent" agent SET unit = ${name} WHERE unit = ${before} AND (${edit === "correction"} OR ${endedAt} IS NULL)
       AND EXISTS (SELECT FROM "Participation" WHERE "eventId" = agent."eventId" AND "personId" = ANY(${people.map(({ id }) => id)}))
       AND NOT EXISTS (SELECT FROM "UnitAgent" WHERE "eventId" = agent."eventId" AND unit = ${name} AND role = agent.role)`
   for (const reference of UNIT_NAME_REFERENCES) await passOver(tx, reference, name, before)
@@ -64,7 +74,7 @@ async function writeOtherNames(tx: Tx, unit: Unit, names: readonly string[]): Pr
  */
 export const saveUnit = (
   actor: Actor,
-  { before, name, shortName, otherNames, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
+  { before, name, shortName, otherNames, isCorrection, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
   isCurrent?: Precondition,
 ) =>
   inDirectory<Outcome<{ name: string }>>(actor, async (tx) => {
@@ -78,7 +88,8 @@ export const saveUnit = (
     if (liaisonId !== undefined && !liaison) return refuse({ code: "no_such_person" })
     if (before !== name) {
       const claimed = await claimUnitName(tx, name, before, "name")
-      const renamed = claimed.ok && old ? await passName(tx, actor, before, name) : claimed
+      const edit = isCorrection ? "correction" : "change"
+      const renamed = claimed.ok && old ? await passName(tx, actor, before, name, edit) : claimed
       if (!renamed.ok) return renamed
     }
     if (![name, before, old?.shortName, ""].includes(shortName)) {

@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { Category } from "../schema"
-import { listedPeople } from "./participants"
+import { listedPeopleToday } from "./participants"
 
 type CopyPerson = {
   id: string
@@ -44,7 +44,7 @@ export async function copySources(actor: Actor, eventId: string, from: string | 
     select: { personId: true },
   })
   const listed = new Set(existing.map(({ personId }) => personId))
-  const people = (await listedPeople(chosen)).map(({ id, personId, name, category, groupName, unit, post }) => {
+  const people = (await listedPeopleToday(chosen)).map(({ id, personId, name, category, groupName, unit, post }) => {
     return { id, name, category, groupName, unit, post, already: listed.has(personId) }
   })
   return { events, from: chosen, people }

@@ -1,7 +1,9 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
+import { type PostHistory, postOn } from "../rules/former-posts"
 import type { GroupRow, ListedPerson, Participant } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS, PLANNED_FIELDS } from "../schema/fields"
+import { pastEndSql } from "./past-details"
 
 export type GroupedPerson = ListedPerson &
   Pick<Participant, "groupId" | "groupShortName" | "groupPosition" | "standsForId" | "entryKind">
@@ -21,26 +23,42 @@ const COLUMNS: Readonly<Record<string, string>> = {
 
 /**
  * Reads these fields of participants as one JSON value. Almost every page reads people, and the client's own joins and rows
- * take many times as long for 3,000 of them. Somebody who only owns tasks is read only when asked for by id.
+ * take many times as long for 3,000 of them. Somebody who only owns tasks is read only when asked for by id. An event that is
+ * over has the units and posts of its end, unless the present ones are asked for.
  */
 async function readPeople<Field extends keyof GroupedPerson>(
   fields: readonly Field[],
   eventId: string,
   tx: Tx,
   ids: readonly string[] | null,
+  posts: "listed" | "present" = "listed",
 ): Promise<Pick<GroupedPerson, Field>[]> {
   const columns = Prisma.raw(fields.map((field) => `${COLUMNS[field]} AS "${field}"`).join(", "))
-  type Row = { people: Pick<GroupedPerson, Field | "id">[] | null; kinds: Record<string, string> | null }
+  type Row = {
+    people: Pick<GroupedPerson, Field | "id">[] | null
+    kinds: Record<string, string> | null
+    endedAt: Date | null
+    histories: Record<string, PostHistory> | null
+  }
   const [row] = await tx.$queryRaw<Row[]>`
+    WITH past AS ${pastEndSql(eventId)}
     SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people,
       json_object_agg(place.id, CASE WHEN person."isPlaceholder" THEN 'placeholder' ELSE 'tasksOnly' END)
-        FILTER (WHERE person."isPlaceholder" OR place."tasksOnly") AS kinds
+        FILTER (WHERE person."isPlaceholder" OR place."tasksOnly") AS kinds,
+      (SELECT at FROM past) AS "endedAt",
+      json_object_agg(place.id, json_build_object('unit', person.unit, 'post', person.post, 'formerPosts', person."formerPosts"))
+        FILTER (WHERE EXISTS (SELECT FROM past) AND person."formerPosts" <> '[]') AS histories
     FROM "Participation" place
     -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
     JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
     LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
     WHERE place."eventId" = ${eventId} AND (${ids === null} AND NOT place."tasksOnly" OR place.id = ANY(${ids ?? []}::text[]))`
   const people = row?.people ?? []
+  if (posts === "listed" && row?.endedAt && row.histories)
+    for (const person of people) {
+      const history = row.histories[person.id]
+      if (history) Object.assign(person, postOn(history, { listId: eventId, at: row.endedAt }))
+    }
   const kinds = row?.kinds
   return kinds
     ? people.map((person) => (kinds[person.id] ? { ...person, entryKind: kinds[person.id] } : person))
@@ -70,6 +88,10 @@ export const participantsOf = (eventId: string, tx: Tx = db(), ids?: readonly st
 /** All participants with personal data, for imports and stores. Callers check permissions. */
 export const listedPeople = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<ListedPerson[]> =>
   readPeople(LISTED_FIELDS, eventId, tx, ids ?? null)
+
+/** The same with today's units and posts, even if the event is over. */
+export const listedPeopleToday = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<ListedPerson[]> =>
+  readPeople(LISTED_FIELDS, eventId, tx, ids ?? null, "present")
 
 /** The columns of a group. */
 export const GROUP_COLUMNS = {

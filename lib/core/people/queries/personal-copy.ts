@@ -6,8 +6,9 @@ import { wordsFor } from "@/lib/platform/messages"
 import { fieldLabel } from "../rules/field-label"
 import { fieldText } from "../rules/field-text"
 import { FIELD_NAMES, fieldOf } from "../schema/fields"
+import { formerPosts } from "../schema/former-posts"
 import { keptInEvent, keptOfPersons } from "./kept-columns"
-import { listedPeople } from "./participants"
+import { listedPeopleToday } from "./participants"
 
 /** The person's own fields once, then those of each event. */
 async function detailsOf({ personId, participations, t, locale }: CopyContext): Promise<CopyLine[]> {
@@ -19,7 +20,7 @@ async function detailsOf({ personId, participations, t, locale }: CopyContext): 
   const ofPerson = (await keptOfPersons(db(), [personId])).get(personId) ?? []
   const lines: CopyLine[] = []
   for (const [index, { id, eventId }] of participations.entries()) {
-    const [listed] = await listedPeople(eventId, db(), [id])
+    const [listed] = await listedPeopleToday(eventId, db(), [id])
     const event = events.find((found) => found.id === eventId)
     if (!listed || !event) continue
     const assembly = assemblyOf({ kind: event.kind, settings: eventSettings.parse(event.settings) })
@@ -48,6 +49,20 @@ async function representedBy({ ids, t }: CopyContext): Promise<CopyLine[]> {
   return represented.map(({ person }) => [t("sections.leave"), t("roles.substitute"), person.name])
 }
 
+/** The units and posts that past lists show. */
+async function formerPostsOf({ personId, locale, stamp, joined }: CopyContext): Promise<CopyLine[]> {
+  const person = await db().person.findUnique({ where: { id: personId }, select: { formerPosts: true } })
+  const section = wordsFor(locale, "people")("formerPosts")
+  return formerPosts
+    .parse(person?.formerPosts)
+    .filter(({ unit, post }) => unit !== "" || post !== "")
+    .map(({ unit, post, until }) => [section, stamp(new Date(until)), joined(unit, post)])
+}
+
 export const personalCopy: PersonalCopy = {
-  Participation: async (context) => [...(await detailsOf(context)), ...(await representedBy(context))],
+  Participation: async (context) => [
+    ...(await detailsOf(context)),
+    ...(await formerPostsOf(context)),
+    ...(await representedBy(context)),
+  ],
 }

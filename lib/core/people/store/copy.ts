@@ -7,7 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { keptInEvent } from "../queries/kept-columns"
-import { listedPeople } from "../queries/participants"
+import { listedPeopleToday } from "../queries/participants"
 import { saidBy } from "../rules/import/changes"
 import { groupKindOf } from "../schema"
 import { FIELD_NAMES } from "../schema/fields"
@@ -25,7 +25,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
     if (!opened.ok) return opened
     const from = await eventFor(actor, input.fromEventId, tx)
     if (!from || !maySeePersonalData(actor, from.membership)) return refuse({ code: "no_such_event" })
-    const people = await listedPeople(input.fromEventId, tx, input.ids)
+    const people = await listedPeopleToday(input.fromEventId, tx, input.ids)
     if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
     const existing = await tx.participation.findMany({
       where: { eventId: input.eventId, tasksOnly: false },

@@ -13,6 +13,7 @@ import { findTaskOwner } from "../queries/task-owner"
 import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { isPlaceholder } from "../rules/entry-kind"
+import type { DetailsEdit } from "../rules/former-posts"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
@@ -22,6 +23,7 @@ import { participationData, personData } from "./person-data"
 import { addRequestedPlaces } from "./placeholders"
 import { askAboutVote, watchGroups } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
+import { updatePersons } from "./update-persons"
 
 export type EditRefusal =
   | DraftRefusal
@@ -87,7 +89,7 @@ export async function addParticipant(
       values,
       PERSON_FIELDS.filter((field) => values[field]),
     )
-    await tx.person.update({ where: { id: known.id }, data: after })
+    await updatePersons(tx, eventId, [{ personId: known.id, after }])
     await tellOtherEvents(tx, actor, eventId, [
       { personId: known.id, name: known.name, before: personData(known), after: { ...personData(known), ...after } },
     ])
@@ -128,6 +130,7 @@ export async function patchPeople(
   people: readonly GroupedPerson[],
   patch: ParticipantPatch,
   action = "people.update",
+  edit: DetailsEdit = action === "people.undo" ? "undo" : "change",
 ): Promise<Outcome<{ changed: number; made: MadeStep }, EditRefusal>> {
   const { groupId, ...rest } = patch
   const groupName = groupId === undefined ? undefined : await groupNameOf(tx, eventId, groupId)
@@ -154,7 +157,6 @@ export async function patchPeople(
     ...wantedOf(PARTICIPATION_FIELDS),
     ...(groupId === undefined ? {} : { groupId: groupId || null }),
   }
-  const personIds = changed.map(({ personId }) => personId)
   const ids = changed.map(({ id }) => id)
   if (Object.keys(ofPerson).length > 0) {
     const renewed = changed.filter((person) =>
@@ -168,18 +170,14 @@ export async function patchPeople(
     )
     const first = renewed.find(({ personId }) => kept.has(personId))
     if (first) return refuse({ code: "details_elsewhere", name: first.name })
-    await tx.person.updateMany({ where: { id: { in: personIds } }, data: ofPerson })
-    await tellOtherEvents(
-      tx,
-      actor,
-      eventId,
-      renewed.map((person) => ({
-        personId: person.personId,
-        name: person.name,
-        after: ofPerson,
-        before: Object.fromEntries(Object.keys(ofPerson).map((field) => [field, person[field as keyof ListedPerson]])),
-      })),
-    )
+    const details = renewed.map((person) => ({
+      personId: person.personId,
+      name: person.name,
+      after: ofPerson,
+      before: Object.fromEntries(Object.keys(ofPerson).map((field) => [field, person[field as keyof ListedPerson]])),
+    }))
+    await updatePersons(tx, eventId, details, edit)
+    await tellOtherEvents(tx, actor, eventId, details)
   }
   if (Object.keys(ofParticipation).length > 0)
     await tx.participation.updateMany({ where: { id: { in: ids } }, data: ofParticipation })
@@ -211,6 +209,7 @@ export async function patchParticipant(
   tx: Tx,
   actor: Actor,
   input: PatchInput,
+  edit: DetailsEdit = "change",
 ): Promise<Outcome<{ changed: number; made: MadeStep; patch: ParticipantPatch }, EditRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
@@ -220,7 +219,7 @@ export async function patchParticipant(
   if (!cleaned.ok) return cleaned
   if (await twinOf(tx, input.eventId, person, cleaned.value))
     return refuse({ code: "already_listed", name: cleaned.value.name ?? person.name })
-  const written = await patchPeople(tx, actor, input.eventId, [person], cleaned.value)
+  const written = await patchPeople(tx, actor, input.eventId, [person], cleaned.value, "people.update", edit)
   return written.ok ? accept({ ...written.value, patch: cleaned.value }) : written
 }
 

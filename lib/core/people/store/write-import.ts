@@ -10,6 +10,7 @@ import { insertParticipations } from "./insert"
 import { participationData, personData } from "./person-data"
 import { saveUnitContact } from "./placeholders"
 import { type ChangedDetails, tellOtherEvents } from "./shared-details"
+import { updatePersons } from "./update-persons"
 
 type GroupIds = ReadonlyMap<string, string>
 const groupIdKey = (kind: string, name: string): string => `${kind}\n${name}`
@@ -78,10 +79,10 @@ export async function writePersons<Write extends Pick<PersonWrite, "values" | "p
     )
     if (given.length === 0) continue
     const after = Object.fromEntries(given)
-    await tx.person.update({ where: { id: personId }, data: after })
     const before = Object.fromEntries(given.map(([field]) => [field, known[field]]))
     changed.push({ personId, name: values.name, before, after })
   }
+  await updatePersons(tx, eventId, changed)
   await tellOtherEvents(tx, actor, eventId, changed)
   return planned
 }
@@ -127,7 +128,6 @@ async function writeUpdates(
     const moved = fields.has("groupName") || (fields.has("category") && "groupName" in said)
     const group = moved ? { groupId: groupIdOf(groups, values) } : {}
     if (Object.keys(ofPerson).length > 0) {
-      await tx.person.update({ where: { id: person.personId }, data: ofPerson })
       const { personId, name } = person
       renewed.push({ personId, name, before: changed(personData(person)), after: ofPerson })
     }
@@ -140,6 +140,7 @@ async function writeUpdates(
       after: Object.fromEntries(changes.map(({ field, to }) => [field, to])),
     })
   }
+  await updatePersons(tx, eventId, renewed)
   for (const part of inParts(records)) await writeAudits(tx, actor, part)
   await tellOtherEvents(tx, actor, eventId, renewed)
 }

@@ -1,4 +1,5 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { loadMemberDetails, MEMBER_DETAILS } from "@/lib/core/directory/queries/term-posts"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -39,11 +40,12 @@ export async function mandatesWhere(where: Prisma.BodyMemberWhereInput, tx: Tx =
       delegation: true,
       fromDay: true,
       untilDay: true,
-      person: { select: { name: true, unit: true, post: true } },
+      person: MEMBER_DETAILS,
     },
     orderBy: { id: "asc" },
   })
-  return rows.map(({ person, ...mandate }) => ({ ...mandate, ...person }))
+  const detailsOf = await loadMemberDetails(tx, rows)
+  return rows.map(({ person, ...mandate }) => ({ ...mandate, ...detailsOf({ ...mandate, person }) }))
 }
 
 /** Whether somebody is or was a deputy, and so has a record. */

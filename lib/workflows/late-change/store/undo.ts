@@ -8,7 +8,7 @@ import { type Addressees, addAddressees, collectAddressees } from "@/lib/core/no
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
-import { endPresence, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
+import { endPresence, lockPresence, supposeBack, forgetReturnedLeave } from "@/lib/core/presence/store/say"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -61,6 +61,7 @@ export async function undoChange(
     const days = await restoreDays(writing, record.days)
     if (!days.ok) return days
     undo.value.answers.unshift(...days.value)
+    if (record.presenceId) await forgetReturnedLeave(tx, eventId, record.presenceId, now)
     if (record.wasRequest && record.presenceId)
       await reopenRequest(tx, actor, opened.event, { id: record.presenceId, isToldLater: published }, now)
     const restore = () => putBack(tx, actor, eventId, open, now)
@@ -106,7 +107,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
   const { subject, newcomer, presenceId, seats } = record
   const patch = record.details ?? record.group
   if (patch) {
-    const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch })
+    const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch }, "undo")
     if (!patched.ok) return patched
   }
   const gone = newcomer ? [newcomer.id, ...(record.furtherIds ?? [])] : []
@@ -114,7 +115,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     const own = cards.filter(({ participationId }) => gone.includes(participationId))
     const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
     // A substitute whose request waits again has left the list with their seats.
-    if (leaves.length === 0 || (await tx.participation.count({ where: { id: { in: gone } } })) === 0) continue
+    if (leaves.length === 0 || (await tx.participation.count({ where: { id: { in: gone }, listedUntil: null } })) === 0) continue
     const left = await moveSeats(tx, actor, {
       eventId,
       planId,
@@ -139,6 +140,6 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     if (!moved.ok) return moved
   }
   if (record.what !== "joins" || !newcomer) return accept(null)
-  const removed = await removeParticipants(tx, actor, { eventId, ids: gone })
+  const removed = await removeParticipants(tx, actor, { eventId, ids: gone, isUndo: true })
   return removed.ok ? accept(null) : removed
 }

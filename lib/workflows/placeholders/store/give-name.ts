@@ -13,6 +13,7 @@ import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { type GivenName, readGivenName } from "@/lib/core/people/rules/import/given-name"
 import { readPasted } from "@/lib/core/people/rules/import/pasted"
 import { isPendingName } from "@/lib/core/people/rules/import/placeholder-text"
+import { updatePersons } from "@/lib/core/people/store/update-persons"
 import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import { loadDeviceRoll } from "@/lib/day/attendance/store/sync"
 import { type Actor, isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
@@ -56,7 +57,7 @@ async function findOrCreatePerson(
       actor.kind === "user" &&
       (await keptElsewhere(tx, actor, event.id, [known.id])).size === 0
     )
-      await tx.person.update({ where: { id: known.id }, data: pick(given, missing) })
+      await updatePersons(tx, event.id, [{ personId: known.id, after: pick(given, missing) }])
     return accept(known.id)
   }
   return accept((await tx.person.create({ data: { ...given, unit } })).id)

@@ -30,6 +30,7 @@ const TIES = [
   "imported",
   "unlistedAt",
   "keptFor",
+  "formerPosts",
   "isPlaceholder",
   "tasksOnly",
 ]

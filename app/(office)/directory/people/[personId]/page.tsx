@@ -5,6 +5,7 @@ import { ReportPanel } from "@/components/session/documents/report-panel"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
+import { CheckField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { personPage } from "@/lib/core/directory/queries/person"
@@ -72,6 +73,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
       fixed={{ personId }}
     >
       <PersonFields person={details} />
+      <CheckField name="isCorrection" label={t("isCorrection")} />
     </FormDialog>
   ) : null
   return (
