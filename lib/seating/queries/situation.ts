@@ -1,6 +1,7 @@
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import type { Participant } from "@/lib/core/people/schema"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -24,7 +25,8 @@ export async function seatingSituations(
   tx: Tx = db(),
   people?: readonly string[],
 ): Promise<SeatingSituation[]> {
-  const participants = await participantsOf(eventId, tx, people)
+  const listed = { people: await participantsOf(eventId, tx, people) }
+  const { people: participants } = meetingId === null ? listed : await withPastDetails(listed, eventId, meetingId, tx)
   const meetings = await meetingPlansOf(eventId, tx, meetingId)
   const reasonsOf = meetingId === null ? [] : (people ?? "everybody")
   return situationsIn({ eventId, meetings, participants, reasonsOf }, meetingId, tx)

@@ -1,4 +1,5 @@
 import { subDays } from "date-fns"
+import { EVENT_END } from "@/lib/core/people/queries/past-details"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
@@ -8,8 +9,6 @@ import { saidAbout } from "./said-about"
 
 /** Days for which a message waits that no event's end makes void. */
 const WAITING_DAYS = 14
-
-const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zone`
 
 /** SQL condition: message `m` is worded when it is read. */
 export const IS_DERIVED = Prisma.sql`(m.words->'isDerived' IS NOT NULL)`

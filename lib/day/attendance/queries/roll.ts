@@ -5,6 +5,7 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
@@ -36,7 +37,7 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
   if (!event || !latest) return null
   const version = register?.versionNumber ?? latest.number
   const frozen = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
-  const plan = frozen && (await withoutTakenOff(event, frozen, tx))
+  const plan = frozen && (await withPastDetails(await withoutTakenOff(event, frozen, tx), eventId, meetingId, tx))
   const settings = eventSettings.parse(event.settings)
   const assembly = assemblyOf({ kind: event.kind, settings })
   const endedAt = closedAt(state)

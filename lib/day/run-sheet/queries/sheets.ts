@@ -1,6 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
 import { scriptSentence } from "@/lib/day/attendance/rules/papers"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
@@ -34,7 +35,7 @@ const AS_PUBLISHED = ["title", "roomId", "cancelled", "agenda"] as const
 /** A meeting's sheet, if it has one, and what that refers to. Null when the event has no such meeting. Callers check permissions. */
 export async function sheetWithContext(event: EventHead, meetingId: string, tx: Tx = db()) {
   const input = { eventId: event.id, meetingId }
-  const [{ plan }, [sheet], counts, latest, voting, polls] = await Promise.all([
+  const [{ plan: drafted }, [sheet], counts, latest, voting, polls] = await Promise.all([
     judgedFindings(event, tx),
     runSheetsOf(event.id, tx, meetingId),
     headCountsOf(input, tx),
@@ -42,6 +43,8 @@ export async function sheetWithContext(event: EventHead, meetingId: string, tx: 
     spokenVotingOf(input, tx),
     pollsOf(input, tx),
   ])
+  const { people } = await withPastDetails({ people: drafted.participants }, event.id, meetingId, tx)
+  const plan = { ...drafted, participants: people }
   const meeting = plan.meetings.find(({ id }) => id === meetingId)
   if (!meeting) return null
   const stages = await stageFactsOf(await situationsIn({ eventId: event.id, ...plan }, meetingId, tx), tx)

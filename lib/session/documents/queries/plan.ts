@@ -1,4 +1,5 @@
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -30,6 +31,22 @@ export async function planToPrint(
 ): Promise<Outcome<PlanToPrint, PlanRefusal>> {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
+  const found = await versionToPrint(access, wanted, meetingId)
+  return found.ok ? accept(await forMeeting(found.value, meetingId)) : found
+}
+
+/** The plan for the papers of one meeting, or else of the whole event. Those of the past have the posts of their time. */
+export const forMeeting = async (found: PlanToPrint, meetingId?: string): Promise<PlanToPrint> => ({
+  ...found,
+  plan: await withPastDetails(found.plan, found.access.event.id, meetingId),
+})
+
+async function versionToPrint(
+  access: EventAccess,
+  wanted: DocumentInput["version"],
+  meetingId: string | undefined,
+): Promise<Outcome<PlanToPrint, PlanRefusal>> {
+  const eventId = access.event.id
   if (wanted === "draft") {
     const plan = await transaction((tx) => draftPlan(tx, access.event), { isolationLevel: "RepeatableRead" })
     return accept({ access, plan: await withoutTakenOff(access.event, plan), version: null, release: null })

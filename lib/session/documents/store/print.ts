@@ -14,7 +14,7 @@ import { aside } from "@/lib/platform/aside"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
-import { type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
+import { forMeeting, type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
 import { printedRecords } from "../queries/prints"
 import { isRestrictedMeeting } from "../queries/schedule-pictures"
 import { staleWhole } from "../queries/stale-whole"
@@ -197,11 +197,13 @@ export async function printTogether(
   when: When,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const plans = new Map<string, ReturnType<FindPlan>>()
-  const findPlan: FindPlan = (version, meeting) => {
-    const key = typeof version === "object" ? `${version.release} ${meeting}` : String(version)
-    const known = plans.get(key) ?? planToPrint(actor, eventId, version, meeting)
+  const findPlan: FindPlan = async (version, meeting) => {
+    const isRelease = typeof version === "object"
+    const key = isRelease ? `${version.release} ${meeting}` : String(version)
+    const known = plans.get(key) ?? planToPrint(actor, eventId, version, isRelease ? meeting : undefined)
     plans.set(key, known)
-    return known
+    const whole = await known
+    return whole.ok && meeting && !isRelease ? accept(await forMeeting(whole.value, meeting)) : whole
   }
   const found = await findPlan(source)
   if (!found.ok) return found

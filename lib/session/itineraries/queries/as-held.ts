@@ -2,6 +2,7 @@ import type { EventState } from "@/lib/core/contracts/change"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import type { Participant } from "@/lib/core/people/schema"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -45,11 +46,12 @@ export async function asPublished(tx: Tx, plan: PlanSnapshot, given?: EventState
 
 /**
  * A closed meeting of a session is for those for whom it was published at its close, in the categories that they had then: the
- * session's list goes on changing. Any other meeting is as drafted. Callers check permissions.
+ * session's list goes on changing. Any other meeting is as drafted. One that is over has the posts of its time. Callers check permissions.
  */
 export async function asHeld(tx: Tx, event: EventHead, drafted: WithPeople): Promise<WithPeople> {
-  const { meeting, participants } = drafted
-  if (!meeting.closed || isSmallMeeting(event)) return drafted
+  const { meeting } = drafted
+  const { people: participants } = await withPastDetails({ people: drafted.participants }, event.id, meeting.id, tx)
+  if (!meeting.closed || isSmallMeeting(event)) return { meeting, participants }
   const { since } = await stateOfMeeting(meeting.id, tx)
   const where = { eventId: event.id, status: "PUBLISHED" } as const
   const newest = { orderBy: { number: "desc" }, select: PLAN_KEY } as const
@@ -58,7 +60,7 @@ export async function asHeld(tx: Tx, event: EventHead, drafted: WithPeople): Pro
     (await tx.planVersion.findFirst({ ...newest, where }))
   const published = version && (await storedPlan(tx, version))
   const lists = published?.meetings.find(({ id }) => id === meeting.id)
-  if (!published || !lists) return drafted
+  if (!published || !lists) return { meeting, participants }
   const categories = new Map(published.people.map(({ id, category }) => [id, category]))
   return {
     meeting: { ...meeting, scopes: scopesOf(lists) },

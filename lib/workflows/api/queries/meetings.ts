@@ -1,5 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Caller } from "@/lib/integration/tokens/schema"
@@ -87,7 +88,8 @@ export async function participantsOf(caller: Caller, eventId: string, paging: Pa
     },
   })
   const shown = rows.map(({ person, group, ...place }) => ({ ...place, ...person, group: group?.name ?? "" }))
-  return pageOfRows(shown, ({ id }) => id, paging)
+  const { people } = await withPastDetails({ people: shown }, eventId)
+  return pageOfRows(people, ({ id }) => id, paging)
 }
 
 /** The seats of a meeting in the newest published version. Refusals: no_such_record, meeting_not_published. */
@@ -96,7 +98,8 @@ export async function seatsOf(caller: Caller, meetingId: string, paging: Paging)
   if (!meeting.ok) return meeting
   const version = await latestPublished(db(), meeting.value.eventId)
   if (!version?.snapshot.meetings.some(({ id }) => id === meetingId)) return refuse({ code: "meeting_not_published" })
-  const people = new Map(version.snapshot.people.map((person) => [person.id, person]))
+  const plan = await withPastDetails(version.snapshot, meeting.value.eventId, meetingId)
+  const people = new Map(plan.people.map((person) => [person.id, person]))
   const seats = version.snapshot.seating.find((seating) => seating.meetingId === meetingId)?.seats ?? []
   const rows = seats.flatMap((seat) => {
     const person = people.get(seat.participationId)

@@ -62,7 +62,8 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
     meeting: { ...meeting, closed: isClosed },
     participants: snapshot.plan.participants,
   })
-  const facts = isClosed ? { ...snapshot, plan: { ...snapshot.plan, participants: atClose.participants } } : snapshot
+  const facts =
+    phase === "closed" ? { ...snapshot, plan: { ...snapshot.plan, participants: atClose.participants } } : snapshot
   const barredIds = from === null || isClosed ? new Set<string>() : barredAt(snapshot.day.mandates, fromMinutes(from))
   const input = {
     ...access,

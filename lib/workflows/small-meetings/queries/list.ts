@@ -4,6 +4,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { knownEvents } from "@/lib/core/events/queries/list"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -34,7 +35,7 @@ export type MeetingLine = {
 async function hasUnsentChange(eventId: string): Promise<boolean> {
   const [access, last] = await Promise.all([eventFor(THE_PROGRAM, eventId), latestPublished(db(), eventId)])
   if (!access || !last || last.draftRevision === access.event.draftRevision) return false
-  return differsFrom(last.snapshot, await draftPlan(db(), access.event))
+  return differsFrom(await withPastDetails(last.snapshot, eventId), await draftPlan(db(), access.event))
 }
 
 /** Without a `page`, all meetings are listed. `q` is a part of the title. */
