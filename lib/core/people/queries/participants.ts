@@ -41,17 +41,16 @@ async function readPeople<Field extends keyof GroupedPerson>(
     histories: Record<string, PostHistory> | null
   }
   const [row] = await tx.$queryRaw<Row[]>`
-    WITH past AS ${pastEndSql(eventId)}
     SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people,
       json_object_agg(place.id, CASE WHEN person."isPlaceholder" THEN 'placeholder' ELSE 'tasksOnly' END)
         FILTER (WHERE person."isPlaceholder" OR place."tasksOnly") AS kinds,
-      (SELECT at FROM past) AS "endedAt",
+      max(past.at) AS "endedAt",
       json_object_agg(place.id, json_build_object('unit', person.unit, 'post', person.post, 'formerPosts', person."formerPosts"))
-        FILTER (WHERE EXISTS (SELECT FROM past) AND person."formerPosts" <> '[]') AS histories
+        FILTER (WHERE past.at IS NOT NULL AND person."formerPosts" <> '[]') AS histories
     FROM "Participation" place
     -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
     JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
-    LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed
+    LEFT JOIN "Group" grp ON grp.id = place."groupId", LATERAL (SELECT ${columns}) listed, (SELECT ${pastEndSql(eventId)} AS at) past
     WHERE place."eventId" = ${eventId} AND (${ids === null} AND NOT place."tasksOnly" OR place.id = ANY(${ids ?? []}::text[]))`
   const people = row?.people ?? []
   if (posts === "listed" && row?.endedAt && row.histories)

@@ -12,7 +12,7 @@ type Stored = PostHistory & { id: string; endedAt: Date | null }
 
 /** Of these persons, those whom a past list may show: members of a body, and people of an event that has begun. */
 const lockWithPast = (tx: Tx, ids: string[], eventId: string, now: Date): Promise<Stored[]> => tx.$queryRaw`
-  SELECT id, unit, post, "formerPosts", past.at AS "endedAt" FROM "Person" person LEFT JOIN ${pastEndSql(eventId)} past ON true
+  SELECT id, unit, post, "formerPosts", ${pastEndSql(eventId)} AS "endedAt" FROM "Person" person
   WHERE id = ANY(${ids}::text[]) AND NOT "isPlaceholder" AND ("formerPosts" <> '[]'
     OR EXISTS (SELECT FROM "BodyMember" WHERE "personId" = person.id)
     OR EXISTS (SELECT FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
