@@ -6,7 +6,7 @@ import { forgetDatabase } from "@/tests/support/forget-database"
 import { KINDS } from "./week/cast"
 import { makeOffice, type Office } from "./week/office"
 import { Oracle } from "./week/oracle"
-import { EVERY_STEP, shorten, stepsOf } from "./week/seeds"
+import { BEFORE_SESSION, SECOND_DAYS, shorten, stepsOf } from "./week/seeds"
 import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
@@ -54,13 +54,20 @@ async function live(steps: readonly Step[]) {
 it("can take every step, understands sentences of every kind, and finds no fault on the way", async () => {
   const week = await startWeek()
   const taken = new Set<string>()
-  for (const step of EVERY_STEP) if ((await week.take(step)) !== null) taken.add(step[0])
-  expect(taken).toEqual(new Set(STEP_NAMES))
+  for (const step of BEFORE_SESSION) if ((await week.take(step)) !== null) taken.add(step[0])
+  const later = Object.values(SECOND_DAYS).flatMap((steps) => steps.map(([name]) => name))
+  expect(new Set([...taken, ...later])).toEqual(new Set(STEP_NAMES))
   expect([...week.oracle.kindsRead]).toEqual(expect.arrayContaining([...KINDS]))
   expect([...new Set(week.oracle.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]).toEqual([])
 })
 
-it.each(SEEDS)("notices are true, complete and needed all week (seed %i)", async (seed) => {
+it.each(Object.entries(SECOND_DAYS))("yesterday stays and all counts agree: %s", async (_, steps) => {
+  const { faults, taken, log } = await live(steps)
+  expect(faults, log.join("\n")).toEqual([])
+  expect(taken).toEqual(steps)
+})
+
+it.each(SEEDS)("notices, past days and counts are right all week (seed %i)", async (seed) => {
   let result = await live(stepsOf(seed))
   const [first] = result.faults
   const failsAlike = async (steps: readonly Step[]): Promise<boolean> => {

@@ -6,6 +6,8 @@ export const DELEGATIONS = ["城关镇代表团", "南坪镇代表团"]
 export const DEPUTIES = ["赵建国", "钱秀英", "孙志强", "李海燕", "周文博", "吴丽华", "郑国庆", "王守业", "冯雪梅"]
 export const STAFF = ["陈晓东", "褚月娥", "卫长青"]
 export const PEOPLE = [...DEPUTIES, ...STAFF]
+/** A deputy who joins during the week. Nobody reads his messages. */
+export const NEWCOMER = "沈新民"
 export const WITH_MAIL = ["孙志强", "吴丽华", "冯雪梅", "卫长青"]
 /** Most changes hit these three. */
 export const UNLUCKY = DEPUTIES.slice(0, 3)

@@ -45,7 +45,7 @@ const HOUR = 3_600_000
 const timesOf = (key: string): string[] =>
   [0, HOUR / 2].map((later) => timeOf(new Date(+at(DAYS[0], STARTS[key]) + later), ZONE))
 const isAhead = (start: Date | number | undefined): boolean => Number(start) > +clock.now() + HOUR
-const ahead = ({ truth }: Scene, keys: readonly string[]): string[] =>
+export const ahead = ({ truth }: Scene, keys: readonly string[]): string[] =>
   keys.filter((key) => isAhead(truth.common[key]?.from))
 const holderOf = ({ truth }: Scene, key: string, among: readonly string[] = cast.UNLUCKY): string[] =>
   among.filter((name) => !truth.onLeave.includes(name) && isAhead(truth.people[name][key]?.from))
@@ -64,14 +64,14 @@ async function change<T>(
   return { what: `${subject}: ${wordsOf(was)} → ${wordsOf(next)}`, back: () => save(was) }
 }
 
-async function publish(scene: Scene): Promise<void> {
+export async function publish(scene: Scene): Promise<void> {
   if (await db().presence.count({ where: { decision: "APPROVED", endedAt: null } })) await unseatAbsent(scene)
   await publishDraft(scene)
   Object.assign(scene.plan, { hasDraft: false, undoable: [] })
 }
 const noteDraft = ({ plan }: Scene): void => void Object.assign(plan, { hasDraft: true, undoable: [] })
 
-async function atDesk(scene: Scene, happened: object): Promise<void> {
+export async function atDesk(scene: Scene, happened: object): Promise<void> {
   const { organiser, eventId, plan } = scene
   if (plan.hasDraft) await publish(scene)
   const input = { eventId, happened }
@@ -141,10 +141,15 @@ export const EDITS = {
       const form = { ...(await formOfMeeting(scene.organiser, small)), meetingId, revision: small.meeting.revision }
       await press(scene.organiser, correctMeetingAction, { ...form, day, from: time, roomId: scene.ids[room] })
     }),
-  "change a bed"(scene) {
+  async "change a bed"(scene) {
     const { organiser, eventId, ids, truth } = scene
     const name = scene.pick(holderOf(scene, "bed"))
-    const free = cast.BEDROOMS.filter((room) => Object.values(truth.people).every(({ bed }) => bed?.place !== room))
+    const others = await db().stay.findMany({ where: { participation: { person: { name: cast.NEWCOMER } } } })
+    const taken = [
+      ...Object.values(truth.people).map(({ bed }) => ids[bed?.place]),
+      ...others.map(({ roomId }) => roomId),
+    ]
+    const free = cast.BEDROOMS.filter((room) => !taken.includes(ids[room]))
     let current = truth.people[name].bed.place
     return change(scene, name, current, free, async (room) => {
       const moves = [{ participationId: ids[name], was: ids[current], roomId: ids[room], pinned: false }]

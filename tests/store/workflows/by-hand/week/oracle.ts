@@ -20,8 +20,12 @@ import { isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } fr
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
  * does not know where they are expected. `needless`: a text waits although nothing in it differs from what its reader heard.
+ * `rewritten`: a figure or paper of a past day has changed. `miscounted`: pages, phones and papers give different counts.
  */
-export type Fault = { readonly rule: "untrue" | "untold" | "needless"; readonly detail: string }
+export type Fault = {
+  readonly rule: "untrue" | "untold" | "needless" | "rewritten" | "miscounted"
+  readonly detail: string
+}
 type Belief = Values & { readonly isLost?: boolean }
 
 const FIELDS = ["day", "time", "place"] as const

@@ -87,7 +87,7 @@ export function readText(text: string): Statement[] {
   const statements: Statement[] = []
   let topic: string | undefined
   for (const line of text.replace(NOISE, " ").split("\n")) {
-    const names = cast.PEOPLE.filter((name) => line.split("：")[0].includes(name))
+    const names = [...cast.PEOPLE, cast.NEWCOMER].filter((name) => line.split("：")[0].includes(name))
     for (const sentence of line.split(/[。；]/)) {
       topic = cast.MEETINGS.find((title) => sentence.includes(title)) ?? topic
       for (const key of keysIn(sentence, topic)) {

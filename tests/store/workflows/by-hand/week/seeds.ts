@@ -1,13 +1,7 @@
 import { pickerOf, randomOf } from "@/tests/support/random"
-import { STEP_NAMES, type Step, type StepName } from "./week"
+import { STEP_NAMES, type Step, type StepName, TELLING } from "./week"
 
-const TELLING: readonly StepName[] = [
-  "tick one",
-  "tick the group",
-  "copy without ticking",
-  "send the mail",
-  "tell everybody",
-]
+const IN_SESSION: readonly StepName[] = ["close a meeting", "join", "give a new post"]
 /** Steps that have something to do only after another. */
 const SEQUELS: Partial<Record<StepName, StepName[]>> = {
   "move at the desk": ["undo"],
@@ -49,15 +43,28 @@ const TOUR: readonly StepName[] = [
   "copy, change, tick",
   "tell everybody",
 ]
-/** Every step, in an order in which each has something to do. */
-export const EVERY_STEP: readonly Step[] = TOUR.map((name, n) => [name, n + 1])
+const numbered = (names: readonly StepName[]): Step[] => names.map((name, n) => [name, n + 1])
+/** Every step that needs no past day, in an order in which each has something to do. */
+export const BEFORE_SESSION: readonly Step[] = numbered(TOUR)
+
+const TO_SECOND_DAY: readonly StepName[] = Array(5).fill("pass a night")
+export const SECOND_DAYS: Readonly<Record<string, readonly Step[]>> = {
+  "leave and a newcomer after an unclosed meeting": numbered([...TO_SECOND_DAY, "leave at the desk", "join"]),
+  "a return and a new post after a closed meeting": numbered([
+    "leave at the desk",
+    ...TO_SECOND_DAY,
+    "close a meeting",
+    "withdraw leave",
+    "give a new post",
+  ]),
+}
 
 /** About thirty steps over seven days. Half of the weeks begin with everybody told, and all end so. */
 export function stepsOf(seed: number): Step[] {
   const random = randomOf(seed)
   const pick = pickerOf(random)
   const others: StepName[] = [...TELLING, "undo", "publish", "withdraw leave", "pass a night", "pass hours"]
-  const changes = STEP_NAMES.filter((name) => !others.includes(name))
+  const changes = STEP_NAMES.filter((name) => !others.includes(name) && !IN_SESSION.includes(name))
   const frequent: StepName[] = ["move at the desk", "leave at the desk", "change and change back", "copy, change, tick"]
   const names: StepName[] = seed % 2 === 0 ? ["tell everybody"] : []
   for (const [day, count] of [2, 1, 1, 3, 3, 2, 1].entries()) {
@@ -70,7 +77,15 @@ export function stepsOf(seed: number): Step[] {
       if (random(5) === 0) names.push("pass hours")
     }
   }
-  return [...names, "tell everybody" as const].map((name) => [name, random(1e6)])
+  const steps = [...names, "tell everybody" as const].map((name): Step => [name, random(1e6)])
+  // The list changes on the session's second and third mornings, when half of the clerks close a meeting.
+  const lastNights = steps.filter(([name]) => name === "pass a night").slice(-2)
+  return steps.flatMap((step) => {
+    if (!lastNights.includes(step)) return [step]
+    const change = pick<StepName>(["join", "give a new post", "leave at the desk", "withdraw leave"])
+    const morning: StepName[] = random(2) === 0 ? ["close a meeting", change] : [change]
+    return [step, ...morning.map((name): Step => [name, random(1e6)])]
+  })
 }
 
 /** Leaves out ever smaller runs of steps as long as the rest still fails, with at most `replays` tries. */

@@ -6,11 +6,13 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { pickerOf, randomOf } from "@/tests/support/random"
 import { at } from "../../publishing/session"
-import { type Truth, UNLUCKY, ZONE } from "./cast"
+import { DAYS, type Truth, UNLUCKY, ZONE } from "./cast"
 import { CHANGES, type Changed, EDITS, NothingToDo, type Scene, withdrawLeave } from "./changes"
+import { Auditor } from "./figures"
 import { copyText, loadWaiting, runJobs, sendMail, tick, type Waiting } from "./notices"
 import type { Office } from "./office"
 import type { Oracle } from "./oracle"
+import { closeMeeting, givePost, join } from "./session-days"
 import { loadTruth } from "./truth"
 
 export const FIRST_MORNING: Date = at("2027-01-08", "09:29")
@@ -27,6 +29,13 @@ const STEPS = {
     const name = await withdrawLeave(scene)
     week.oracle.withdrawLeave(name, week.truth)
     return { what: name }
+  },
+  join,
+  "give a new post": givePost,
+  async "close a meeting"(scene, week) {
+    const title = await closeMeeting(scene)
+    week.auditor.allowRecording(title)
+    return { what: title }
   },
   async "change and change back"(scene, week) {
     const { what, back } = await scene.pick(Object.values(EDITS))(scene)
@@ -71,7 +80,16 @@ export const STEP_NAMES = Object.keys(STEPS) as StepName[]
 /** Each step has its own seed, so that it makes the same choices when others are left out. */
 export type Step = readonly [name: StepName, seed: number]
 
+export const TELLING: readonly StepName[] = [
+  "tick one",
+  "tick the group",
+  "copy without ticking",
+  "send the mail",
+  "tell everybody",
+]
+
 export class Week {
+  readonly auditor: Auditor
   truth: Truth
   waiting: Waiting[] = []
   private readonly plan: Scene["plan"] = { hasDraft: false, undoable: [] }
@@ -81,6 +99,7 @@ export class Week {
     readonly office: Office,
     readonly oracle: Oracle,
   ) {
+    this.auditor = new Auditor(office, oracle.faults)
     setClock(+FIRST_MORNING + 100)
   }
 
@@ -112,7 +131,11 @@ export class Week {
         },
         this,
       )
+      const { onLeave } = this.truth
       await this.look()
+      // Reading the figures is slow, and until a day has passed only leave changes them.
+      const isDue = dayOf(clock.now(), ZONE) > DAYS[0] || onLeave.length !== this.truth.onLeave.length
+      if (isDue && !TELLING.includes(name)) await this.auditor.check(this.truth, this.plan.hasDraft)
       return what
     } catch (error) {
       if (error instanceof NothingToDo) return null
