@@ -2,6 +2,7 @@ import { z } from "zod"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { isHere, UNDATED } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { type Held, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -74,8 +75,8 @@ const LISTED = 12
 const say = wordsOf("lateChange")
 const named = ({ id, name }: Named): Named => ({ id, name })
 
-export const timeOfOccasion = (occasion: Occasion): Held =>
-  occasion === null || occasion instanceof Date ? { meetingId: "", startsAt: occasion } : heldOf(occasion)
+export const timeOfOccasion = (occasion: Occasion): Held | Date =>
+  occasion === null || occasion instanceof Date ? (occasion ?? UNDATED) : heldOf(occasion)
 
 /** These people, with those of the given ids first, in that order. */
 export function preferring(people: readonly Participant[], ids: readonly (string | null | undefined)[]): Participant[] {
@@ -184,7 +185,12 @@ function leavingGroup(change: Change): Absence | null {
     scope: WHOLE_EVENT,
     substitute: null,
     covers: () => true,
-    others: (occasion) => fellows.filter(({ id }) => !awayFrom(after.presence, id, timeOfOccasion(occasion))),
+    others: (occasion) =>
+      fellows.filter(
+        ({ id }) =>
+          isHere(after.presence, id, timeOfOccasion(occasion)) &&
+          !awayFrom(after.presence, id, timeOfOccasion(occasion)),
+      ),
   }
 }
 

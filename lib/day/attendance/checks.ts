@@ -7,7 +7,8 @@ import type { ListFacts } from "@/lib/core/people/checks"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SaidPart } from "@/lib/core/presence/checks"
-import { absentOf, awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { awayFrom, exclusionAt } from "@/lib/core/presence/rules/at-meeting"
+import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import {
   barredOnList,
   type DatedMandate,
@@ -15,7 +16,7 @@ import {
   outOfOffice,
   suspendedAt,
 } from "@/lib/core/presence/rules/mandates"
-import { heldOf, isAwayThroughout } from "@/lib/core/presence/rules/meeting-lists"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
@@ -41,11 +42,10 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
     severity: "warning",
     area: "checkIn",
     mendedAt: "badges",
-    find({ plan, list }) {
+    find({ plan, event, now, list }) {
       const presence = presenceOfPlain(plan.said ?? [])
-      const people = withWrongBadge(plan.participants)(list).filter(
-        ({ id }) => !isAwayThroughout(presence, id, plan.meetings),
-      )
+      const rest = occasionsOfEvent(event, plan.meetings, fromMinutes(now))
+      const people = withWrongBadge(plan.participants)(list).filter(({ id }) => isHere(presence, id, rest))
       return hitForAll(
         people.map(({ name }) => name),
         {},
@@ -68,9 +68,11 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
         .flatMap((meeting) => {
           const out = outOfOffice(day.mandates, fromMinutes(meeting.from))
           const suspended = suspendedAt(day.mandates, fromMinutes(meeting.from))
-          const members = deputies.filter((id) => !out.has(id) && !suspended.has(id))
-          const count = members.length - absentOf(members, presence, heldOf(meeting)).length
-          const needed = quorumOf(deputiesInOffice(settings.deputiesInOffice, deputies.length, out), settings)
+          const occasion = heldOf(meeting)
+          const onList = deputies.filter((id) => exclusionAt(presence, id, occasion) !== "unlisted")
+          const members = onList.filter((id) => !out.has(id) && !suspended.has(id))
+          const count = members.filter((id) => isHere(presence, id, occasion)).length
+          const needed = quorumOf(deputiesInOffice(settings.deputiesInOffice, onList.length, out), settings)
           const ownRule = ASSEMBLIES[settings.eventType].followsCongressRules
             ? {}
             : { source: settings.attendance.localSource }

@@ -22,6 +22,8 @@ import type { LoadedRun, Shuttle } from "./schema"
 
 type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts & { readonly lodging: Beds }
 
+const attendanceIn = ({ event, plan, presence }: Part) => ({ event, meetings: plan.meetings, presence })
+
 const place = { mendedAt: "buses" } as const
 const atArrivals = { mendedAt: "arrivals" } as const
 const coming = ({ buses, now }: Part): Shuttle[] => stillToCome(buses.shuttles, now)
@@ -125,7 +127,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
         doubt === "night" && due ? { participationId, at: due } : [],
       )
       const entered = arrivals.filter(
-        ({ at, participationId }) => isAtNight(at, part.event.zone) && !staysAway(part.presence, participationId),
+        (arrival) => isAtNight(arrival.at, part.event.zone) && !staysAway(attendanceIn(part), arrival),
       )
       return [...read, ...entered]
         .filter(({ at }) => at > part.now)
@@ -142,7 +144,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
       const byRail = receipts().filter(
         ({ station, service, due }) => (station !== "" || service !== "") && (due ?? Infinity) > part.now,
       )
-      const ids = [...byRail, ...unsent(arrivals, part.presence, part.now)].map(
+      const ids = [...byRail, ...unsent(arrivals, attendanceIn(part), part.now)].map(
         ({ participationId }) => participationId,
       )
       return hitForAll(namesOf(part, [...new Set(ids)]))

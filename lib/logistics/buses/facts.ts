@@ -50,13 +50,14 @@ const arrivalsOf = (rows: Read["Arrival"]): Arrival[] =>
   )
 
 /** Somebody whose receipt names a number plate comes by car. */
-function receiptsOf({ UnitReply, Arrival: entered }: Read, { event, presence }: Earlier): ReceiptArrival[] {
+function receiptsOf({ UnitReply, Arrival: entered }: Read, earlier: Earlier): ReceiptArrival[] {
   const taken = new Map(entered.map(({ participationId, receiptText }) => [participationId, receiptText]))
   return sortedBy(UnitReply, ({ participationId }) => [participationId]).flatMap(({ participationId, content }) => {
     const { arrival, plate, companions, helpers } = unitReply.parse(content)
     if (arrival === "" || plate !== "" || taken.get(participationId) === arrival) return []
-    if (staysAway(presence, participationId)) return []
-    return { ...readArrival(arrival, event), participationId, along: companions + helpers }
+    const journey = readArrival(arrival, earlier.event)
+    if (staysAway(earlier, { participationId, at: journey.due ?? 0 })) return []
+    return { ...journey, participationId, along: companions + helpers }
   })
 }
 

@@ -16,7 +16,7 @@ import { beginningWithin, scheduledOf } from "@/lib/core/meetings/rules/upcoming
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { beginsTogether, isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { SaidPart } from "@/lib/core/presence/checks"
-import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { isHere, UNDATED } from "@/lib/core/presence/rules/is-here"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -79,10 +79,10 @@ const openIn = oncePer(({ plan, work, closedIds = [], endedIds = closedIds }: Pa
 /** Whether somebody is on leave when a task is due. */
 const awayIn = oncePer((plan: Part["plan"]) => {
   const presence = presenceOfPlain(plan.said ?? [])
-  return (id: string | null, { task: { meetingId }, due }: Open): boolean =>
-    id !== null &&
-    absentOf([id], presence, { meetingId: meetingId ?? "", startsAt: due === null ? null : fromMinutes(due) }).length >
-      0
+  return (id: string | null, { task: { meetingId }, due }: Open): boolean => {
+    const startsAt = due === null ? UNDATED : fromMinutes(due)
+    return id !== null && !isHere(presence, id, meetingId ? { meetingId, startsAt } : startsAt)
+  }
 })
 
 /** Offers the tasks to their backup, if they all have the same one and that one is there. */

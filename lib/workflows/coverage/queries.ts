@@ -3,11 +3,12 @@ import { mayEditArea, mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { meetingsOnDay } from "@/lib/core/meetings/rules/on-day"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { answersInUse } from "@/lib/core/office/queries/areas"
+import { isHere, occasionsOfDay, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { textIn } from "@/lib/kernel/worded"
 import { costOfOneMore } from "@/lib/logistics/costs/rules/sums"
@@ -18,7 +19,7 @@ import { COVERAGE } from "@/lib/workflows/nouns/answers/coverage"
 import { snapshotForPage } from "@/lib/workflows/readiness/queries/stream"
 import type { EventSnapshot } from "@/lib/workflows/readiness/rules/registry"
 import { maySeeCells, rightFor } from "./policy"
-import { awayFromAll, coverTable, type GroupCover, holesOf, type PersonCover } from "./rules"
+import { coverTable, type GroupCover, holesOf, type PersonCover } from "./rules"
 import type { CoverageView } from "./schema"
 
 /** Of a group that is not opened, so many people with holes are named. */
@@ -69,7 +70,7 @@ async function holesWithFillings(
   )
 }
 
-/** 保障总表. Those who are away from all its meetings are not in it. Null when the actor may not read the event's findings. */
+/** 保障总表. Those who are away for its day, or for the rest of the event, are not in it. Null when the actor may not read the event's findings. */
 export async function coverageFor(actor: UserActor, eventId: string, view: CoverageView, when: When) {
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadFindings(actor)) return null
@@ -78,9 +79,10 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
   const days = eventDays(event)
   const day = days.find(({ iso }) => iso === view.day) ?? null
   const columns = await readColumns(event, snapshot, day, when)
-  const away = awayFromAll(snapshot.presence, meetingsOnDay(snapshot.meetings, day))
+  const since = days.some(({ to }) => to > toMinutes(when.now)) ? when.now : undefined
+  const occasions = day ? occasionsOfDay(day, snapshot.meetings) : occasionsOfEvent(event, snapshot.meetings, since)
   const table = coverTable(
-    snapshot.participants.filter(({ id }) => !away.has(id)),
+    snapshot.participants.filter(({ id }) => isHere(snapshot.presence, id, occasions)),
     columns.map(({ covered }) => covered),
   )
   const everybody = table.flatMap(({ people }) => people)

@@ -1,8 +1,5 @@
 import type { Cover, Covered } from "@/lib/core/contracts/coverage"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
-import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { groupedBy } from "@/lib/kernel/grouped"
 
 export type PersonCover = { readonly person: Participant; readonly covers: readonly Cover[] }
@@ -15,14 +12,6 @@ export type GroupCover = {
 }
 
 export const holesOf = ({ covers }: PersonCover): number => covers.filter((cover) => cover === "hole").length
-
-/** Those who are away from all of these meetings. Nobody, when there are none. */
-export function awayFromAll(presence: Presence, meetings: readonly MeetingPlan[]): Set<string> {
-  let away = meetings.length > 0 ? [...presence.keys()] : []
-  for (const meeting of meetings)
-    away = absentOf(away, presence, heldOf(meeting)).map(({ participationId }) => participationId)
-  return new Set(away)
-}
 
 /** Everybody against every column, by group in the order of the list. */
 export function coverTable(people: readonly Participant[], columns: readonly Pick<Covered, "coverOf">[]): GroupCover[] {

@@ -69,6 +69,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     home: "lib/core/notices/store/tell-persons.ts",
     use: "tellPersons(), or staffPlacesInOffice() for those who work there",
   },
+  {
+    copy: /meetingId: (?:[\w.]{1,40} \?\? )?"",\s+startsAt|\bid: "", from: null|[aA]way(?:Throughout|FromAll)/,
+    within: /^(app|components|lib)\//,
+    home: "lib/core/presence/rules/is-here.ts",
+    use: "isHere() with a Date, UNDATED, occasionsOfDay() or occasionsOfEvent()",
+  },
   { copy: /[`']notice:/, home: "lib/core/notices/rules/mail-key.ts", use: "noticeRound()" },
   { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/core/events/policy.ts", use: "authorsOf()" },
   {

@@ -2,6 +2,7 @@ import { z } from "zod"
 import { ABSENT } from "@/lib/core/holds/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
@@ -36,8 +37,11 @@ async function leaveFromEvents(rides: readonly CarRequest[], today: string): Pro
     personId,
     covers(ride) {
       const meeting = meetings.find(({ id, eventId }) => id === ride.meetingId && eventId === event.id)
-      if (!meeting) return fallsInLeave(scopeOf(row), event, ride.at)
       const { presence } = presenceOf(row.participationId)
+      if (!meeting)
+        return (
+          fallsInLeave(scopeOf(row), event, ride.at) && !isHere(presence, row.participationId, fromMinutes(ride.at))
+        )
       const [away] = absentOf([row.participationId], presence, { meetingId: meeting.id, startsAt: meeting.startsAt })
       return away !== undefined && isSame(away.scope, scopeOf(row))
     },

@@ -9,5 +9,5 @@ type LeftEvent = Pick<EventHead, "kind" | "zone" | "startsOn" | "endsOn">
 export function fallsInLeave(scope: PresenceScope, event: LeftEvent, at: number): boolean {
   const day = dayIn(event, at)
   if (day < event.startsOn || day > event.endsOn || (scope.from === null && isSmallMeeting(event))) return false
-  return scopeCovers(scope, { meetingId: "", startsAt: fromMinutes(at) })
+  return scopeCovers(scope, fromMinutes(at))
 }

@@ -2,6 +2,7 @@ import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { impliedAnswers } from "@/lib/core/presence/queries/implied-answers"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isOpen, mayBeRepresented, receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
@@ -186,28 +187,10 @@ async function stillAsked(tx: Tx, eventId: string, meetingId: string | null): Pr
   return ({ participationId }) => !barred.includes(participationId)
 }
 
-/** Who is away from every meeting of an event by leave for days or for meetings. That is their answer. */
-async function awayThroughout(tx: Tx, eventId: string): Promise<Map<string, Standing>> {
-  const presence = await presenceOf(eventId, tx)
-  const inParts = [...presence].filter(([, answers]) => answers.some(({ scope }) => partOf(scope)))
-  if (inParts.length === 0) return new Map()
-  const meetings = await tx.meeting.findMany({
-    where: { eventId, cancelledAt: null, startsAt: { not: null } },
-    select: { id: true, startsAt: true },
-  })
-  return new Map(
-    inParts.flatMap(([id]): [string, Standing][] => {
-      const absences = meetings.map(({ id: meetingId, startsAt }) => awayFrom(presence, id, { meetingId, startsAt }))
-      const [first] = absences
-      return first && absences.every((away) => away?.standing === first.standing) ? [[id, first.standing]] : []
-    }),
-  )
-}
-
 /** How people stand to a notice. Who is away from its meeting for another reason is not asked about it again. */
 async function standings(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => Standing> {
   if (meetingId === null) {
-    const away = await awayThroughout(tx, eventId)
+    const away = await impliedAnswers(tx, eventId)
     return (row) => (row.answer === "NONE" && away.get(row.participationId)) || receiptStateOf(row)
   }
   const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: { startsAt: true } })
@@ -241,7 +224,7 @@ type Counted = {
  * Callers check permissions.
  */
 export async function receiptTallies(eventId: string): Promise<(GroupTally & { name: string })[]> {
-  const away = JSON.stringify(Object.fromEntries(await awayThroughout(db(), eventId)))
+  const away = JSON.stringify(Object.fromEntries(await impliedAnswers(db(), eventId)))
   const uncounted = [...(await barredFrom(db(), eventId, null)), ...(await replacedRecipients(eventId, null))]
   const rows = await db().$queryRaw<Counted[]>`
     SELECT pa."groupId", coalesce(g.name, '') AS name, coalesce(said.answer::text, 'NONE') AS answer,

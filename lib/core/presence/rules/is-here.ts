@@ -15,6 +15,9 @@ type Timed = Pick<MeetingPlan, "id" | "from" | "cancelled">
 export const isHere = (presence: Presence, id: string, when: Occasion | readonly Occasion[]): boolean =>
   !presence.has(id) || [when].flat().some((occasion) => whoComes([id], presence, occasion).includes(id))
 
+/** The occasion of something that has no time. Only an absence from the whole event that has no end covers it. */
+export const UNDATED: Date = new Date("9999-01-01")
+
 /** A day's meetings, or else its middle. `from` and `to` are minutes. */
 export function occasionsOfDay({ from, to }: { from: number; to: number }, meetings: readonly Timed[]): Occasion[] {
   const own = meetings.filter(

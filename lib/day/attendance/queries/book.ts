@@ -38,7 +38,8 @@ export async function receiptsAt(
   const presence = await answersIn(eventId)
   return (id) => {
     const receipt =
-      awayFrom(presence, id, occasion) ?? presence.get(id)?.findLast((candidate) => countsAt(candidate, occasion))
+      awayFrom(presence, id, occasion) ??
+      presence.get(id)?.findLast((candidate) => !candidate.exclusion && countsAt(candidate, occasion))
     return receipt
       ? { standing: receiptStateOf(receipt), reason: receipt.reason, approval: receipt.approval }
       : NO_RECEIPT

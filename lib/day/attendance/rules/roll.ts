@@ -7,7 +7,7 @@ import { importanceOf } from "@/lib/core/people/rules/heads"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { isAway } from "@/lib/core/presence/rules/answer"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { absentOf, exclusionAt, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "@/lib/core/presence/rules/mandates"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
@@ -111,6 +111,8 @@ export function buildRoll(
   const out = outOfOffice(mandates, moment)
   const suspended = suspendedAt(mandates, moment)
   const mayCome = (id: string): boolean => !out.has(id) && !suspended.has(id)
+  const occasion = { meetingId, startsAt: new Date(startsAt) }
+  const isListed = (id: string): boolean => exclusionAt(presence, id, occasion) !== "unlisted"
   const quorum = quorumRuleOf(meeting.kind, settings)
   const formerSubstitutes = new Set(meeting.away?.map((absence) => absence.substituteId))
   const called = new Set(attendersOf(meeting).filter((id) => !formerSubstitutes.has(id)))
@@ -120,18 +122,13 @@ export function buildRoll(
     !calls.has(id) || (quorum?.body === "congress" && category === "DEPUTY")
   const members = new Set(
     membersOf(
-      plan.people.filter((person) => !isPlaceholder(person) && mayCount(person)),
+      plan.people.filter((person) => !isPlaceholder(person) && mayCount(person) && isListed(person.id)),
       called,
       quorum?.body,
     ).map(({ id }) => id),
   )
-  const invited = new Set([...called, ...members, ...meeting.serve])
-  const absent = new Map(
-    absentOf(invited, presence, { meetingId, startsAt: new Date(startsAt) }).map((absence) => [
-      absence.participationId,
-      absence,
-    ]),
-  )
+  const invited = new Set([...called, ...members, ...meeting.serve].filter(isListed))
+  const absent = new Map(absentOf(invited, presence, occasion).map((absence) => [absence.participationId, absence]))
   const names = displayNames(plan.people, state.assembly)
   const seated = seatsAtMeeting(plan, meetingId)
   const elsewhere = otherMeetings(plan, meeting)

@@ -7,7 +7,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
-import { isAwayThroughout } from "@/lib/core/presence/rules/meeting-lists"
+import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
@@ -25,14 +25,13 @@ import type { attendancePaperInput } from "../schema/inputs"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
-/** Badges with the check-in code of everybody who is not away for the whole event, or of one person. Only for those who may issue links; missing ones are made. */
+/** Badges with the check-in code of everybody who is not away for the rest of the event, or of one person. Only for those who may issue links; missing ones are made. */
 async function printBadges(actor: UserActor, eventId: string, only: string, when: PrintMoment): Printed {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
   const { presence, meetings } = await stateOfEvent(eventId)
-  const people = (await groupedPeople(eventId)).filter(({ id }) =>
-    only ? id === only : !isAwayThroughout(presence, id, meetings),
-  )
+  const rest = occasionsOfEvent(access.event, meetings, when.now)
+  const people = (await groupedPeople(eventId)).filter(({ id }) => (only ? id === only : isHere(presence, id, rest)))
   if (people.length === 0) return refuse({ code: "nothing_to_print" })
   const ids = people.map(({ id }) => id)
   const links = await linkTokensFor(actor, eventId, ids)

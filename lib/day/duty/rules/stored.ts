@@ -1,9 +1,10 @@
 import { z } from "zod"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { DUTY_ROLES, type DutyFacts, type Shift } from "../schema"
 import { type DutyCalendar, slotOf } from "./slots"
 
@@ -22,6 +23,17 @@ export const shiftOfRow = ({ startsAt, endsAt, takenAt, role, ...row }: ShiftRow
   takenAt: takenAt && toMinutes(takenAt),
 })
 
+/** The parts of half a day in which somebody is not here. An absence may begin or end at any minute of it. */
+function spansAway(presence: Presence, id: string, half: Interval): Interval[] {
+  const changes = (presence.get(id) ?? [])
+    .flatMap(({ since, until }) => [since, until].flatMap((at) => (at ? toMinutes(at) : [])))
+    .filter((at) => half.from < at && at < half.to)
+  const starts = [...new Set([half.from, ...changes])].sort((a, b) => a - b)
+  return starts
+    .map((from, index) => ({ from, to: starts[index + 1] ?? half.to }))
+    .filter(({ to }) => !isHere(presence, id, new Date(fromMinutes(to).getTime() - 1)))
+}
+
 /**
  * When these people keep no duty: their stored leave from it, then approved leave from the event for each half of its days. Leave
  * from a single meeting is no leave from duty.
@@ -36,12 +48,11 @@ export function leaveFromDuty(
     { from, to: from + DAY / 2 },
     { from: from + DAY / 2, to },
   ])
+  const inDoubt = [...new Set(ids)].filter((id) => presence.has(id))
   const fromEvent = halves.flatMap((half) =>
-    absentOf(ids, presence, { meetingId: "", startsAt: fromMinutes(half.from) }).map(({ participationId }) => ({
-      ...half,
-      id: null,
-      participationId,
-    })),
+    inDoubt.flatMap((participationId) =>
+      spansAway(presence, participationId, half).map((span) => ({ ...span, id: null, participationId })),
+    ),
   )
   return [
     ...rows.map(({ startsAt, endsAt, ...row }) => ({ ...row, from: toMinutes(startsAt), to: toMinutes(endsAt) })),

@@ -63,7 +63,7 @@ async function startPlan(
   const { staff } = await staffChoices(event.id, [], tx)
   const facts = await dutyFactsOf(event, tx)
   const moment = { from: toMinutes(now), to: toMinutes(now) + 1 }
-  const there = whoComes(people, await presenceOf(event.id, tx), { meetingId: "", startsAt: now })
+  const there = whoComes(people, await presenceOf(event.id, tx), now)
   const [ownerId = null, backupId = null] = there.filter(
     (id) => staff.some((member) => member.id === id) && !isOffDuty(facts, id, moment),
   )

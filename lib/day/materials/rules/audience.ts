@@ -3,6 +3,7 @@ import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import { listedAt, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { UNDATED } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import type { Material } from "../schema"
 
@@ -39,7 +40,7 @@ export function audienceOf(material: Material, state: EventState): Audience {
     ...resolveScope(kinds, participants),
     ...material.readerIds,
   ])
-  const occasion = heldOf(meeting ?? { id: "", from: null })
+  const occasion = meeting ? heldOf(meeting) : UNDATED
   const isCleared = (id: string): boolean => material.secrecy !== "secret" || called.has(id)
   return {
     listed: listedAt(called, presence, occasion).filter(isCleared),

@@ -19,7 +19,7 @@ const TABLES = { ...peopleTables, ...unitTables, ...busTables }
 
 export type EventBuses = {
   readonly buses: BusFacts
-  readonly context: BusContext & { readonly rooms: readonly RoomDto[] }
+  readonly context: BusContext & { readonly event: EventHead; readonly rooms: readonly RoomDto[] }
 }
 
 /** The buses of an event. `given`: its people and meetings, if not as stored. Callers check permissions. */
@@ -28,7 +28,7 @@ export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventStat
   const rooms = await plainRooms(tx)
   const rows = await readEventRows(TABLES, event.id, { columns: columnsRead(TABLES, [busFacts]), tx })
   const { buses } = busFacts.of(rows, { ...state, event, rooms, lodging: await bedsOf(event.id, tx) })
-  return { buses, context: { ...state, rooms, hotels: buses.hotels } }
+  return { buses, context: { ...state, event, rooms, hotels: buses.hotels } }
 }
 
 /** The same with the times and rooms of the published version, by which people go whatever the draft says. */

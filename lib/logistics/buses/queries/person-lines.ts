@@ -2,8 +2,7 @@ import { z } from "zod"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
-import { isAway as isExcused } from "@/lib/core/presence/rules/answer"
-import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import { inMinutes } from "@/lib/platform/sql-minutes"
@@ -65,10 +64,8 @@ async function comingRides(
   if (!plan || runs.length === 0) return []
   const tree = meetingTree(plan.meetings)
   const { presence } = (await presenceOfPeople([participationId]))(participationId)
-  const isAway = ({ id: meetingId, startsAt }: SnapshotMeeting): boolean => {
-    const away = awayFrom(presence, participationId, { meetingId, startsAt: startsAt ? new Date(startsAt) : null })
-    return isExcused(away?.standing ?? "attends")
-  }
+  const isAway = ({ id: meetingId, startsAt }: SnapshotMeeting): boolean =>
+    !isHere(presence, participationId, { meetingId, startsAt: startsAt ? new Date(startsAt) : null })
   const attended = plan.meetings.filter(
     (meeting) =>
       !meeting.cancelled &&

@@ -1,5 +1,8 @@
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { EventState } from "@/lib/core/contracts/change"
+import type { EventHead } from "@/lib/core/events/schema"
+import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { Arrival, PickUp } from "../schema/arrival"
 
 /** Nobody waits at a station for others longer than this (minutes). */
@@ -8,15 +11,22 @@ export const LONGEST_WAIT = 30
 const headsOf = (arrivals: readonly Arrival[]): number => arrivals.reduce((sum, { along }) => sum + 1 + along, 0)
 const earliestFirst = (arrivals: readonly Arrival[]): Arrival[] => [...arrivals].sort((a, b) => a.at - b.at)
 
-/** Whether somebody is away for the whole event. Leave for a day does not undo a journey. */
-export const staysAway = (presence: Presence, id: string): boolean =>
-  absentOf([id], presence, { meetingId: "", startsAt: null }).length > 0
+type Attendance = Pick<EventState, "meetings" | "presence"> & {
+  readonly event: Pick<EventHead, "startsOn" | "endsOn" | "zone">
+}
+
+/** Whether a traveller comes to nothing after their arrival. Leave for one of several days does not undo a journey. */
+export const staysAway = (
+  { event, meetings, presence }: Attendance,
+  { participationId, at }: Pick<Arrival, "participationId" | "at">,
+): boolean =>
+  presence.has(participationId) &&
+  !isHere(presence, participationId, occasionsOfEvent(event, meetings, fromMinutes(at)))
 
 /** The arrivals that a car has to fetch and that the dispatcher does not have. */
-export const unsent = (arrivals: readonly Arrival[], presence: Presence, now: number): Arrival[] =>
+export const unsent = (arrivals: readonly Arrival[], context: Attendance, now: number): Arrival[] =>
   arrivals.filter(
-    ({ fetched, pickUpKey, at, participationId }) =>
-      fetched && pickUpKey === "" && at > now && !staysAway(presence, participationId),
+    (arrival) => arrival.fetched && arrival.pickUpKey === "" && arrival.at > now && !staysAway(context, arrival),
   )
 
 /** The pick-ups that the dispatcher has, earliest first. */

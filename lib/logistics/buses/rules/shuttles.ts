@@ -1,7 +1,8 @@
 import { familyOf, meetingTree } from "@/lib/core/meetings/rules/tree"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -44,7 +45,7 @@ export function withSeats(
 }
 
 export const isAwayFrom = (presence: Presence, id: string, meeting: Pick<MeetingPlan, "id" | "from">): boolean =>
-  absentOf([id], presence, heldOf(meeting)).length > 0
+  !isHere(presence, id, heldOf(meeting))
 
 /** When a run is on the road in this direction. Null when it does not drive that way. */
 export function legTime(

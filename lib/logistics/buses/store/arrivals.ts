@@ -135,7 +135,7 @@ export const sendPickUps = (actor: UserActor, { eventId, destination }: z.output
   inBuses(actor, eventId, now, async (writing, { buses, context }) => {
     const requests = await pickUpRequests(eventId, writing.tx)
     const arrivals = withoutLostKeys(buses.arrivals, requests, toMinutes(now))
-    const loose = unsent(arrivals, context.presence, toMinutes(now)).map((arrival) => ({
+    const loose = unsent(arrivals, context, toMinutes(now)).map((arrival) => ({
       ...arrival,
       destination: arrival.destination || buses.hotels.get(arrival.participationId) || destination,
     }))

@@ -18,13 +18,11 @@ import { writeSeats } from "./write"
 
 const say = wordsOf("buses")
 
-function read(
-  { event: { zone }, locale, now, day }: CoverageInput,
-  facts: BusPart & Omit<BusContext, "hotels">,
-): Covered {
+function read({ event, locale, now, day }: CoverageInput, facts: BusPart & Omit<BusContext, "hotels">): Covered {
   const t = wordsFor(locale, "buses")
   const { buses, presence } = facts
-  const context = { ...facts, hotels: buses.hotels }
+  const { zone } = event
+  const context = { ...facts, event, hotels: buses.hotels }
   const coming = stillToCome(buses.shuttles, toMinutes(now))
   const shown = buses.shuttles.filter(({ meeting }) => !day || overlaps(meeting, day))
   const holes = new Set(shown.filter((shuttle) => coming.includes(shuttle)).flatMap(({ withoutBus }) => withoutBus))
@@ -40,7 +38,7 @@ function read(
   const fetched = buses.arrivals
     .filter(
       ({ pickUpKey, at, participationId }) =>
-        pickUpKey !== "" && at > toMinutes(now) && staysAway(presence, participationId),
+        pickUpKey !== "" && at > toMinutes(now) && staysAway(context, { participationId, at }),
     )
     .map(({ participationId }) => participationId)
   const left = [
@@ -98,7 +96,9 @@ export const coverage: readonly CoverageColumn[] = [
       )
       return withdrawArrivals(
         writing,
-        ids.filter((id) => staysAway(context.presence, id)),
+        ids.filter((id) =>
+          buses.arrivals.some((arrival) => arrival.participationId === id && staysAway(context, arrival)),
+        ),
       )
     },
   },

@@ -163,9 +163,7 @@ function signs(meetingId: string, { desk, t, locale }: Printing): Paper {
 /** 接站表: who arrives when and where, and which car fetches them. */
 async function pickUps({ desk, t, zone, locale, phoneOf }: Printing): Promise<Paper> {
   const requests = await pickUpRequests(desk.event.id)
-  const fetched = desk.arrivals.filter(
-    ({ fetched: wanted, participationId }) => wanted && !staysAway(desk.context.presence, participationId),
-  )
+  const fetched = desk.arrivals.filter((arrival) => arrival.fetched && !staysAway(desk.context, arrival))
   const headings = [
     [t("arrivals.due"), 11],
     [t("arrivals.station"), 8],

@@ -3,8 +3,9 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
-import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { exclusionAt, type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
 import { occasionsOfDay } from "@/lib/core/presence/rules/is-here"
+import { fromMinutes } from "@/lib/kernel/interval"
 
 export type ExpectedPeople = {
   readonly event: Pick<EventHead, "startsOn" | "endsOn" | "zone">
@@ -84,6 +85,18 @@ export const uncheckedIn = (
       awaitedAt(register, presence).filter((id) => real.get(register.day)?.has(id) === false),
     ),
   )
+
+/** Whether one of somebody's days, paid or not, rests on the plan instead of a closed register. */
+export const hasAssumedDay = (
+  { event, presence }: ExpectedPeople,
+  real: PeopleByDay,
+  attended: PeopleByDay,
+  id: string,
+): boolean =>
+  eventDays(event).some(({ iso, from, to }) => {
+    if (real.get(iso)?.has(id)) return !attended.get(iso)?.has(id)
+    return !attended.has(iso) && [from, to - 1].some((at) => !exclusionAt(presence, id, fromMinutes(at)))
+  })
 
 export const daysOfPerson = (days: PeopleByDay, id: string): number =>
   [...days.values()].filter((people) => people.has(id)).length

@@ -19,6 +19,7 @@ import {
   attendedDays,
   daysOfPerson,
   type ExpectedPeople,
+  hasAssumedDay,
   headsOf,
   type KeptRegister,
   type PeopleByDay,
@@ -194,7 +195,7 @@ export function realCosts(sources: CostSources, { registers, trips }: Happened):
   const attended = attendedDays(registers)
   const uncounted = sources.sittings.filter((sitting) => sitting.served === null && reallyEaten(sitting) > 0)
   const assumed = sources.claims.filter(
-    ({ participationId: id, days: entered }) => entered === null && daysOfPerson(days, id) > daysOfPerson(attended, id),
+    ({ participationId: id, days: entered }) => entered === null && hasAssumedDay(sources, days, attended, id),
   )
   const driven: CostLine = {
     part: "other",

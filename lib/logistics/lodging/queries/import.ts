@@ -3,7 +3,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import type { Participant } from "@/lib/core/people/schema"
-import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { LOCALES } from "@/lib/kernel/locale"
@@ -30,7 +30,10 @@ export async function plannedImport(
   { event, lodging, situation }: LodgingState & { readonly event: EventHead },
   input: LodgingFile,
 ): Promise<Outcome<Planned<ImportWrites>>> {
-  const absent = absentOf(lodging.presence.keys(), lodging.presence, { meetingId: "", startsAt: null })
+  const days = occasionsOfEvent(event, [])
+  const neverHere = [...lodging.presence.keys()].filter(
+    (id) => !isHere(lodging.presence, id, days) && !situation.lodgers.get(id)?.need,
+  )
   const namers = LOCALES.map(groupNamer)
   const now = {
     event,
@@ -38,7 +41,7 @@ export async function plannedImport(
     situation,
     kept: await keptOfLodging(event.id, tx),
     participants: lodging.participants,
-    away: new Set(absent.map(({ participationId }) => participationId)),
+    away: new Set(neverHere),
     unnamedHotel: wordsFor(officeLocale(), "lodging")("hotel"),
     exportedGroups: (person: Participant) => namers.map((groupOf) => groupOf(person)),
   }

@@ -2,7 +2,8 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { awayFrom, exclusionAt, type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -58,12 +59,8 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
   if (entered.size + receipts.size + groups.size === 0) return []
   const byId = new Map(people.map((person) => [person.id, person]))
   const days = eventDays(event)
-  const awayOn = (id: string, { from }: { from: number }) => {
-    const halves = [from, from + DAY / 2].flatMap((at) =>
-      absentOf([id], presence, { meetingId: "", startsAt: fromMinutes(at) }),
-    )
-    return halves.length === 2 ? halves[0] : undefined
-  }
+  const isHereOn = (id: string, { from }: { from: number }): boolean =>
+    isHere(presence, id, [fromMinutes(from), fromMinutes(from + DAY / 2)])
   // Most receipts of a delegation say the same, and reading an arrival is the slowest step.
   const read = new Map<string, Wanted>()
   const wantedIn = (nights: number, arrival: string): Wanted => {
@@ -82,7 +79,13 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
     const principal = byId.get(person.standsForId ?? "")
     if (principal) {
       const theirs = principal.standsForId ? null : wantedBy(principal)
-      const standsIn = days.filter((day) => awayOn(principal.id, day)?.substituteId === person.id).map(({ iso }) => iso)
+      const standsIn = days
+        .filter(
+          (day) =>
+            !isHereOn(principal.id, day) &&
+            whoComes([principal.id], presence, fromMinutes(day.from)).includes(person.id),
+        )
+        .map(({ iso }) => iso)
       return theirs && around({ ...theirs, source: "substitute" }, standsIn, event)
     }
     const receipt = receipts.get(person.id)
@@ -91,17 +94,22 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
     return group ? { arrivesOn: group.arrivesOn, leavesOn: group.leavesOn, source: "group" } : null
   }
   // Whoever leaves in the course of a day, and does not come back, needs no bed that night.
+  // Whoever joins the list or returns in the course of a day needed none the night before, unless the office has entered it.
   const whilePresent = (id: string, wanted: Wanted): Wanted | null => {
-    const present = days.filter((day) => !awayOn(id, day))
-    const last = present.at(-1)
-    const lastMinute = last && { meetingId: "", startsAt: fromMinutes(last.from + DAY - 1) }
-    const isGone = lastMinute && last.iso !== event.endsOn && absentOf([id], presence, lastMinute).length > 0
+    const present = days.filter((day) => isHereOn(id, day))
+    const [first, last] = [present[0], present.at(-1)]
+    if (!first || !last) return null
+    const isGone = last.iso !== event.endsOn && !isHere(presence, id, fromMinutes(last.from + DAY - 1))
     const leavesOn = isGone ? earlier(wanted.leavesOn, last.iso) : wanted.leavesOn
-    return around(
-      { ...wanted, leavesOn },
-      present.map(({ iso }) => iso),
-      event,
+    const midnight = fromMinutes(first.from)
+    const isLate = exclusionAt(presence, id, midnight) || awayFrom(presence, id, midnight)?.until
+    const arrivesOn = isLate ? later(wanted.arrivesOn, first.iso) : wanted.arrivesOn
+    const hasJoined = days.some(
+      ({ from }) => from <= first.from && exclusionAt(presence, id, fromMinutes(from)) === "unlisted",
     )
+    return hasJoined && wanted.source === "entered"
+      ? around({ ...wanted, leavesOn }, [event.startsOn, last.iso], event)
+      : around({ ...wanted, arrivesOn, leavesOn }, [first.iso, last.iso], event)
   }
   const needs: Need[] = []
   for (const person of people) {

@@ -4,6 +4,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { byId, rowAt } from "@/lib/kernel/tables/rows"
 import { hindranceOf } from "../rules/fit"
+import { fromTonight, nightsOf, sleepsOn } from "../rules/nights"
 import { guestOfStay, isSameStays, PLACEMENT, type Placed, type Reach, staysAfter } from "../rules/past-nights"
 import type { StayChanges } from "../rules/situation"
 import { roomNamer } from "../rules/words"
@@ -103,9 +104,16 @@ export async function writeBack(open: OpenLodging, back: WayBack): Promise<Outco
   const roomOf = (id: string): string | null => open.situation.lodgers.get(id)?.stay?.roomId ?? null
   if (back.some(({ participationId, was }) => roomOf(participationId) !== was))
     return refuse({ code: "changed_meanwhile" })
+  const { lodgers, tonight } = open.situation
   return replaceStays(
     open,
-    back.map(({ participationId, to, earlier }) => [participationId, to ? [...earlier, to] : []]),
+    back.map(({ participationId, to, earlier }) => {
+      if (!to) return [participationId, []]
+      const stays = lodgers.get(participationId)?.stays ?? []
+      // Nights that were given up and have passed since do not come back.
+      const hasMissed = nightsOf(to).some((night) => night < tonight && !stays.some((stay) => sleepsOn(stay, night)))
+      return [participationId, hasMissed ? staysAfter(stays, fromTonight(to, tonight), tonight) : [...earlier, to]]
+    }),
   )
 }
 

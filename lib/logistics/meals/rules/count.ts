@@ -30,14 +30,15 @@ function invitedTo(sitting: Sitting, meeting: MeetingPlan | undefined, context: 
   return context.participants.filter((person) => choices.has(person.id) || (inAudience(person) && inCategory(person)))
 }
 
-/** `whoComes`, which is asked only about those who have asked for leave and their substitutes: a few among thousands. */
+/** `whoComes`, which is asked only about those who are away at some time and their substitutes: a few among thousands. */
 export function comingTo(
   sitting: Pick<Sitting, "meetingId" | "from">,
   ids: readonly string[],
   answers: Presence,
 ): string[] {
-  const occasion = { meetingId: sitting.meetingId ?? "", startsAt: fromMinutes(sitting.from) }
-  const presence = presenceBy(answers, occasion.startsAt)
+  const startsAt = fromMinutes(sitting.from)
+  const occasion = sitting.meetingId ? { meetingId: sitting.meetingId, startsAt } : startsAt
+  const presence = presenceBy(answers, startsAt)
   const inDoubt = new Set(
     [...presence.values()].flat().flatMap(({ participationId, substituteId }) => [participationId, substituteId]),
   )

@@ -11,6 +11,7 @@ import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { isHead } from "@/lib/core/people/rules/heads"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { impliedAnswers } from "@/lib/core/presence/queries/implied-answers"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor, LinkActor } from "@/lib/kernel/actor"
 import { isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
@@ -40,8 +41,13 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
       select: { id: true },
     }),
   ])
-  return unitMembers(people, replies, answers).filter(
+  const members = unitMembers(people, replies, answers).filter(
     ({ id, presenceId }) => !barred.has(presenceId) && !takenOff.some((gone) => gone.id === id),
+  )
+  if (members.every(({ presenceId }) => presenceId !== "")) return members
+  const implied = await impliedAnswers(tx, eventId)
+  return members.map((member) =>
+    member.presenceId ? member : { ...member, standing: implied.get(member.id) ?? member.standing },
   )
 }
 

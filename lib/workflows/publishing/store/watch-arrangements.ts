@@ -85,9 +85,10 @@ async function compareForAbsentee(
   const lost = differences.filter(({ news, isRole }) => news === "lost" && !isRole)
   if (lost.length === 0) return differences
   const presence = state?.presence ?? (await presenceOf(event.id, tx))
-  const missed = lost.filter(({ at, meetingId = "" }) => {
+  const missed = lost.filter(({ at, meetingId }) => {
     const start = plan.meetings.find((meeting) => meeting.id === meetingId)?.startsAt
-    return isLeaving || awayFrom(presence, id, { meetingId, startsAt: start ? new Date(start) : fromMinutes(at) })
+    const startsAt = start ? new Date(start) : fromMinutes(at)
+    return isLeaving || awayFrom(presence, id, meetingId ? { meetingId, startsAt } : startsAt)
   })
   const untold = await loadUntoldKeys(writing, id)
   // A first notice that is told during the leave has none of them.

@@ -26,7 +26,9 @@ function forecastOf(roll: Roll, answers: Presence) {
   const sure = expected.filter(
     ({ id }) =>
       !awayFrom(answers, id, occasion) &&
-      answers.get(id)?.some(({ answer, scope }) => answer === "ATTEND" && scopeCovers(scope, occasion)),
+      answers
+        .get(id)
+        ?.some(({ answer, scope, exclusion }) => !exclusion && answer === "ATTEND" && scopeCovers(scope, occasion)),
   )
   return {
     id: roll.meetingId,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { presenceIndex, type Said } from "@/lib/core/presence/rules/at-meeting"
+import { exclusionOf, limitedToTime } from "@/lib/core/presence/rules/dated"
 import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { floorOf, roomNumbersIn } from "@/lib/logistics/lodging/rules/labels"
 import { misfitsOf } from "@/lib/logistics/lodging/rules/misfits"
@@ -61,6 +62,19 @@ test("what is entered goes first, leave shortens a stay at its ends, and a subst
   const both = [deputy, { ...deputy, id: "乙", standsForId: "甲" }]
   expect(daysOf(whole, [away(WHOLE_EVENT, "乙")], both)).toEqual(["乙 11-15"])
   expect(daysOf(whole, [away({ meetingId: "m", from: null, to: null }, "乙")], both)).toEqual(["甲 11-15"])
+})
+
+test.each([
+  ["falls ill", "12T08", "11-12"],
+  ["falls ill", "13T15", "11-13"],
+  ["returns", "13T10", "13-15"],
+  ["joins", "13T10", "13-15"],
+  ["joins", "13T15", "13-15"],
+])("somebody who %s on %s needs the nights %s", (what, hour, expected) => {
+  const at = new Date(`2027-01-${hour}:00+08:00`)
+  const entry = what === "joins" ? exclusionOf("甲", "unlisted") : away(WHOLE_EVENT)
+  const dated = what === "falls ill" ? limitedToTime(entry, at, null, []) : limitedToTime(entry, null, at, [])
+  expect(daysOf(whole, [dated])).toEqual([`甲 ${expected}`])
 })
 
 test("a title gives a single only when it is the whole of a duty or post", () => {

@@ -136,9 +136,9 @@ export function Arrivals({ pageData }: Props) {
   const t = useTranslations("buses")
   const locale = useLocale()
   const { event, mayPlan, context } = pageData
-  const waiting = unsent(pageData.arrivals, context.presence, pageData.now)
+  const waiting = unsent(pageData.arrivals, context, pageData.now)
   const stateOf = (arrival: Arrival): ReactNode => {
-    if (staysAway(context.presence, arrival.participationId)) return <Badge>{t("arrivals.away")}</Badge>
+    if (staysAway(context, arrival)) return <Badge>{t("arrivals.away")}</Badge>
     if (!arrival.fetched) return <Badge>{t("arrivals.notFetched")}</Badge>
     return (
       <Badge mark tone={arrival.pickUpKey === "" ? "amber" : "pine"}>
