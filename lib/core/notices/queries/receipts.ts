@@ -118,7 +118,7 @@ export const answeredCopies = (eventId: string, noticeId: string | null, only?: 
 
 /** The same with place `pa`, person `p` and group `g`. */
 const copiesOf: typeof answeredCopies = (...which) => Prisma.sql`${answeredCopies(...which)}
-  JOIN "Participation" pa ON pa.id = r."participationId" JOIN "Person" p ON p.id = pa."personId"
+  JOIN "Participation" pa ON pa.id = r."participationId" AND pa."listedUntil" IS NULL JOIN "Person" p ON p.id = pa."personId"
   LEFT JOIN "Group" g ON g.id = pa."groupId"`
 const IN_ORDER = Prisma.sql`ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa.category, pa."listNumber", r."participationId"`
 const LINE_COLUMNS = Prisma.sql`r."participationId", p.name, p.unit, pa."groupId", coalesce(g.name, '') AS "groupName", ${REACH} AS reach,

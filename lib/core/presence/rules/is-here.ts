@@ -2,7 +2,9 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
 import { type Presence, whoComes } from "./at-meeting"
+import { withoutBars } from "./bars"
 import { heldOf } from "./meeting-lists"
 import type { Occasion } from "./scope"
 
@@ -13,10 +15,16 @@ type Timed = Pick<MeetingPlan, "id" | "from" | "cancelled">
  * of a day or an event.
  */
 export const isHere = (presence: Presence, id: string, when: Occasion | readonly Occasion[]): boolean =>
-  !presence.has(id) || [when].flat().some((occasion) => whoComes([id], presence, occasion).includes(id))
+  !presence.has(id) ||
+  [when].flat().some((occasion) => whoComes([id], presenceFor(presence, occasion), occasion).includes(id))
 
 /** The occasion of something that has no time. Only an absence from the whole event that has no end covers it. */
 export const UNDATED: Date = new Date("9999-01-01")
+
+const unbarred = oncePer((presence: Presence): Presence => withoutBars(presence))
+/** Every mandate ends some day, which says nothing about what is undated. */
+export const presenceFor = (presence: Presence, occasion: Occasion): Presence =>
+  occasion === UNDATED ? unbarred(presence) : presence
 
 /** A day's meetings, or else its middle. `from` and `to` are minutes. */
 export function occasionsOfDay({ from, to }: { from: number; to: number }, meetings: readonly Timed[]): Occasion[] {

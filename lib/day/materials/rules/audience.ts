@@ -3,7 +3,7 @@ import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import { listedAt, whoComes } from "@/lib/core/presence/rules/at-meeting"
-import { UNDATED } from "@/lib/core/presence/rules/is-here"
+import { presenceFor, UNDATED } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import type { Material } from "../schema"
 
@@ -44,6 +44,6 @@ export function audienceOf(material: Material, state: EventState): Audience {
   const isCleared = (id: string): boolean => material.secrecy !== "secret" || called.has(id)
   return {
     listed: listedAt(called, presence, occasion).filter(isCleared),
-    due: whoComes(called, presence, occasion).filter(isCleared),
+    due: whoComes(called, presenceFor(presence, occasion), occasion).filter(isCleared),
   }
 }

@@ -37,7 +37,7 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
         AND num_nonnulls(said."meetingId", said."from", said."to", said."noticeId", said."endedAt") = 0`,
     barredAbsences({ eventIds: [eventId] }, tx),
     tx.participation.findMany({
-      where: { eventId, ...TAKEN_OFF },
+      where: { eventId, OR: [TAKEN_OFF, { listedUntil: { not: null } }] },
       select: { id: true },
     }),
   ])

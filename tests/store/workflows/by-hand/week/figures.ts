@@ -34,10 +34,9 @@ async function loadMeeting({ organiser, eventId, ids }: Office, title: string) {
 }
 type Meeting = Awaited<ReturnType<typeof loadMeeting>>
 
-const papersOf = ({ title, roll, lines, rows }: Meeting): Figures => ({
+const papersOf = ({ title, lines, rows }: Meeting): Figures => ({
   [`register of ${title}`]: lines.map(({ person, standing }) => `${person.name} ${standing}`),
-  [`sign-in sheet of ${title}`]: rows.map(({ name, seat, remark }) => `${name} ${seat} ${remark}`),
-  ...(roll.endedAt !== null && { [`posts at ${title}`]: rows.map(({ name, post }) => `${name} ${post}`) }),
+  [`sign-in sheet of ${title}`]: rows.map(({ name, post, seat, remark }) => `${name} ${post} ${seat} ${remark}`),
 })
 
 async function loadPastLogistics({ organiser, eventId }: Office): Promise<Figures> {
