@@ -19,6 +19,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/directory/links": "standing-links",
   "/directory/units/**": "standing-links",
   "/directory/bodies/*/attendance": "check-in",
+  "/directory/bodies/*/new-term": "new-term",
   "/directory/rank": "rank",
   "/directory/**": "directory",
   "/rooms/settings/**": "settings",

@@ -10,6 +10,7 @@ export const MANUAL_PAGES = [
   "next-meeting",
   "meeting-page",
   "directory",
+  "new-term",
   "rank",
   "standing-links",
   "rooms",

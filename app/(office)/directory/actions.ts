@@ -42,6 +42,9 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
+import { encodedTermPreview } from "@/lib/workflows/terms/queries"
+import { newTermInput } from "@/lib/workflows/terms/schema"
+import { changeTerm } from "@/lib/workflows/terms/store/change"
 
 export const createBodyAction = timedAction("directory.body_create", createBodyInput, createBody)
 export const updateBodyAction = timedAction("directory.body_update", updateBodyInput, updateBody, refresh)
@@ -69,6 +72,18 @@ export const importMembersAction = timedAction(
   "directory.member_import",
   upload.extend({ digest: z.string().length(64) }),
   (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
+)
+
+const termUpload = upload.omit({ fromDay: true }).extend(newTermInput.shape)
+const termPreview = runAside("lib/workflows/terms/queries", { encodedTermPreview })
+
+export const previewTermAction = timedAction("directory.term_preview", termUpload, (actor, input, now) =>
+  importUpload(input.file, (file) => termPreview(actor, { ...input, file }, now)),
+)
+export const changeTermAction = timedAction(
+  "directory.new_term",
+  termUpload.extend({ digest: z.string().length(64) }),
+  (actor, input, now) => importUpload(input.file, (file) => changeTerm(actor, { ...input, file }, now)),
 )
 
 export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)

@@ -18,7 +18,7 @@ const member = { personId: of("Person"), role: label(), delegation: label() }
 
 export const directoryTables = {
   Body: localTable(
-    { id, name: label(), term: label(), settings: prose() },
+    { id, name: label(), term: label(), settings: prose(), lastDay: day(calendarDay), previousId: perhaps("Body") },
     { belongsTo: "office", internal: "kind createdAt archivedAt shared" },
   ),
   BodyMember: localTable(

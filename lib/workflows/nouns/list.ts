@@ -68,6 +68,7 @@ import { publishing } from "@/lib/workflows/publishing/noun"
 import { readiness } from "@/lib/workflows/readiness/noun"
 import { smallMeetings } from "@/lib/workflows/small-meetings/noun"
 import { start } from "@/lib/workflows/start/noun"
+import { terms } from "@/lib/workflows/terms/noun"
 import { undo } from "@/lib/workflows/undo/noun"
 import { year } from "@/lib/workflows/year/noun"
 
@@ -138,6 +139,7 @@ export const DECLARED = [
   smallMeetings,
   screens,
   year,
+  terms,
   lessons,
   archive,
   start,

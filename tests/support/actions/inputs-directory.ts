@@ -23,6 +23,11 @@ export const directoryInputs: Record<string, Trial> = {
   previewMembersAction: { input: upload() },
   // The digest is of another reading of the file.
   importMembersAction: { input: { ...upload(), digest: "0".repeat(64) }, mayRefuse: ["import_changed_meanwhile"] },
+  previewTermAction: { input: { ...upload(), term: "第三十届", day: "2030-01-01" } },
+  changeTermAction: {
+    input: { ...upload(), term: "第三十届", day: "2030-01-01", digest: "0".repeat(64) },
+    mayRefuse: ["import_changed_meanwhile"],
+  },
   addPersonAction: { input: { bodyId, ...person } },
   updatePersonAction: { input: { personId, ...person } },
   eraseUnlistedAction: { input: { personId } },

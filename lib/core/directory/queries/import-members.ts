@@ -11,6 +11,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { db, type Tx } from "@/lib/platform/db"
 import { MEMBERS } from "../rules/import-lists"
 import { type DirectoryWrite, planMembers } from "../rules/import-plan"
@@ -53,17 +54,23 @@ async function membersOf(tx: Tx, bodyId: string, today: string): Promise<BodyMem
   return { bodyId, existing, groups }
 }
 
-/** Compares a file with a body as stored in `tx`. Callers check the right. Refuses as `planImport`. */
+/** Compares a file with a body as stored in `tx`. `newTermOn`: it is the list of a term that begins on this day.
+ * Callers check the right. Refuses as `planImport`. */
 export async function plannedMembers(
   tx: Tx,
   actor: Actor,
   body: BodyHead,
   input: MembersFile,
   now: Date,
+  newTermOn?: string,
 ): Promise<Outcome<Planned<DirectoryWrite[]>>> {
-  const members = await membersOf(tx, body.id, await officeDay(now, tx))
+  const members = await membersOf(tx, body.id, newTermOn ? dayAfter(newTermOn, -1) : await officeDay(now, tx))
   const stored = await tx.bodyMember.findMany({ where: { bodyId: body.id }, orderBy: { id: "asc" } })
-  const terms = { byPerson: groupedBy(stored, ({ personId }) => personId), usualDay: input.fromDay ?? "" }
+  const terms = {
+    byPerson: groupedBy(stored, ({ personId }) => personId),
+    usualDay: newTermOn ?? input.fromDay ?? "",
+    isNewTerm: newTermOn !== undefined,
+  }
   const isStaff = body.kind === "staff"
   async function judge(rows: readonly PersonRow[]): Promise<Judged<DirectoryWrite[]>> {
     const entries = entriesOf(rows, { category: isStaff ? "STAFF" : "DEPUTY", isStated: true })

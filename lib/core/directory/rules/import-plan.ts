@@ -50,12 +50,14 @@ export function planMembers(
   situation: DirectorySituation,
   terms: BodyTerms = { byPerson: new Map(), usualDay: "" },
 ): Judged<DirectoryWrite[]> {
-  checkTerms(entries)
+  checkTerms(entries, terms)
+  // No role or rank outlasts its term.
+  if (terms.isNewTerm) for (const { given } of entries) given.add("duty").add("rank")
   for (const { given } of entries) for (const field of given) if (!KEPT_FIELDS.has(field)) given.delete(field)
   const { people, missing } = planPeople(entries, situation)
   const numbers = new Set(people.map(({ write }) => write.values.listNumber))
   const isNumbered = people.some(({ entry }) => entry.row.values.listNumber) && numbers.size === people.length
-  const isWhole = people.filter(({ write }) => write.listed).length === situation.existing.length
+  const isWhole = terms.isNewTerm || people.filter(({ write }) => write.listed).length === situation.existing.length
   const differs = ({ listed, values }: PersonWrite): boolean => listed?.listNumber !== values.listNumber
   const writes = people.map((person): DirectoryWrite => {
     const write = { ...withPhones(person, situation), ...planTerm(person, terms, situation.words) }
@@ -65,16 +67,13 @@ export function planMembers(
     if (listed) person.shown.push({ label, from: String(listed.listNumber || ""), to: String(values.listNumber) })
     return { ...write, listNumber: values.listNumber }
   })
-  const joining = new Set(writes.filter(({ joins }) => joins).map(({ values }) => values))
+  const joining = new Set(writes.filter(({ joins, listed }) => joins && !listed).map(({ values }) => values))
   const isLeftOut = isNumbered && !isWhole && writes.some((write) => write.listed && differs(write))
   return {
     writes: isNumbered ? writes.sort((a, b) => a.values.listNumber - b.values.listNumber) : writes,
     others: settleRows(people, ({ values }) => joining.has(values)),
     notes: [
-      ...listing(
-        "members_missing",
-        missing.map(({ name }) => name),
-      ),
+      ...listing("members_missing", terms.isNewTerm ? [] : missing.map(({ name }) => name)),
       ...(isLeftOut ? [{ code: "list_numbers_kept" }] : []),
     ],
   }

@@ -6,7 +6,12 @@ import type { BodyMemberRow } from "../schema/body"
 type StoredTerm = Pick<BodyMemberRow, "id" | "fromDay" | "untilDay" | "role">
 
 /** `byPerson`: all memberships of the body, also those that have ended. `usualDay`: the first day of those whose row gives none. */
-export type BodyTerms = { readonly byPerson: ReadonlyMap<string, readonly StoredTerm[]>; readonly usualDay: string }
+export type BodyTerms = {
+  readonly byPerson: ReadonlyMap<string, readonly StoredTerm[]>
+  readonly usualDay: string
+  /** Everybody joins a new term, which begins on `usualDay`. */
+  readonly isNewTerm?: boolean
+}
 
 /**
  * `joins`: the days of a new membership, which begins on the usual day unless it has a `fromDay`. `fromDay`: the changed first day of a
@@ -27,10 +32,11 @@ const differs = (written: TermDay | undefined, stored: string | null): boolean =
   written !== undefined && !stored?.startsWith(written.period)
 
 /** Stops the rows whose term ends before it begins. */
-export function checkTerms(entries: readonly Entry[]): void {
+export function checkTerms(entries: readonly Entry[], { isNewTerm, usualDay }: BodyTerms): void {
   for (const entry of entries) {
     const { from, until } = daysOf(entry)
-    if (from && until && until.day < from.day) entry.row.note("untilDay", "term_reversed", "error")
+    const isOver = isNewTerm && until && until.day < usualDay
+    if (isOver || (from && until && until.day < from.day)) entry.row.note("untilDay", "term_reversed", "error")
   }
 }
 
@@ -41,6 +47,11 @@ export function checkTerms(entries: readonly Entry[]): void {
 export function planTerm({ entry, write, shown }: PlannedPerson, terms: BodyTerms, words: string): TermWrite {
   const { from, until } = daysOf(entry)
   const { row, values } = entry
+  if (terms.isNewTerm) {
+    const firstDay = from && from.day > terms.usualDay ? from.day : terms.usualDay
+    if (from) row.show("fromDay", [{ day: firstDay }])
+    return { joins: { fromDay: firstDay, untilDay: until?.day ?? null } }
+  }
   const all = terms.byPerson.get(write.personId ?? "") ?? []
   const sitting = all.find(({ id }) => id === write.listed?.id)
   const fromDay = from?.day ?? (until && until.day < terms.usualDay ? "" : undefined)

@@ -144,7 +144,8 @@ export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof 
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
     if (body.value.archived === archived) return accept(null)
-    await tx.body.update({ where: { id: bodyId }, data: { archivedAt: archived ? now : null } })
+    if ((await tx.body.count({ where: { previousId: bodyId } })) > 0) return refuse({ code: "term_has_successor" })
+    await tx.body.update({ where: { id: bodyId }, data: { archivedAt: archived ? now : null, lastDay: null } })
     const action = archived ? "directory.body_archive" : "directory.body_unarchive"
     await writeAudit(tx, actor, { action, subject: bodySubject(body.value) })
     return accept(null)

@@ -40,7 +40,7 @@ async function hasLostUnit(tx: Tx, rows: readonly RowChange[]): Promise<boolean>
 }
 
 /** Steps name people and bodies that not everybody sees, so only administrators reach those of others. */
-export const rowSteps: RowSteps = {
+export const directorySteps: RowSteps = {
   rules: DIRECTORY_STEPS,
   of: "office",
   reach: (actor) => (mayOpenDirectory(actor) ? (maySeeEvent(actor, null) ? "all" : "own") : "none"),

@@ -41,12 +41,10 @@ const groupIdOf = (groups: GroupIds, values: PersonValues): string | null =>
  * Creates the persons of these rows, and gives those who are known what the file says of them. Returns the rows with their
  * persons. `eventId`: the event whose list it is; "" = none.
  */
-export async function writePersons<Write extends Pick<PersonWrite, "values" | "personId" | "kept" | "placeholder">>(
-  tx: Tx,
-  actor: Actor,
-  eventId: string,
-  create: readonly Write[],
-): Promise<(Write & { personId: string })[]> {
+export async function writePersons<
+  Write extends Pick<PersonWrite, "values" | "personId" | "kept" | "placeholder"> &
+    Partial<Pick<PersonWrite, "changes">>,
+>(tx: Tx, actor: Actor, eventId: string, create: readonly Write[]): Promise<(Write & { personId: string })[]> {
   // In the order of the file, which is all that a phone list says of rank.
   const ids = create.map(() => newId()).sort()
   const planned = create.map((row, at) => ({
@@ -72,10 +70,11 @@ export async function writePersons<Write extends Pick<PersonWrite, "values" | "p
   const stored = await tx.person.findMany({ where: { id: { in: renewed.map(({ personId }) => personId) } } })
   const storedOf = new Map(stored.map((person): [string, Readonly<Record<string, unknown>>] => [person.id, person]))
   const changed: ChangedDetails[] = []
-  for (const { values, personId } of renewed) {
+  for (const { values, personId, changes } of renewed) {
+    const announced = new Set<string>(changes?.map(({ field }) => field))
     const known = storedOf.get(personId) ?? {}
     const given = Object.entries(personData(values)).filter(
-      ([field, value]) => value !== "" && value !== null && value !== known[field],
+      ([field, value]) => (value !== "" || announced.has(field)) && value !== null && value !== known[field],
     )
     if (given.length === 0) continue
     const after = Object.fromEntries(given)

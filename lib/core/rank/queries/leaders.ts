@@ -17,7 +17,7 @@ type CandidateRow = LeaderCandidate & { bodyName: string | null }
 const candidatesOn = (day: string, tx: Tx): Promise<CandidateRow[]> => tx.$queryRaw`
   WITH membership AS (
     SELECT member.id, "personId", kind, body.name, role, rank, "listNumber",
-      "archivedAt" IS NULL AND "fromDay" <= ${day} AND coalesce("untilDay" >= ${day}, true) AS holds
+      coalesce(body."lastDay" >= ${day}, "archivedAt" IS NULL) AND "fromDay" <= ${day} AND coalesce("untilDay" >= ${day}, true) AS holds
     FROM "BodyMember" member JOIN "Body" body ON body.id = "bodyId"
     WHERE kind = 'staff' OR kind IN ('standing', 'chairpersons') AND category = 'DEPUTY'
   ), candidate AS (

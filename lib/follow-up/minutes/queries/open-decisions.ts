@@ -1,12 +1,17 @@
+import { loadTerms } from "@/lib/core/directory/queries/terms"
+import { latestTermId, type Term } from "@/lib/core/directory/rules/terms"
 import { type Item, isStillOpen, STILL_OPEN } from "@/lib/follow-up/follow-up/schema/item"
 import { db, type Tx } from "@/lib/platform/db"
 import { isSameSeries } from "../rules/start"
 import { itemsOfDecisions } from "./decision-items"
 
 const SERIES = { title: true, startsAt: true, event: { select: { bodyId: true, kind: true } } } as const
-const markOf = ({ title, event }: { title: string; event: { bodyId: string | null; kind: string } }) => ({
+const markOf = (
+  { title, event }: { title: string; event: { bodyId: string | null; kind: string } },
+  terms: readonly Term[],
+) => ({
   title,
-  bodyId: event.bodyId,
+  bodyId: event.bodyId && latestTermId(terms, event.bodyId),
   isSmall: event.kind === "meeting",
 })
 
@@ -25,6 +30,9 @@ export async function openDecisionsBefore(meetingId: string, tx: Tx = db()): Pro
     },
     select: { id: true, itemId: true, part: { select: { minutes: { select: { meeting: { select: SERIES } } } } } },
   })
-  const ofSeries = earlier.filter(({ part }) => isSameSeries(markOf(part.minutes.meeting), markOf(meeting)))
+  const terms = await loadTerms(tx)
+  const ofSeries = earlier.filter(({ part }) =>
+    isSameSeries(markOf(part.minutes.meeting, terms), markOf(meeting, terms)),
+  )
   return (await itemsOfDecisions(tx, ofSeries)).map(({ item }) => item).filter(({ state }) => isStillOpen(state))
 }

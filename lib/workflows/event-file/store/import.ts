@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { bodyOfEvent } from "@/lib/core/directory/queries/bodies"
+import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { isCopyShared } from "@/lib/core/events/store/create"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
@@ -165,6 +166,8 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
       await tx.event.update({ where: { id: event.id }, data: { shared: true } })
     const source = planned?.source
     const body = source && (await bodyOfEvent(source.id, tx))
+    const inTerm = await checkTerm(tx, body?.id ?? null, event.startsOn)
+    if (!inTerm.ok) return inTerm
     if (body) await tx.event.update({ where: { id: event.id }, data: { bodyId: body.id } })
     if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
     const opened = await openMeetings(tx, actor, event.id)

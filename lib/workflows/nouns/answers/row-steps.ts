@@ -1,7 +1,6 @@
 import { rowSteps as carAccounts } from "@/lib/cars/car-accounts/store/steps"
 import { rowSteps as cars } from "@/lib/cars/cars/store/steps"
 import type { ByNoun } from "@/lib/core/contracts/noun"
-import { rowSteps as directory } from "@/lib/core/directory/store/steps"
 import { rowSteps as leave } from "@/lib/core/leave/store/steps"
 import { rowSteps as people } from "@/lib/core/people/store/steps"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
@@ -19,12 +18,12 @@ import { rowSteps as tasks } from "@/lib/session/tasks/store/template-steps"
 import { rowSteps as units } from "@/lib/session/unit-receipts/store/steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 import { rowSteps as placeholders } from "@/lib/workflows/placeholders/store/steps"
+import { rowSteps as terms } from "@/lib/workflows/terms/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store the area of their rules. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
   people,
   venues,
-  directory,
   seating,
   leave,
   bookings,
@@ -41,4 +40,5 @@ export const ROW_STEPS: ByNoun<RowSteps> = {
   suggestions,
   replies,
   placeholders,
+  terms,
 }

@@ -1,5 +1,7 @@
 import { shownBodies } from "@/lib/core/directory/queries/bodies"
+import { officeDay } from "@/lib/core/directory/queries/today"
 import { pageOf } from "@/lib/core/directory/rules/paging"
+import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { knownEvents } from "@/lib/core/events/queries/list"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
@@ -8,11 +10,12 @@ import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { differsFrom } from "../rules/unsent"
-import { heldBy, nextTitleOf } from "./start"
+import { heldBy, loadPattern, nextTitleOf } from "./start"
 
 const WITH_ROOM = { room: { select: { name: true, venue: { select: { name: true } } } } } as const
 
@@ -103,16 +106,23 @@ export type Series = {
 
 /** The bodies that meet, with their meetings so far. A congress meets in sessions, which are events. */
 export async function seriesOf(actor: UserActor): Promise<Series[]> {
-  const bodies = (await shownBodies(actor)).filter(({ kind }) => kind !== "congress")
+  const today = await officeDay(clock.now())
+  // A term that ends on a coming day is archived already, and still meets.
+  const sitting = await db().body.findMany({ where: { lastDay: { gte: today } }, select: { id: true } })
+  const bodies = (await shownBodies(actor, db(), true)).filter(
+    ({ id, kind, archived }) => kind !== "congress" && (!archived || sitting.some((body) => body.id === id)),
+  )
   return Promise.all(
     bodies.map(async (body): Promise<Series> => {
-      const { id: bodyId, name, settings } = body
+      const { id: bodyId, settings } = body
+      const name = bodies.some((other) => other !== body && other.name === body.name) ? bodyTitle(body) : body.name
       const latest = await db().meeting.findFirst({
         where: { event: { ...heldBy(bodyId), ...knownEvents(actor) } },
         orderBy: { startsAt: "desc" },
         select: { id: true, title: true, startsAt: true, roomId: true },
       })
-      const next = { title: await nextTitleOf(body, latest?.title), roomId: latest?.roomId ?? settings.roomId }
+      const pattern = latest ?? (await loadPattern(actor, body))
+      const next = { title: await nextTitleOf(body, pattern.title), roomId: pattern.roomId ?? settings.roomId }
       return { bodyId, name, count: await db().event.count({ where: heldBy(bodyId) }), latest, next }
     }),
   )

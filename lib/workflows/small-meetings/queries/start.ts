@@ -1,10 +1,13 @@
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
+import { loadTerms } from "@/lib/core/directory/queries/terms"
+import { retitle, termIdOn, termsOfBody } from "@/lib/core/directory/rules/terms"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { knownEvents } from "@/lib/core/events/queries/list"
 import { isRestricted } from "@/lib/core/events/queries/sharing"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { chineseNumber } from "@/lib/kernel/chinese-number"
 import { formTime } from "@/lib/kernel/clock-change"
@@ -12,6 +15,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { usesChineseScript } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
@@ -53,6 +57,36 @@ export async function possibleOwners(actor: UserActor, tx: Tx = db()) {
 /** The meetings of a body's series that are not cancelled. */
 export const heldBy = (bodyId: string) => ({ bodyId, kind: "meeting", meetings: { some: { cancelledAt: null } } })
 
+/** The number with which a series begins. If all its meetings are cancelled, it is that of the earliest. */
+export async function firstNumberOf(tx: Tx, bodyId: string): Promise<number> {
+  if ((await tx.event.count({ where: heldBy(bodyId) })) > 0) return 1
+  const cancelled = await tx.event.findFirst({
+    where: { bodyId, kind: "meeting", number: { not: null } },
+    orderBy: [{ startsOn: "asc" }, { number: "asc" }],
+    select: { number: true },
+  })
+  return cancelled?.number ?? 1
+}
+
+type Pattern = { id: string; title: string; roomId: string | null }
+
+/** What a body's next meeting is modelled on: its latest, or else one that was cancelled, or else the last of an earlier term. */
+export async function loadPattern(actor: UserActor, body: BodyHead): Promise<Partial<Pattern>> {
+  const latestIn = (event: Prisma.EventWhereInput): Promise<Pattern | null> =>
+    db().meeting.findFirst({
+      where: { event: { ...event, ...knownEvents(actor) } },
+      orderBy: { startsAt: "desc" },
+      select: { id: true, title: true, roomId: true },
+    })
+  const own = (await latestIn(heldBy(body.id))) ?? (await latestIn({ bodyId: body.id, kind: "meeting" }))
+  if (own) return own
+  const terms = termsOfBody(await loadTerms(), body.id)
+  const previous = terms[terms.findIndex(({ id }) => id === body.id) - 1]
+  const last = previous && (await latestIn(heldBy(previous.id)))
+  if (!previous || !last) return {}
+  return { roomId: last.roomId, title: body.term ? retitle(last.title, previous.term, body.term) : undefined }
+}
+
 /** The number after that of the body's latest meeting, which may have begun a new count. */
 export async function nextNumberOf(tx: Tx, bodyId: string): Promise<number> {
   const latest = await tx.event.findFirst({
@@ -60,7 +94,7 @@ export async function nextNumberOf(tx: Tx, bodyId: string): Promise<number> {
     orderBy: [{ startsOn: "desc" }, { number: "desc" }],
     select: { number: true },
   })
-  return (latest?.number ?? 0) + 1
+  return latest ? (latest.number ?? 0) + 1 : firstNumberOf(tx, bodyId)
 }
 
 /** The title of a body's next meeting: that of the one before with the next number, or one made of the body's name. */
@@ -166,22 +200,18 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
 
 async function startOfBody(actor: UserActor, body: BodyHead): Promise<FormStart> {
   const { id: bodyId, settings } = body
-  const latest = await db().meeting.findFirst({
-    where: { event: { ...heldBy(bodyId), ...knownEvents(actor) } },
-    orderBy: { startsAt: "desc" },
-    select: { id: true, title: true, roomId: true },
-  })
-  const last = latest && (await smallMeetingFor(actor, latest.id))
+  const latest = await loadPattern(actor, body)
+  const last = latest.id ? await smallMeetingFor(actor, latest.id) : null
   if (last) return startAfter(actor, last)
   // Of a colleague's meeting only the title and the room are known.
-  const title = await nextTitleOf(body, latest?.title)
+  const title = await nextTitleOf(body, latest.title)
   const blank = blankForm(actor)
   const contact = {
     contactName: settings.customs.contactName || blank.contactName,
     contactPhone: settings.customs.contactPhone,
   }
   return {
-    form: { ...blank, ...contact, title, bodyId, roomId: latest?.roomId ?? settings.roomId },
+    form: { ...blank, ...contact, title, bodyId, roomId: latest.roomId ?? settings.roomId },
     after: "",
     bookingId: "",
   }
@@ -210,7 +240,12 @@ async function rememberedStart(actor: UserActor, { body, after, booking }: Start
   if (booking) return startOfBooking(actor, booking)
   if (after) {
     const last = await smallMeetingFor(actor, after)
-    return last && startAfter(actor, last)
+    if (!last) return null
+    const today = dayOf(clock.now(), last.event.zone)
+    const [, day = today] = [last.event.startsOn, today].sort()
+    const termId = last.bodyId && termIdOn(await loadTerms(), last.bodyId, day)
+    const next = termId && termId !== last.bodyId ? await bodyFor(actor, termId) : null
+    return next ? startOfBody(actor, next) : startAfter(actor, last)
   }
   if (!body) return { form: blankForm(actor), after: "", bookingId: "" }
   const head = await bodyFor(actor, body)

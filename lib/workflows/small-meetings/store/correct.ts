@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { restrictEventIn } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
@@ -45,6 +46,8 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
     if (!opened.ok) return opened
     const { event, meeting: before, bodyId } = opened.value
     if (before.cancelledAt) return refuse({ code: "meeting_called_off" })
+    const inTerm = input.day === event.startsOn ? accept(null) : await checkTerm(tx, bodyId, input.day)
+    if (!inTerm.ok) return inTerm
     keepNoSteps(tx)
     const eventId = event.id
     const listed = await groupedPeople(eventId, tx)

@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { withBodyRules } from "@/lib/core/directory/rules/event-settings"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
 import { assemblyOf, initialSettings } from "@/lib/core/events/rules/assembly"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
@@ -100,6 +101,8 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     const twin = await justMade(tx, actor, input, zone)
     if (twin) return accept(twin)
     keepNoSteps(tx)
+    const inTerm = await checkTerm(tx, input.bodyId, input.day)
+    if (!inTerm.ok) return inTerm
     const earlier = input.after === "" ? null : await smallMeetingFor(actor, input.after, tx)
     if (input.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })
     const note = wordsFor(officeLocale(), "smallMeetings")("booking.became")

@@ -1,8 +1,8 @@
+import { TERM_IN_TITLE } from "@/lib/core/directory/rules/terms"
 import type { Locale } from "@/lib/kernel/locale"
 import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
 import type { ListedBody } from "../schema"
 
-const TERM = /第?[一二三四五六七八九十\d]{1,3}届/u
 const PHONE_LIST = /通讯录|电话|联系方式|联络表|花名册|工作人员/u
 /** What stands before the name of a committee, or between two names. */
 const BEFORE_COMMITTEE = /人民代表大会常务委员会|人民代表大会|人大常务委员会|人大|常委会|届|\P{Script=Han}/u
@@ -72,6 +72,6 @@ export function bodyOfList(texts: readonly string[]): ListedBody | null {
   const plain = texts.map((text) => text.replace(/\s|\.\w{2,5}$|[(（][^()（）]*[)）]/gu, ""))
   const telling = plain.find((text) => bodyIn(text) || PHONE_LIST.test(text))
   const body = isCongressOffice() ? bodyIn(telling ?? "") : (texts.map(ordinaryBodyIn).find(Boolean) ?? null)
-  const term = plain.map((text) => TERM.exec(text)?.[0]).find(Boolean) ?? ""
+  const term = plain.map((text) => TERM_IN_TITLE.exec(text)?.[0]).find(Boolean) ?? ""
   return body && { ...body, term: term && !term.startsWith("第") ? `第${term}` : term }
 }

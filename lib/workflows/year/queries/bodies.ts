@@ -1,4 +1,6 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { loadTerms } from "@/lib/core/directory/queries/terms"
+import { termsOfBody } from "@/lib/core/directory/rules/terms"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
@@ -18,10 +20,12 @@ export async function plannedBodies(actor: Actor, tx: Tx = db()): Promise<Planne
     tx.bodyRhythm.findMany(),
     officeSettingsOf(tx),
   ])
+  const terms = await loadTerms(tx)
   return Promise.all(
     bodies.map(async ({ id, name, kind }) => {
+      const termIds = termsOfBody(terms, id).map((term) => term.id)
       const latest = await tx.meeting.findMany({
-        where: { event: heldBy(id) },
+        where: { event: { OR: termIds.map(heldBy) } },
         select: { startsAt: true, endsAt: true },
         orderBy: { startsAt: "desc" },
         take: LATEST,

@@ -1,3 +1,5 @@
+import { loadTerms } from "@/lib/core/directory/queries/terms"
+import { latestTermId } from "@/lib/core/directory/rules/terms"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { mayChangeState } from "@/lib/core/meeting-state/policy"
 import { isSitting, phaseAt } from "@/lib/core/meeting-state/rules"
@@ -47,6 +49,7 @@ export async function eventFacts(
     }),
     tx.event.findMany({ where: { AND: [where, visibleEvents(actor)] }, select: { id: true } }),
   ])
+  const terms = await loadTerms(tx)
   const attended = await meetingsWithArrivals(
     rows.flatMap(({ meetings }) => meetings.map(({ id }) => id)),
     tx,
@@ -79,7 +82,7 @@ export async function eventFacts(
       announced,
       toClose: isOver && !wasHeld && mayClose ? timed.at(-1)?.id : undefined,
       isSession,
-      bodyId: bodyId ?? "",
+      bodyId: latestTermId(terms, bodyId ?? ""),
       bodyKind: row.body?.kind ?? "",
       agenda: live.flatMap(({ agenda }) => agenda.map((item) => item.title)),
     }

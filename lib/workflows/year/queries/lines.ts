@@ -1,5 +1,7 @@
 import { z } from "zod"
+import { loadTerms } from "@/lib/core/directory/queries/terms"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { latestTermId } from "@/lib/core/directory/rules/terms"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { standingLines } from "../rules/standing"
@@ -8,14 +10,15 @@ import { happeningsOf } from "./happenings"
 
 const choices = z.object({ kind: z.enum(LINE_KINDS), span: z.enum(SPANS), source: z.enum(LINE_SOURCES) })
 
-/** The lines of a year as they were written, in the order in which they were. Callers check permissions. */
+/** The lines of a year in the order in which they were written, each with its body's newest term. Callers check permissions. */
 export async function linesOfYear(year: number, tx: Tx = db()): Promise<Line[]> {
   const rows = await tx.yearLine.findMany({
     where: { year },
     omit: { createdAt: true },
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   })
-  return rows.map((row) => ({ ...row, ...choices.parse(row) }))
+  const terms = rows.length > 0 ? await loadTerms(tx) : []
+  return rows.map((row) => ({ ...row, ...choices.parse(row), bodyId: latestTermId(terms, row.bodyId) }))
 }
 
 /** The same with what has become of each. */

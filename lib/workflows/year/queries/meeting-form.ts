@@ -1,8 +1,10 @@
+import { loadTerms } from "@/lib/core/directory/queries/terms"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { retitle, termIdOn, termsOfBody } from "@/lib/core/directory/rules/terms"
 import type { UserActor } from "@/lib/kernel/actor"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { db } from "@/lib/platform/db"
-import { type FormStart, formStart, heldBy } from "@/lib/workflows/small-meetings/queries/start"
+import { type FormStart, firstNumberOf, formStart, heldBy } from "@/lib/workflows/small-meetings/queries/start"
 import { withOrdinal, yearOf } from "@/lib/workflows/small-meetings/rules/series"
 import { mayReadYear } from "../policy"
 import { periodOfLine } from "../rules/periods"
@@ -15,10 +17,11 @@ async function numberedTitle(
   actor: UserActor,
   line: StandingLine,
   lines: readonly StandingLine[],
-  usual: string,
+  { bodyId, title: usual }: FormStart["form"],
   now: Date,
 ): Promise<string> {
-  const { bodyId, day, year } = line
+  const { day, year } = line
+  const terms = await loadTerms()
   const last = await db().event.findFirst({
     where: { ...heldBy(bodyId), number: { not: null }, startsOn: { lte: day } },
     orderBy: [{ startsOn: "desc" }, { number: "desc" }],
@@ -30,14 +33,16 @@ async function numberedTitle(
   const between = [...before, ...lines].filter(
     (other) =>
       other.kind === "meeting" &&
-      other.bodyId === bodyId &&
+      other.bodyId === line.bodyId &&
+      termIdOn(terms, bodyId, other.day) === bodyId &&
       isUnmade(other) &&
       other.day >= today &&
       other.day > (last?.startsOn ?? "") &&
       other.day < day,
   )
   const title = isYearly ? usual.replace(yearOf(usual), String(year)) : usual
-  return withOrdinal(title, (countsOn ? (last.number ?? 0) : 0) + between.length + 1)
+  const first = title === usual ? await firstNumberOf(db(), bodyId) : 1
+  return withOrdinal(title, (countsOn ? (last.number ?? 0) + 1 : first) + between.length)
 }
 
 /** The form 开一个会 for a line: its body's people and room, its time, and as the agenda the body's topics of that time. */
@@ -46,18 +51,22 @@ export async function startOfLine(actor: UserActor, lineId: string, now: Date): 
   if (!found) return null
   const { line, lines } = found
   const { bodyId, span, day, days, from, to, note } = line
-  const start = (await formStart(actor, { body: bodyId })) ?? (await formStart(actor, {}))
+  const terms = await loadTerms()
+  const termId = termIdOn(terms, bodyId, span === "day" ? day : periodOfLine(line).until)
+  const term = terms.find(({ id }) => id === termId)?.term ?? ""
+  const start = (await formStart(actor, { body: termId })) ?? (await formStart(actor, {}))
   if (!start) return null
   const topics = lines.filter((other) => {
     const period = periodOfLine(other)
     const isThen = other.span !== "year" && period.from <= periodOfLine(line).until && period.until >= day
     return bodyId !== "" && other.kind === "topic" && other.bodyId === bodyId && isThen && isUnmade(other)
   })
-  const isOfSeries = line.source === "rhythm" && start.form.bodyId !== ""
+  const namesOtherTerm = retitle(line.title, "", term) !== line.title && termsOfBody(terms, bodyId).length > 1
+  const isOfSeries = (line.source === "rhythm" || namesOtherTerm) && start.form.bodyId !== ""
   const form = {
     ...start.form,
     ...(span === "day" && { day, from, to, endDay: days > 1 ? dayAfter(day, days - 1) : "" }),
-    title: isOfSeries ? await numberedTitle(actor, line, lines, start.form.title, now) : line.title,
+    title: isOfSeries ? await numberedTitle(actor, line, lines, start.form, now) : line.title,
     agenda: topics.map(({ title }) => title).join("\n"),
     note,
   }

@@ -1,5 +1,8 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { loadTerms } from "@/lib/core/directory/queries/terms"
+import { termIdOn } from "@/lib/core/directory/rules/terms"
+import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { setEventBody } from "@/lib/core/directory/store/event-people"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { createEvent } from "@/lib/core/events/store/create"
@@ -113,11 +116,15 @@ export const makeLine = (
   onLine<Become>(actor, lineId, now, async (tx, line) => {
     if (!isUnmade(line)) return madeAlready(line)
     if (line.kind === "work" || line.kind === "topic") return refuse({ code: "changed_meanwhile" })
+    const day = line.span === "day" ? line.day : periodOfLine(line).until
+    const bodyId = line.kind === "round" ? "" : termIdOn(await loadTerms(tx), line.bodyId, day)
+    const inTerm = await checkTerm(tx, bodyId, day)
+    if (!inTerm.ok) return inTerm
     const made =
       line.kind === "meeting"
         ? await makeMeeting(actor, line, now)
         : line.kind === "session"
-          ? await makeSession(tx, actor, line, now, copyEvent)
+          ? await makeSession(tx, actor, { ...line, bodyId }, now, copyEvent)
           : await makeRound(tx, actor, line, now)
     if (!made.ok || !made.value.isMade) return made
     const { href, isMade, ...tie } = made.value

@@ -12,11 +12,14 @@ export const lineSubject = ({ id, title }: Pick<Line, "id" | "title">): AuditRec
   title,
 })
 
+export const lockPlans = (tx: Tx): Promise<number> =>
+  tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('year plans', 0))`
+
 /** Every write to the plans runs here, in one transaction. Their writers take turns. Refuses not_allowed. */
 export const onPlans = <T>(actor: Actor, work: (tx: Tx) => Promise<Outcome<T>>) =>
   inTransaction<Outcome<T>>(async (tx) => {
     if (!mayPlanYear(actor)) return refuse({ code: "not_allowed" })
-    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('year plans', 0))`
+    await lockPlans(tx)
     return work(tx)
   })
 

@@ -3,6 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { membersPage } from "@/lib/core/directory/queries/body-pages"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
@@ -34,6 +35,9 @@ export default async function MembersPage({
   const part = view.former ? "former" : "members"
   const actions = (
     <>
+      {mayRunDirectory(actor) && !isEmpty ? (
+        <LinkButton href={`${base}/new-term`}>{t("newTerm.title")}</LinkButton>
+      ) : null}
       <AddMembers bodyId={body.id} fromDay={isEmpty ? "" : today} isStaff={body.kind === "staff"} />
       <LinkButton tone="primary" href={`${base}/import`}>
         {t("import.title")}

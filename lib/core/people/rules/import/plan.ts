@@ -16,7 +16,7 @@ import { fillMerged } from "./merged"
 import { matchPlaceholders } from "./placeholder-rows"
 import type { UnitContact } from "./placeholder-text"
 import { keepPost, takeBothPosts } from "./role"
-import { partKnownUnits } from "./unit-and-post"
+import { partKnownUnits, replacesUnit } from "./unit-and-post"
 import { checkWithinFile } from "./within-file"
 
 /** What a file of people is compared with. */
@@ -84,9 +84,9 @@ function postToKeep({ of, imported }: ImportSituation, listed?: ListedPerson, re
 }
 
 /** What a row changes of somebody whom it takes from the directory. An empty cell changes nothing. */
-const renewed = (person: OfficePerson, values: PersonValues): FieldChange[] =>
+const renewed = (person: OfficePerson, values: PersonValues, clearsUnit: boolean): FieldChange[] =>
   PERSON_FIELDS.map((field) => ({ field, from: person[field] ?? "", to: values[field] ?? "" })).filter(
-    ({ from, to }) => to !== "" && to !== from,
+    ({ field, from, to }) => (to !== "" || (clearsUnit && field === "unit")) && to !== from,
   )
 
 type Found = { readonly entry: Entry; readonly listed?: ListedPerson; readonly known?: OfficePerson }
@@ -107,7 +107,7 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
         (change) => mayWrite(change) && takesFromFile(entry, listed, change, words),
       )
     : known
-      ? renewed(known, values)
+      ? renewed(known, values, replacesUnit(entry, known))
       : []
   const changes = differing.filter(mayWrite)
   const columns = updateKept(situation.keptColumns.get(personId ?? "") ?? [], joinKept(entry.row.kept, entry.kept))
@@ -175,6 +175,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   for (const { entry, listed, known } of found) {
     keepUnit(entry, (listed ?? known)?.unit ?? "", units)
     if (of !== "directory") keepPost(entry, postToKeep(situation, listed, known), of === "body")
+    if (listed && replacesUnit(entry, listed)) entry.given.add("unit")
   }
   const people = found.map((each) => planPerson(each, situation))
   const moving = people.filter(({ write }) => !write.listed || write.changes.length > 0)

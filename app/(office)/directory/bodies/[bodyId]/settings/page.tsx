@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { BodyFields } from "@/components/core/directory/body-fields"
 import { ActionButton, ActionForm, FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
@@ -65,6 +66,7 @@ export default async function BodySettingsPage({ params }: { params: BodyParams 
         </Panel>
         <Panel padded title={t("settings.end")} aside={t("settings.endLead")}>
           <div className="flex flex-wrap gap-2">
+            <LinkButton href={`/directory/bodies/${bodyId}/new-term`}>{t("newTerm.title")}</LinkButton>
             <ActionButton
               label={t(body.archived ? "body.unarchive" : "body.archive")}
               done={t("saved")}
