@@ -62,7 +62,7 @@ export const manualPageNamed = (name: string): ManualPage | undefined => MANUAL_
 /** The pages of the English help, `docs/manual/en/<name>.md`, each with the pages of the full manual that it stands in for. */
 const ENGLISH_PAGES = [
   { name: "getting-started", covers: ["first-steps", "today", "start", "people"] },
-  { name: "meetings", covers: ["small-meeting", "next-meeting", "meeting-page", "schedule"] },
+  { name: "meetings", covers: ["small-meeting", "next-meeting", "meeting-page", "schedule", "new-term"] },
   { name: "conflicts", covers: [] },
   { name: "seating", covers: ["seats", "printing", "rank"] },
   { name: "notices", covers: ["untold", "late-change"] },
