@@ -68,7 +68,7 @@ export async function routedPeople(tx: Tx, eventId: string, ids: readonly string
     -- A placeholder without an address is reached through its unit's contact.
     LEFT JOIN LATERAL (SELECT liaison.email, liaison.phone FROM "Unit" unit JOIN "Person" liaison ON liaison.id = unit."liaisonId"
       WHERE person."isPlaceholder" AND person.email = '' AND person.phone = '' AND unit.name = person.unit LIMIT 1) contact ON true
-    LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids})
+    LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids}) AND place."listedUntil" IS NULL
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
   return {
     open,

@@ -28,6 +28,7 @@ const reads = {
     "nearExit",
     "companions",
     "tasksOnly",
+    "listedUntil",
   ],
   PrintedBadge: "all",
 } as const satisfies Reads<Source>
@@ -63,7 +64,7 @@ function facts(
     const group = { groupName: name, groupShortName: shortName, groupPosition: position }
     return Object.assign(group, rowAt(persons, place.personId), place)
   })
-  const named = listed.filter(({ isPlaceholder }) => !isPlaceholder)
+  const named = listed.filter(({ isPlaceholder, listedUntil }) => !isPlaceholder && !listedUntil)
   const sharing = groupedBy(
     named.filter(({ phone }) => phone !== ""),
     ({ name, phone }) => `${name}\n${phone}`,
@@ -73,7 +74,9 @@ function facts(
     participants: listed.map((person) =>
       person.isPlaceholder
         ? { ...pick(person, PARTICIPANT), entryKind: "placeholder" as const }
-        : pick(person, PARTICIPANT),
+        : person.listedUntil
+          ? { ...pick(person, PARTICIPANT), entryKind: "former" as const }
+          : pick(person, PARTICIPANT),
     ),
     list: {
       unreachable: named.filter(({ phone, email }) => phone === "" && email === "").map(({ id }) => id),

@@ -27,8 +27,8 @@ export type Participant = Pick<PersonValues, (typeof PLANNED_FIELDS)[number]> & 
   groupPosition: number
   /** 代: comes in the place of this person, and only where that person is represented. */
   standsForId?: string | null
-  /** Absent for ordinary participants. A placeholder holds a place for a unit; `tasksOnly` owns tasks and attends nothing. */
-  entryKind?: "placeholder" | "tasksOnly"
+  /** Absent for ordinary participants. A placeholder holds a place for a unit; `tasksOnly` owns tasks and attends nothing; `former` has left the list. */
+  entryKind?: "placeholder" | "tasksOnly" | "former"
 }
 
 /** The roles of accounts that can be given a body of the directory to keep. Checkers and door staff see no personal data. */

@@ -9,6 +9,7 @@ import {
   id,
   inEvent,
   label,
+  moment,
   named,
   of,
   perhaps,
@@ -65,12 +66,14 @@ export const peopleTables = {
       imported: personal(anyRecord),
       keptColumns: personal(keptColumns),
       tasksOnly: flag,
+      listedFrom: thisTimeOnly(moment),
+      listedUntil: thisTimeOnly(moment),
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),
     },
     {
       unique: [["eventId", "personId"]],
       internal: "createdAt",
-      staysBehind: ({ standsForId }) => standsForId !== null,
+      staysBehind: ({ standsForId, listedUntil }) => standsForId !== null || Boolean(listedUntil),
     },
   ),
 }

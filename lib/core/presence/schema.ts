@@ -73,6 +73,14 @@ export const decideInput = decisionFields.extend({
   decidedBy: z.string().trim().max(50).optional(),
 })
 
+/** A leave, or a place on the list. */
+export const periodInput = z.object({ eventId: idInput, id: idInput })
+/** Its corrected beginning and end, as "2027-01-12T08:30". */
+export const correctPeriodInput = periodInput.extend({
+  from: z.string().max(20).default(""),
+  until: z.string().max(20).default(""),
+})
+
 /** Why somebody may not attend: their mandate has ended or is suspended, or they have died. Such an absence is no leave. */
 export const BARS = ["ended", "suspended", "died"] as const
 export type Bar = (typeof BARS)[number]

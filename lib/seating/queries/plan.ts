@@ -6,7 +6,7 @@ import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
 import { groupsOf } from "@/lib/core/people/queries/participants"
-import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
@@ -55,7 +55,7 @@ export async function seatingPlanFor(actor: Actor, eventId: string, meetingId: s
   const mayEdit = mayEditArea(actor, access.membership, "seating") && !situation.meeting.closed
   const away = new Set(awayIdsOf(situation))
   const attending = situation.meeting.closed
-    ? comingTo(situation.meeting, situation.participants, await presenceOnRecord(eventId), SEATED_ROLES)
+    ? comingTo(situation.meeting, situation.participants, await presenceOf(eventId), SEATED_ROLES)
     : situation.attendIds
   const seated = situation.plan?.seats.map((seat) => seat.participationId) ?? []
   return {

@@ -5,6 +5,7 @@ import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
+import { withoutBars } from "@/lib/core/presence/rules/bars"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { storedHall } from "@/lib/core/venues/rules/stored"
@@ -118,6 +119,7 @@ export function situationsOf(
   { participants, presence, plans, halls, taken }: Stored,
   evenWithoutHall = false,
 ): SeatingSituation[] {
+  const planned = withoutBars(presence)
   const planOf = new Map(plans.map((row) => [row.meetingId, row]))
   const hallOfRoom = new Map(halls.map((hall) => [hall.roomId, hall]))
   const drawn = new Map<string, { description: HallDescription; geometry: HallGeometry }>()
@@ -139,8 +141,8 @@ export function situationsOf(
     return {
       meeting,
       participants,
-      attendIds: comingTo(meeting, participants, presence, SEATED_ROLES),
-      presence,
+      attendIds: comingTo(meeting, participants, planned, SEATED_ROLES),
+      presence: planned,
       hall:
         hall && drawing
           ? {

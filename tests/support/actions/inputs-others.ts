@@ -30,6 +30,9 @@ export const otherInputs: Record<string, Trial> = {
   sendNoticeAction: { input: { eventId, title: "通知", body: "请到会", audience: { everybody: true } } },
   enterAnswerAction: { input: { recipientId, answer: "ATTEND" } },
   decideAction: { input: { presenceId: leaveId, decision: "APPROVED" } },
+  recordReturnAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave"] },
+  correctLeavePeriodAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave", "period_not_past"] },
+  correctListedPeriodAction: { input: { eventId, id: personId }, mayRefuse: ["period_not_past"] },
   remindAction: { input: { eventId, noticeId } },
   retryMailAction: { input: { eventId, messageId: mailId } },
 

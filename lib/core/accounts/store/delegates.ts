@@ -32,7 +32,7 @@ const linkRow = readTogether<string, LinkRow>(
     FROM unnest(${hashes}::text[]) WITH ORDINALITY AS ask(hash, nth) JOIN "PersonalLink" link ON link."tokenHash" = ask.hash
     JOIN "Participation" place ON place.id = link."participationId"
     JOIN "Person" person ON person.id = place."personId" JOIN "Event" e ON e.id = place."eventId"
-    WHERE link."revokedAt" IS NULL AND e."archivedAt" IS NULL`,
+    WHERE link."revokedAt" IS NULL AND place."listedUntil" IS NULL AND e."archivedAt" IS NULL`,
 )
 
 /**

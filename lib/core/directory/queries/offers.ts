@@ -3,6 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -27,7 +28,7 @@ export async function openOffers(tx: Tx, actor: Actor, event: { id: string; star
     orderBy: { id: "asc" },
   })
   const places = await tx.participation.findMany({
-    where: { eventId, tasksOnly: false },
+    where: { eventId, ...ON_LIST },
     select: { personId: true, category: true },
   })
   return taken.flatMap(({ id: eventBodyId, bodyId, category, known, body, event: { bodyId: ownId, kind } }) => {

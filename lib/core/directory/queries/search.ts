@@ -1,4 +1,5 @@
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { bodyKindKey } from "../rules/body-kinds"
@@ -13,7 +14,7 @@ export async function search({ actor, event, query, locale, best }: SearchQuesti
   const t = wordsFor(locale, "directory")
   const [found, bodies] = await Promise.all([findPersons(actor, query, MOST), shownBodies(actor)])
   const listed = await db().participation.findMany({
-    where: { eventId: event?.id ?? "", tasksOnly: false, personId: { in: found.map(({ personId }) => personId) } },
+    where: { eventId: event?.id ?? "", ...ON_LIST, personId: { in: found.map(({ personId }) => personId) } },
     select: { personId: true },
   })
   const people = found.filter(({ personId, near }) => !near && !listed.some((place) => place.personId === personId))

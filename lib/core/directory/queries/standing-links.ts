@@ -5,6 +5,7 @@ import { noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import type { Prisma, StandingLink } from "@/lib/generated/prisma/client"
 import { actorId, type LinkActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
@@ -114,7 +115,7 @@ function opened(link: OpenedLink): Prisma.ParticipationWhereInput {
 /** A filter for the places that a person's home shows: those in announced events, and in the office unless they have left its duty. */
 export const placesOnHome = (): Prisma.ParticipationWhereInput => ({
   event: { archivedAt: null },
-  tasksOnly: false,
+  ...ON_LIST,
   OR: [
     { event: { versions: { some: { number: { not: null } } } } },
     { event: { visit: { cancelledAt: null } } },
@@ -135,7 +136,7 @@ const LISTED = 60
 export async function eventsOfLink(link: OpenedLink, eventId?: string) {
   const concerned = link.personId ? opened(link) : { OR: [opened(link), { person: { unit: link.name } }] }
   const events = await db().event.findMany({
-    where: { AND: [announcedTo(link, { ...concerned, tasksOnly: false }), { id: eventId ?? { not: OFFICE_ID } }] },
+    where: { AND: [announcedTo(link, { ...concerned, ...ON_LIST }), { id: eventId ?? { not: OFFICE_ID } }] },
     select: {
       id: true,
       title: true,

@@ -3,6 +3,7 @@ import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { groupKey, shortNameOf } from "@/lib/core/people/rules/groups"
 import { type Category, groupKindOf } from "@/lib/core/people/schema"
 import { inParts } from "@/lib/core/people/store/in-parts"
@@ -61,7 +62,7 @@ export async function enlistPersons(
   })
   if (persons.length !== wanted.size) return refuse({ code: "no_such_person" })
   const listed = await tx.participation.findMany({
-    where: { eventId, tasksOnly: false },
+    where: { eventId, ...ON_LIST },
     select: { id: true, personId: true, listNumber: true },
   })
   const ids = new Map(listed.filter(({ personId }) => wanted.has(personId)).map(({ id, personId }) => [personId, id]))

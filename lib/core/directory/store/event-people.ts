@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { openDraft } from "@/lib/core/events/store/draft"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -9,6 +10,7 @@ import { bodyFor, bodyOfEvent } from "../queries/bodies"
 import { withBodyRules } from "../rules/event-settings"
 import type { bodyFromEventInput, eventBodyInput, takeBodyInput, takePersonsInput } from "../schema/inputs"
 import { insertBody } from "./bodies"
+import { checkTerm } from "./check-term"
 import { enlistBody, enlistPersons } from "./enlist"
 import { insertMembers } from "./members"
 
@@ -24,6 +26,8 @@ async function writeEventBody(
   if ((before?.id ?? "") === bodyId) return accept(null)
   const body = bodyId ? await bodyFor(actor, bodyId, tx) : null
   if (bodyId && !body) return refuse({ code: "no_such_body" })
+  const inTerm = await checkTerm(tx, bodyId, opened.value.event.startsOn)
+  if (!inTerm.ok) return inTerm
   const { title, settings } = opened.value.event
   await tx.event.update({
     where: { id: eventId },
@@ -73,7 +77,7 @@ export const bodyFromEvent = (actor: Actor, { eventId, category, ...details }: z
     const opened = await openDraft(tx, actor, eventId, "run")
     if (!opened.ok) return opened
     const own = await tx.participation.findMany({
-      where: { eventId, person: { isPlaceholder: false }, tasksOnly: false, category, standsForId: null },
+      where: { eventId, person: { isPlaceholder: false }, ...ON_LIST, category, standsForId: null },
       select: { id: true },
     })
     if (own.length === 0) return refuse({ code: "nobody_in_category" })

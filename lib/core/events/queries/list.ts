@@ -54,7 +54,7 @@ export async function eventsOf(
   const where = { eventId: { in: rows.map(({ id }) => id) } }
   const people = await db().participation.groupBy({
     by: ["eventId"],
-    where: { ...where, tasksOnly: false },
+    where: { ...where, tasksOnly: false, listedUntil: null },
     _count: true,
   })
   const meetings = await db().meeting.groupBy({ by: ["eventId"], where, _count: true })

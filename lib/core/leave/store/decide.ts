@@ -189,7 +189,7 @@ export async function applyDecision<R extends Refusal>(
   const substituteId = substitute.value
   if (substituteId !== row.substituteId) await tx.presence.update({ where: { id: row.id }, data: { substituteId } })
   const former = substituteId === null ? row.substituteId : null
-  if (former !== null) await unnoted(tx, () => removeSubstitute(tx, former))
+  if (former !== null) await unnoted(tx, () => removeSubstitute(tx, former, now))
   if (wasAway !== willBeAway) await raiseDraft(tx, event.id)
   if (!wasAway && willBeAway) await unnoted(tx, async () => absenceListener()?.leaveBegan(writing, row.id))
   await withdrawRounds(tx, [`leave:${row.id}`])

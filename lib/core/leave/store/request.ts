@@ -9,8 +9,8 @@ import {
   type LeaveFields,
   type LeavePart,
 } from "@/lib/core/presence/schema"
-import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import { endPresence, lockPresence, returnMoment, sayPresence } from "@/lib/core/presence/store/say"
+import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 
@@ -62,19 +62,25 @@ async function scopeIn(
 }
 
 /** Takes back the delegate's own request or leave: they come. Refuses those of others as not found. */
-export const withdrawLeave = (
-  delegate: DelegateActor,
+export const withdrawLeave = (delegate: DelegateActor, presenceId: string, now: Date): Promise<Ended> =>
+  inTransaction((tx) => endLeave(tx, delegate, delegate, presenceId, now))
+
+type Ended = Outcome<{ eventId: string }, { readonly code: "no_such_leave" | "settled_by_mandate" }>
+
+/** Ends a person's request or leave. What has passed of it stays leave. Callers check permissions. */
+export async function endLeave(
+  tx: Tx,
+  actor: Actor,
+  { eventId, participationId }: Pick<DelegateActor, "eventId" | "participationId">,
   presenceId: string,
   now: Date,
-): Promise<Outcome<{ eventId: string }, { readonly code: "no_such_leave" | "settled_by_mandate" }>> =>
-  inTransaction(async (tx) => {
-    const { eventId, participationId } = delegate
-    const person = await lockPresence(tx, eventId, participationId)
-    const row = await tx.presence.findFirst({ where: { id: presenceId, participationId, endedAt: null } })
-    if (!person || !row || row.answer === "ATTEND") return refuse({ code: "no_such_leave" })
-    if (row.decision === "APPROVED" && (await isSettledByMandate(tx, participationId, scopeOf(row), now)))
-      return refuse({ code: "settled_by_mandate" })
-    await endPresence(tx, delegate, person, row, now)
-    await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
-    return accept({ eventId })
-  })
+): Promise<Ended> {
+  const person = await lockPresence(tx, eventId, participationId)
+  const row = await tx.presence.findFirst({ where: { id: presenceId, participationId, endedAt: null } })
+  if (!person || !row || row.answer === "ATTEND") return refuse({ code: "no_such_leave" })
+  if (row.decision === "APPROVED" && (await isSettledByMandate(tx, participationId, scopeOf(row), now)))
+    return refuse({ code: "settled_by_mandate" })
+  await endPresence(tx, actor, person, row, now, returnMoment(actor, person, row, now))
+  await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
+  return accept({ eventId })
+}

@@ -80,7 +80,7 @@ const rowsWhere = (which: Prisma.Sql): Prisma.Sql => Prisma.sql`
   LEFT JOIN LATERAL (SELECT content->>'kind' AS kind FROM "Letter" WHERE "noticeId" = n.id) paper ON true
   LEFT JOIN LATERAL (${SUCCESSOR}) successor ON true
   LEFT JOIN LATERAL (${KNOWN}) known ON true
-  WHERE e."archivedAt" IS NULL AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id) AND ${which}`
+  WHERE e."archivedAt" IS NULL AND place."listedUntil" IS NULL AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id) AND ${which}`
 
 /** The rounds in which a message that `which` selects still waits. Each is read up to the first. Callers check permissions. */
 export async function waitingRounds(tx: Tx, which: Prisma.Sql, now: Date): Promise<string[]> {

@@ -1,4 +1,5 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import type { AsksAbout, Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -64,7 +65,7 @@ export async function createNotice(
   const recipients = await tx.$executeRaw`
     INSERT INTO "NoticeRecipient" (id, "noticeId", "participationId", changes) SELECT id, ${notice.id}, "participationId", changes
     FROM json_populate_recordset(NULL::"NoticeRecipient", ${JSON.stringify(rows)}::json)
-    WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId"
+    WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId" AND place."listedUntil" IS NULL
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = place."personId")) = ${event.id}`
   const byPerson = new Map(copies.map((copy) => [copy.participationId, copy]))
   const answered = wantsAnswer
@@ -90,7 +91,7 @@ export async function createNotice(
     }
   }
   // The group hears only of what goes to most people.
-  const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id, tasksOnly: false } }))
+  const toMost = 2 * recipients > (await tx.participation.count({ where: { eventId: event.id, ...ON_LIST } }))
   const key = noticeRound(notice.id)
   const urgentBy = draft.urgent ? actor.name : undefined
   const { mails } = await tellPeople(

@@ -3,6 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { GroupRow } from "../schema"
+import { ON_LIST } from "./listing"
 import { GROUP_COLUMNS } from "./participants"
 
 export type GroupWithSize = GroupRow & { people: number }
@@ -21,7 +22,7 @@ export async function groupListFor(
   })
   const people = await db().participation.groupBy({
     by: ["groupId"],
-    where: { eventId, tasksOnly: false },
+    where: { eventId, ...ON_LIST },
     _count: true,
   })
   const sizes = new Map(people.map(({ groupId, _count }) => [groupId, _count]))

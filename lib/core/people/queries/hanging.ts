@@ -1,6 +1,8 @@
 import { publishedWith } from "@/lib/core/events/queries/closed"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import type { RosterPerson, RosterRow } from "../schema"
+import { placesWithPast } from "./listing"
 
 type Counts = { id: string; seats: number; tasks: number; scopes: number; receipts: number; links: number }
 
@@ -25,6 +27,7 @@ export async function withHanging(eventId: string, people: readonly RosterPerson
     ...registers.flatMap(({ memberIds }) => memberIds),
     ...(await publishedWith(db(), eventId, ids)).map(({ participationId }) => participationId),
   ])
+  if (staying.size > 0) for (const { id } of await placesWithPast(db(), eventId, ids, clock.now())) staying.delete(id)
   return people.map((person) => {
     const { seats = 0, tasks = 0, scopes = 0, receipts = 0, links = 0 } = counts.get(person.id) ?? {}
     return { ...person, hanging: [seats, tasks, scopes, receipts, links], mustStay: staying.has(person.id) }

@@ -42,8 +42,8 @@ async function readPeople<Field extends keyof GroupedPerson>(
   }
   const [row] = await tx.$queryRaw<Row[]>`
     SELECT json_agg(listed ORDER BY place.category, grp.position, place."listNumber", place.id) AS people,
-      json_object_agg(place.id, CASE WHEN person."isPlaceholder" THEN 'placeholder' ELSE 'tasksOnly' END)
-        FILTER (WHERE person."isPlaceholder" OR place."tasksOnly") AS kinds,
+      json_object_agg(place.id, CASE WHEN person."isPlaceholder" THEN 'placeholder' WHEN place."tasksOnly" THEN 'tasksOnly' ELSE 'former' END)
+        FILTER (WHERE person."isPlaceholder" OR place."tasksOnly" OR place."listedUntil" IS NOT NULL) AS kinds,
       max(past.at) AS "endedAt",
       json_object_agg(place.id, json_build_object('unit', person.unit, 'post', person.post, 'formerPosts', person."formerPosts"))
         FILTER (WHERE past.at IS NOT NULL AND person."formerPosts" <> '[]') AS histories

@@ -8,5 +8,8 @@ export const isPlaceholder = (entry: Entry): boolean => entry.entryKind === "pla
 /** Somebody who is on the event's list only to own tasks. */
 export const isTasksOnly = (entry: Entry): boolean => entry.entryKind === "tasksOnly"
 
+/** Somebody who left the list during the event. Rules still get them, for the meetings, meals and costs until then. */
+export const hasLeftList = (entry: Entry): boolean => entry.entryKind === "former"
+
 /** The audit action that records who took a placeholder's place. */
 export const NAME_GIVEN = "people.give_name"

@@ -26,7 +26,7 @@ export const frozenPersonV1 = z.object({
   wheelchair: z.boolean(),
   nearExit: z.boolean(),
   companions: z.number(),
-  entryKind: z.enum(["placeholder", "tasksOnly"]).optional(),
+  entryKind: z.enum(["placeholder", "tasksOnly", "former"]).optional(),
 })
 
 /** A delegation or work group as frozen in a plan. */

@@ -36,9 +36,13 @@ export async function bringBack(
     if (values.groupId !== "" && !groups.has(values.groupId)) return refuse({ code: "no_such_group" })
     const person = await tx.person.findUnique({
       where: { id: personId },
-      select: { participations: { where: { eventId }, select: { id: true, tasksOnly: true } } },
+      select: { participations: { where: { eventId }, select: { id: true, tasksOnly: true, listedUntil: true } } },
     })
     const entry = person?.participations[0]
+    if (entry?.id === id && entry.listedUntil) {
+      await tx.participation.update({ where: { id }, data: { listedUntil: null } })
+      continue
+    }
     if (entry && !entry.tasksOnly) return refuse({ code: "already_listed", name })
     if (entry) taskRows.push(await replaceTaskEntry(tx, eventId, entry.id, id))
     if (!person && !kept.has(personId)) await tx.person.create({ data: { id: personId, ...personData(values) } })

@@ -7,6 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { keptInEvent } from "../queries/kept-columns"
+import { ON_LIST } from "../queries/listing"
 import { listedPeopleToday } from "../queries/participants"
 import { saidBy } from "../rules/import/changes"
 import { groupKindOf } from "../schema"
@@ -28,7 +29,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
     const people = await listedPeopleToday(input.fromEventId, tx, input.ids)
     if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
     const existing = await tx.participation.findMany({
-      where: { eventId: input.eventId, tasksOnly: false },
+      where: { eventId: input.eventId, ...ON_LIST },
       select: { personId: true, listNumber: true },
     })
     const listed = new Set(existing.map(({ personId }) => personId))

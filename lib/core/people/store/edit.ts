@@ -7,6 +7,7 @@ import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
+import { ON_LIST } from "../queries/listing"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
 import { readRequestedPlaces } from "../queries/placeholders"
 import { findTaskOwner } from "../queries/task-owner"
@@ -76,7 +77,7 @@ export async function addParticipant(
   if (
     known &&
     (await tx.participation.findFirst({
-      where: { eventId, personId: known.id, tasksOnly: false },
+      where: { eventId, personId: known.id, ...ON_LIST },
       select: { id: true },
     }))
   )

@@ -1,34 +1,47 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
+import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
+import { listingMoment, ON_LIST } from "../queries/listing"
 import { inParts } from "./in-parts"
 
 type NewParticipation = Prisma.ParticipationCreateManyInput & { id: string }
 
-/** Adds attendees to an event. Somebody who only owned tasks there keeps their id, tasks and link. Returns the rows with their stored ids. */
+/** Adds attendees to an event. Somebody who only owned tasks there, or has left its list, keeps their id, tasks and link. Returns the rows with their stored ids. */
 export async function insertParticipations(
   tx: Tx,
   eventId: string,
   rows: readonly NewParticipation[],
 ): Promise<NewParticipation[]> {
   if (rows.length === 0) return []
+  const listedFrom = await listingMoment(tx, eventId, clock.now())
   const owners = await tx.participation.findMany({
-    where: { eventId, tasksOnly: true },
-    select: { id: true, personId: true },
+    where: { eventId, OR: [{ tasksOnly: true }, { listedUntil: { not: null } }] },
+    select: { id: true, personId: true, tasksOnly: true },
   })
   const ownerIds = new Map(owners.map(({ personId, id }) => [personId, id]))
-  const stored = rows.map((row) => ({ ...row, id: ownerIds.get(row.personId) ?? row.id }))
+  const returning = new Set(owners.filter(({ tasksOnly }) => !tasksOnly).map(({ personId }) => personId))
+  const stored = rows.map((row) => ({
+    ...row,
+    ...(listedFrom && !returning.has(row.personId) && { listedFrom }),
+    id: ownerIds.get(row.personId) ?? row.id,
+  }))
   for (const { id, ...data } of stored.filter(({ personId }) => ownerIds.has(personId)))
-    await tx.participation.update({ where: { id }, data: { ...data, tasksOnly: false } })
+    await tx.participation.update({ where: { id }, data: { ...data, ...ON_LIST } })
   for (const data of inParts(stored.filter(({ personId }) => !ownerIds.has(personId))))
     await tx.participation.createMany({ data })
   return stored
 }
 
 /** `insertParticipations` for one attendee. */
-export const insertParticipation = (tx: Tx, data: Prisma.ParticipationCreateManyInput): Promise<{ id: string }> =>
-  tx.participation.upsert({
-    where: { eventId_personId: { eventId: data.eventId, personId: data.personId } },
-    create: data,
-    update: { ...data, tasksOnly: false },
+export async function insertParticipation(tx: Tx, data: Prisma.ParticipationCreateManyInput): Promise<{ id: string }> {
+  const { eventId, personId } = data
+  const listedFrom = await listingMoment(tx, eventId, clock.now())
+  if (listedFrom)
+    await tx.participation.updateMany({ where: { eventId, personId, tasksOnly: true }, data: { listedFrom } })
+  return tx.participation.upsert({
+    where: { eventId_personId: { eventId, personId } },
+    create: { ...data, listedFrom },
+    update: { ...data, ...ON_LIST },
     select: { id: true },
   })
+}

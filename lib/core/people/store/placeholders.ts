@@ -12,6 +12,7 @@ import { loadUnitNames } from "../queries/placeholders"
 import { unitMeant } from "../queries/unit-names"
 import { expandUnit, type PlaceRequest, type UnitContact } from "../rules/import/placeholder-text"
 import type { ParticipantInput } from "../schema"
+import { insertParticipation } from "./insert"
 import { participationData } from "./person-data"
 
 type Address = Pick<UnitContact, "phone" | "email">
@@ -56,7 +57,7 @@ export async function addPlaceholder(
 ): Promise<string> {
   const address = await saveUnitContact(tx, actor, unit, contact)
   const person = await tx.person.create({ data: { name: unit, unit, post, ...address, isPlaceholder: true } })
-  const { id } = await tx.participation.create({ data: { ...place, personId: person.id } })
+  const { id } = await insertParticipation(tx, { ...place, personId: person.id })
   const subject = { kind: "participation", id, title: unit }
   await writeAudit(tx, actor, { eventId: place.eventId, action: "people.create", subject, after: { unit, post } })
   return id

@@ -7,34 +7,43 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { placesWithPast } from "../queries/listing"
 import { groupedPeople } from "../queries/participants"
+import { hasLeftList } from "../rules/entry-kind"
 import type { EditRefusal } from "./edit"
+import { endListing } from "./end-listing"
 import { inParts } from "./in-parts"
 import { keepListed } from "./keep"
 
 /**
  * Removes people from the event. Deletes their seats, places in scopes, receipts and links; their tasks lose their
- * owner. A person whom nothing else needs is deleted completely. Undo brings all of it back. Refusals:
+ * owner. A person whom nothing else needs is deleted completely. During the event, somebody who has taken part only leaves
+ * the list, and keeps their past. Undo brings all of it back. Refusals:
  * no_such_event, not_allowed, no_such_person, person_in_register.
  */
 export const deleteParticipants = (actor: Actor, input: { eventId: string; ids: string[] }) =>
   inTransaction((tx) => removeParticipants(tx, actor, input))
 
-/** deleteParticipants as part of a larger change, in the caller's transaction. */
+/** deleteParticipants as part of a larger change, in the caller's transaction. `isUndo`: whoever joined during the event never did. */
 export async function removeParticipants(
   tx: Tx,
   actor: Actor,
-  input: { eventId: string; ids: readonly string[] },
+  input: { eventId: string; ids: readonly string[]; isUndo?: boolean },
   action = "people.delete",
 ): Promise<Outcome<{ removed: number }, EditRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const people = await groupedPeople(input.eventId, tx, input.ids)
+  const people = (await groupedPeople(input.eventId, tx, input.ids)).filter((person) => !hasLeftList(person))
   if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
-  if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: [...input.ids] } } })) > 0)
+  const now = clock.now()
+  const withPast = await placesWithPast(tx, input.eventId, input.ids, now)
+  const leaving = withPast.filter(({ listedFrom }) => !input.isUndo || listedFrom === null).map(({ id }) => id)
+  const deleted = input.ids.filter((id) => !leaving.includes(id))
+  if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: deleted } } })) > 0)
     return refuse({ code: "person_in_register" })
-  await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, input)
-  await removeRows(tx, "Participation", input.ids)
+  await absenceListener()?.peopleGo({ tx, actor, now }, input)
+  await endListing(tx, input.eventId, leaving, now)
+  await removeRows(tx, "Participation", deleted)
   const personIds = people.map(({ personId }) => personId)
   const unused = (await unusedPersons(tx, personIds)).map(({ id }) => id)
   await removeRows(tx, "Person", unused)

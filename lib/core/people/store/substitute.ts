@@ -6,9 +6,11 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
+import { pastMeetings } from "../queries/listing"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { needsFrom } from "../rules/needs"
 import type { SubstituteValues } from "../schema/fields"
+import { endListing } from "./end-listing"
 import { insertParticipation } from "./insert"
 
 const NOT_IN_DIRECTORY: Prisma.PersonWhereInput = {
@@ -82,6 +84,11 @@ export async function putSubstitute(
     }
     await tx.person.updateMany({ where: { ...onlySubstitute, email: "" }, data: { email } })
   }
+  if (listed)
+    await tx.participation.updateMany({
+      where: { id: listed.id, listedUntil: { not: null } },
+      data: { listedUntil: null },
+    })
   if (listed) return accept(listed)
   // An attendee must not be able to redirect the mail of somebody in the directory, so another address makes another person.
   const hasOtherEmail = asksSubstituteDetails && email !== "" && email.toLowerCase() !== known?.email.toLowerCase()
@@ -109,10 +116,21 @@ export async function putSubstitute(
 
 /**
  * Takes a substitute off the list, with their seats, once they represent nobody any more. Somebody who was on the list
- * anyway stays.
+ * anyway stays. One who stood in until the other person returned keeps that past.
  */
-export async function removeSubstitute(tx: Tx, participationId: string): Promise<void> {
-  await tx.participation.deleteMany({
-    where: { id: participationId, standsForId: { not: null }, represents: { none: { endedAt: null } } },
+export async function removeSubstitute(tx: Tx, id: string, now: Date): Promise<void> {
+  const place = await tx.participation.findFirst({
+    where: { id, standsForId: { not: null }, represents: { none: { endedAt: null } } },
+    select: {
+      eventId: true,
+      represents: { where: { returnedAt: { not: null } }, select: { beginsAt: true, from: true } },
+    },
   })
+  if (!place) return
+  const meetings = place.represents.length > 0 ? await pastMeetings(tx, place.eventId, now) : []
+  const hasStoodIn = place.represents.some(({ beginsAt, from }) =>
+    meetings.some(({ overAt }) => overAt > (beginsAt ?? from ?? new Date(0))),
+  )
+  if (hasStoodIn) await endListing(tx, place.eventId, [id], now)
+  else await tx.participation.deleteMany({ where: { id } })
 }

@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
+import { hasLeftList } from "../rules/entry-kind"
 import { participantPatch } from "../schema"
 import { type PersonChange, peopleStep, type SentValues } from "../schema/step"
 import { bringBack } from "./bring-back"
@@ -44,7 +45,8 @@ async function turnPeople(
     after: redo ? after : before,
   }))
   const ids = changes.map(({ id }) => id)
-  const people = new Map((await groupedPeople(eventId, tx, ids)).map((person) => [person.id, person]))
+  const listed = (await groupedPeople(eventId, tx, ids)).filter((person) => !hasLeftList(person))
+  const people = new Map(listed.map((person) => [person.id, person]))
   for (const change of changes) {
     const stray = strayed(change, people.get(change.id))
     if (stray) return refuse(stray)
@@ -55,7 +57,7 @@ async function turnPeople(
     const used = changes.find(({ id }) => people.has(id))
     if (used && !redo && (await referringTables(tx, "Participation", ids)).length > 0)
       return refuse({ code: "person_in_use", name: used.name })
-    const gone = await removeParticipants(tx, actor, { eventId, ids }, action)
+    const gone = await removeParticipants(tx, actor, { eventId, ids, isUndo: !redo }, action)
     return gone.ok ? accept(null) : gone
   }
   if (changes.some(({ after }) => after?.groupId !== undefined)) await watchGroups(tx, actor, eventId)

@@ -2,6 +2,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
 import { type BarredAbsence, barDuring } from "../rules/bars"
+import type { DatedMandate } from "../rules/mandates"
 import { type PresenceScope, partOf, scopeOf } from "../rules/scope"
 import type { Bar } from "../schema"
 import { bodyIdOf, mandatesAmong } from "./mandates"
@@ -9,18 +10,23 @@ import { bodyIdOf, mandatesAmong } from "./mandates"
 /** What keeps a person from a part of the event, from an instant on. */
 type BarOf = (participationId: string, scope: PresenceScope, since: Date) => Bar | null
 
-/** Reads the mandates and deaths of these people of an event. Callers check permissions. */
-export async function barsIn(eventId: string, ids: readonly string[], tx: Tx = db()): Promise<BarOf> {
+/** The changes of mandate and the deaths of these people of an event. Callers check permissions. */
+export async function mandatesOfPlaces(eventId: string, ids: readonly string[], tx: Tx): Promise<DatedMandate[]> {
   const people = await tx.participation.findMany({
     where: { eventId, id: { in: [...ids] } },
     select: { id: true, personId: true, category: true },
   })
   const deputies = people.filter(({ category }) => category === "DEPUTY")
   const others = people.filter(({ category }) => category !== "DEPUTY")
-  const changes = [
+  return [
     ...(await mandatesAmong(tx, await bodyIdOf(tx, eventId), deputies)),
     ...(await mandatesAmong(tx, null, others)),
   ]
+}
+
+/** Callers check permissions. */
+export async function barsIn(eventId: string, ids: readonly string[], tx: Tx = db()): Promise<BarOf> {
+  const changes = await mandatesOfPlaces(eventId, ids, tx)
   if (changes.length === 0) return () => null
   const meetings = await tx.$queryRaw<{ meetingId: string; startsAt: Date; endsAt: Date }[]>`
     SELECT id AS "meetingId", "startsAt", "endsAt" FROM "Meeting"
@@ -29,19 +35,21 @@ export async function barsIn(eventId: string, ids: readonly string[], tx: Tx = d
   return (participationId, scope, since) => barDuring(ofPerson.get(participationId) ?? [], scope, meetings, since)
 }
 
-type Whose = { readonly eventIds: readonly string[] } | { readonly participationIds: readonly string[] }
+export type Whose = { readonly eventIds: readonly string[] } | { readonly participationIds: readonly string[] }
 type Row = Parameters<typeof scopeOf>[0] & { id: string; participationId: string; eventId: string; saidAt: Date }
+
+/** A condition for a query with the participation as `place`. */
+export const placeIsAmong = (whose: Whose): Prisma.Sql =>
+  "eventIds" in whose
+    ? Prisma.sql`place."eventId" = ANY(${[...whose.eventIds]})`
+    : Prisma.sql`place.id = ANY(${[...whose.participationIds]})`
 
 /** The approved leave of those whose mandate has ever changed. There is seldom any, and then nothing else is read. */
 function leaveOfChanged(whose: Whose, tx: Tx): Promise<Row[]> {
-  const own =
-    "eventIds" in whose
-      ? Prisma.sql`place."eventId" = ANY(${[...whose.eventIds]})`
-      : Prisma.sql`place.id = ANY(${[...whose.participationIds]})`
   return tx.$queryRaw`
     SELECT leave.id, leave."participationId", place."eventId", leave."meetingId", leave."from", leave."to", leave."saidAt"
     FROM "Presence" leave JOIN "Participation" place ON place.id = leave."participationId"
-    WHERE ${own} AND answer = 'LEAVE' AND decision = 'APPROVED' AND "endedAt" IS NULL AND "noticeId" IS NULL AND (
+    WHERE ${placeIsAmong(whose)} AND answer = 'LEAVE' AND decision = 'APPROVED' AND "endedAt" IS NULL AND "noticeId" IS NULL AND (
       EXISTS (SELECT FROM "MandateChange" WHERE "participationId" = place.id)
       OR EXISTS (SELECT FROM "Death" WHERE "personId" = place."personId")
       OR EXISTS (SELECT FROM "BodyMember" WHERE "personId" = place."personId" AND "untilDay" IS NOT NULL))`

@@ -9,7 +9,9 @@ import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PresenceFacts } from "../facts"
-import { comingTo } from "../rules/meeting-lists"
+import { exclusionAt } from "../rules/at-meeting"
+import { withoutBars } from "../rules/bars"
+import { comingTo, heldOf } from "../rules/meeting-lists"
 
 /** Who comes, by category, and how many are away. */
 export function meetingLines(
@@ -18,9 +20,9 @@ export function meetingLines(
 ): MeetingLine[] {
   const t = wordsFor(locale, "presence.onPage")
   const categoryWord = wordsFor(locale, "people.category")
-  const coming = new Set(comingTo(meeting, participants, presence, SEATED_ROLES))
+  const coming = new Set(comingTo(meeting, participants, withoutBars(presence, [...barredIds]), SEATED_ROLES))
   const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter(
-    (id) => !coming.has(id) && !barredIds.has(id),
+    (id) => !coming.has(id) && !barredIds.has(id) && !exclusionAt(presence, id, heldOf(meeting)),
   ).length
   const barred = [...barredIds].filter((id) => coming.has(id)).length
   const byCategory = groupedBy(

@@ -1,5 +1,6 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { RosterRow } from "@/lib/core/people/schema"
 import { db } from "@/lib/platform/db"
@@ -39,7 +40,7 @@ export async function replacedCategories(replacements: ReadonlyMap<string, strin
 /** How many people an event has. A substitute and the person they replace count once. Callers check permissions. */
 export async function countPeople(eventId: string): Promise<number> {
   const replacedIds = [...(await replacementsIn(eventId)).keys()]
-  return db().participation.count({ where: { eventId, tasksOnly: false, id: { notIn: replacedIds } } })
+  return db().participation.count({ where: { eventId, ...ON_LIST, id: { notIn: replacedIds } } })
 }
 
 /** The rows of a list, with the substitute's name for each person who is replaced. Callers check permissions. */

@@ -45,9 +45,13 @@ export function presenceIndex(receipts: readonly Said[]): Presence {
   return index
 }
 
-/** What had been said and approved by this instant. */
+/** What had been said and approved by this instant, or has been dated back since. */
 export const presenceBy = (presence: Presence, at: Date): Presence =>
-  presenceIndex([...presence.values()].flat().filter(({ saidAt, approvedAt }) => (approvedAt ?? saidAt) <= at))
+  presenceIndex(
+    [...presence.values()]
+      .flat()
+      .filter(({ saidAt, approvedAt, since }) => (since && since < saidAt ? since : (approvedAt ?? saidAt)) <= at),
+  )
 
 /** 0 = the whole event, 1 = a span of time, 2 = one meeting. */
 const narrowness = ({ scope }: Said): number => (partOf(scope) === null ? 0 : scope.meetingId === null ? 1 : 2)
@@ -119,7 +123,7 @@ function withSubstitutes(
     const exclusion = exclusionAt(presence, id, meeting)
     if (keepAbsent ? exclusion !== "unlisted" : !exclusion && !absent.has(id)) listed.add(id)
     const substitute = absent.get(id)
-    if (substitute) listed.add(substitute)
+    if (substitute && !exclusionAt(presence, substitute, meeting)) listed.add(substitute)
   }
   return [...listed]
 }

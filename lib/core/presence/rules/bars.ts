@@ -1,4 +1,7 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Bar } from "../schema"
+import { type Presence, presenceIndex, type Said } from "./at-meeting"
+import { exclusionOf, limitedToTime, type MeetingEnd } from "./dated"
 import { type DatedMandate, outOfOffice, suspendedAt } from "./mandates"
 import { type PresenceScope, scopeCovers } from "./scope"
 
@@ -31,4 +34,25 @@ export function barDuring(
   const instants = coming.length > 0 ? coming : covered.map(({ startsAt }) => startsAt)
   const bars = (instants.length > 0 ? instants : [notBefore(scope.from)]).map((at) => barAt(own, at))
   return bars.includes(null) ? null : (bars[0] ?? null)
+}
+
+/** The times in which people may not attend. */
+export function barredTimes(changes: readonly DatedMandate[], ends: readonly MeetingEnd[]): Said[] {
+  return [...groupedBy(changes, ({ participationId }) => participationId)].flatMap(([id, own]) => {
+    const moments = [...new Set(own.map(({ at }) => at.getTime()))].sort((a, b) => a - b).map((at) => new Date(at))
+    return moments.flatMap((at, index): Said[] => {
+      const bar = barAt(own, at)
+      return bar ? [limitedToTime(exclusionOf(id, bar), at, moments[index + 1] ?? null, ends)] : []
+    })
+  })
+}
+
+/** As if these people, or all, could still attend. They hold their seats and beds until a late change frees them. */
+export function withoutBars(presence: Presence, ids?: readonly string[]): Presence {
+  const entries = [...presence.values()].flat()
+  const kept = entries.filter(
+    ({ exclusion, participationId }) =>
+      !exclusion || exclusion === "unlisted" || ids?.includes(participationId) === false,
+  )
+  return kept.length === entries.length ? presence : presenceIndex(kept)
 }

@@ -1,8 +1,31 @@
+import { type EventPeriod, isEventUnderWay } from "@/lib/core/events/rules/under-way"
+import type { Close } from "@/lib/core/meeting-state/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { Said } from "./at-meeting"
-import { WHOLE_EVENT } from "./scope"
+import { type PresenceScope, WHOLE_EVENT } from "./scope"
 
-/** When a meeting is over: at its close, or else at its planned end. */
+/** When a meeting is over: at its planned end, or at an earlier close. A close that is entered days later moves nothing. */
 export type MeetingEnd = { readonly meetingId: string; readonly overAt: Date }
+
+export function meetingEnds(
+  meetings: readonly Pick<MeetingPlan, "id" | "to">[],
+  closes: readonly Close[],
+): MeetingEnd[] {
+  const closedAt = new Map(closes.map(({ meetingId, since }) => [meetingId, since.getTime()]))
+  return meetings
+    .flatMap(({ id, to }): MeetingEnd[] => {
+      const end = Math.min(closedAt.get(id) ?? Infinity, to === null ? Infinity : fromMinutes(to).getTime())
+      return Number.isFinite(end) ? [{ meetingId: id, overAt: new Date(end) }] : []
+    })
+    .sort((a, b) => (a.meetingId < b.meetingId ? -1 : 1))
+}
+
+/** `now` if it divides the scope, so that leave begins or ends then. Null if the change is about all of the scope. */
+export function momentWithin(scope: PresenceScope, event: EventPeriod, now: Date): Date | null {
+  if (scope.meetingId !== null || !isEventUnderWay(event, now)) return null
+  return scope.from === null || (scope.from < now && now < scope.to) ? now : null
+}
 
 /** Limits an entry to the time from `since` and before `until`. A meeting that is under way follows the change. */
 export function limitedToTime(entry: Said, since: Date | null, until: Date | null, ends: readonly MeetingEnd[]): Said {

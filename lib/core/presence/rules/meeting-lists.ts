@@ -35,7 +35,7 @@ export function comingNumbers(
 ): Int32Array {
   const occasion = heldOf(meeting)
   const asked = [...presence.keys()].filter((id) => numbers.includes(numberOf.get(id) ?? -1))
-  if (absentOf(asked, presence, occasion).length === 0) return numbers
+  if (asked.every((id) => whoComes([id], presence, occasion).includes(id))) return numbers
   const ids = Array.from(numbers, (number) => people[number]?.id ?? "")
   return Int32Array.from(whoComes(ids, presence, occasion).flatMap((id) => numberOf.get(id) ?? [])).sort()
 }

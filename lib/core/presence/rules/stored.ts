@@ -1,12 +1,17 @@
 import type { Close } from "@/lib/core/meeting-state/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { approvalWords, type LeaveApproval } from "./approval"
 import { type Presence, presenceIndex, type Said } from "./at-meeting"
+import { barredTimes } from "./bars"
+import { type DatedPlace, limitedToTime, meetingEnds, outsideListing } from "./dated"
+import type { DatedMandate } from "./mandates"
 import { scopeOf } from "./scope"
 
 /** An answer as the database and an event file hold it. */
-type PresenceRow = Omit<Said, "scope" | "approval"> &
+export type PresenceRow = Omit<Said, "scope" | "approval"> &
   Parameters<typeof scopeOf>[0] &
-  LeaveApproval & { readonly decidedAt: Date | null; readonly endedAt: Date | null }
+  LeaveApproval &
+  Readonly<Record<"decidedAt" | "beginsAt" | "returnedAt" | "endedAt", Date | null>>
 
 const saidOf = (row: PresenceRow): Said => {
   const { participationId, answer, decision, saidAt, reason, substituteName, substitutePost, substituteId } = row
@@ -33,22 +38,34 @@ function closedTo({ meetingId, to }: PresenceRow, at: Date, closes: readonly Clo
   return corrects ? [] : closes.filter(({ since }) => since < at).map((close) => close.meetingId)
 }
 
+type Sources = {
+  readonly meetings: readonly Pick<MeetingPlan, "id" | "to">[]
+  readonly closes: readonly (Close & { readonly isSmall: boolean })[]
+  readonly places: readonly DatedPlace[]
+  readonly mandates: readonly DatedMandate[]
+}
+
 /**
- * What follows from stored answers, given earliest first. One that has ended counts only if it was an approved absence at a close. An
- * absence from a small meeting can mean no later meeting, and so counts whenever it was entered.
+ * What follows from stored answers, given earliest first, from the dates of places, and from mandates. An answer that has ended without
+ * a return counts only if it was an approved absence at a close. An absence from a small meeting can mean no later meeting, and so
+ * counts whenever it was entered.
  */
 export function presenceOfRows(
   rows: readonly PresenceRow[],
-  closes: readonly (Close & { readonly isSmall: boolean })[],
+  { meetings, closes, places, mandates }: Sources,
 ): Presence {
+  const ends = meetingEnds(meetings, closes)
   const ofSessions = closes.filter(({ isSmall }) => !isSmall)
-  const receipts = rows.flatMap((row): Said[] => {
+  const answers = rows.flatMap((row): Said[] => {
     const isAbsent = row.answer !== "ATTEND" && row.endedAt === null
     const notAt = closedTo(row, row.saidAt, isAbsent ? ofSessions : closes)
-    const receipt = { ...saidOf(row), ...(notAt.length > 0 && { notAt }) }
-    if (row.endedAt === null) return [receipt]
-    const onlyAt = row.decision === "APPROVED" ? closedTo(row, row.endedAt, closes) : []
-    return onlyAt.length > notAt.length ? [{ ...receipt, onlyAt }] : []
+    const entry = limitedToTime({ ...saidOf(row), ...(notAt.length > 0 && { notAt }) }, row.beginsAt, null, ends)
+    if (row.endedAt === null) return [entry]
+    if (row.decision !== "APPROVED") return []
+    if (row.returnedAt) return [limitedToTime(entry, null, row.returnedAt, ends)]
+    const onlyAt = closedTo(row, row.endedAt, closes)
+    return onlyAt.some((id) => !entry.notAt?.includes(id)) ? [{ ...entry, onlyAt }] : []
   })
-  return presenceIndex(receipts)
+  const unlisted = places.flatMap((place) => outsideListing(place, ends))
+  return presenceIndex([...answers, ...unlisted, ...barredTimes(mandates, ends)])
 }

@@ -3,7 +3,7 @@ import { findGroupChoices } from "@/lib/core/meetings/rules/group-choices"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { overlaps } from "@/lib/kernel/interval"
-import { absentOf } from "./at-meeting"
+import { isHere } from "./is-here"
 import { heldOf } from "./meeting-lists"
 
 /** With this share of the people in its groups, a slot is taken to be for everybody. */
@@ -29,7 +29,7 @@ export function findUngrouped({ meetings, participants, presence }: EventState):
       ),
     )
     const names = missing
-      .filter(({ id }) => !busy.has(id) && absentOf([id], presence, heldOf(choice)).length === 0)
+      .filter(({ id }) => !busy.has(id) && isHere(presence, id, heldOf(choice)))
       .map(({ name }) => name)
     return names.length > 0 ? { id: choice.id, title: choice.title, names } : []
   })

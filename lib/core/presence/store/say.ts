@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { absenceListener } from "@/lib/core/contracts/absences"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
+import { type EventPeriod, hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
@@ -10,6 +11,7 @@ import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { isSettledByMandate } from "../queries/bars"
 import { type AnswerRefusal, decideAnswer, isAway, receiptStateOf } from "../rules/answer"
+import { momentWithin } from "../rules/dated"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "../rules/scope"
 import { type AnswerFields, SUBSTITUTE_FIELDS } from "../schema"
 
@@ -30,18 +32,24 @@ export async function lockPresence(tx: Tx, eventId: string, participationId: str
       personId: true,
       category: true,
       person: { select: { name: true } },
-      event: { select: { kind: true, bodyId: true, settings: true } },
+      event: { select: { kind: true, bodyId: true, settings: true, startsOn: true, endsOn: true, zone: true } },
     },
   })
 }
 export type LockedPerson = NonNullable<Awaited<ReturnType<typeof lockPresence>>>
 
-type Row = Pick<Presence, "id" | "answer" | "decision" | "substituteId">
+type Row = Pick<Presence, "id" | "answer" | "decision" | "substituteId" | "meetingId" | "from" | "to">
 
 export type Answered = { eventId: string; presenceId: string; changed: boolean }
 
 /** `seenVersion`: the published version that the answer is to. Null: the newest, as when somebody else enters it. */
-type AnswerInput = { about: About; fields: AnswerFields; seenVersion: number | null }
+type AnswerInput = {
+  about: About
+  fields: AnswerFields
+  seenVersion: number | null
+  /** The office has typed when the absence begins, which may be in the past. */
+  hasOwnStart?: boolean
+}
 
 /**
  * Writes what somebody says about coming. It replaces what they said about the same before; asking for leave or a
@@ -86,10 +94,16 @@ export async function writeAnswer(
     await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
     return accept({ eventId, presenceId: before.id, changed })
   }
-  if (before) await end(tx, actor, eventId, before, now)
+  const isAboutComing = about.noticeId === null
+  if (before)
+    await end(tx, actor, eventId, before, now, isAboutComing ? returnMoment(actor, person, before, now) : null)
+  const beginsNow = isAboutComing && receipt.answer !== "ATTEND" && !input.hasOwnStart
+  const moment = beginsNow ? momentWithin(scopeOf(about), person.event, now) : null
+  // A request that is reworded while it waits keeps its beginning.
+  const beginsAt = moment && before?.decision === "PENDING" ? before.beginsAt : moment
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   const { id: presenceId } = await tx.presence.create({
-    data: { participationId, ...about, ...receipt, ...by, seenVersion },
+    data: { participationId, ...about, ...receipt, ...by, seenVersion, beginsAt },
     select: { id: true },
   })
   await writeAudit(tx, actor, {
@@ -107,18 +121,26 @@ export async function writeAnswer(
   return accept({ eventId, presenceId, changed })
 }
 
-/** Ends an answer that is taken back, with its audit row: the person comes. */
+/** `now` if somebody comes back from leave that has begun. Only the office can take back leave whose time is over. */
+export function returnMoment(actor: Actor, { event }: LockedPerson, row: Row, now: Date): Date | null {
+  if (!isAway(receiptStateOf(row))) return null
+  if (!isLinkHolder(actor)) return momentWithin(scopeOf(row), event, now)
+  return row.meetingId === null && hasEventBegun(event, now) && (row.from === null || row.from < now) ? now : null
+}
+
+/** Ends an answer, with its audit row: the person comes. The absence still counts before `returnedAt`; without that it never was. */
 export async function endPresence(
   tx: Tx,
   actor: Actor,
   { id, eventId, person }: LockedPerson,
   row: Row,
   now: Date,
+  returnedAt: Date | null = null,
 ): Promise<void> {
-  await end(tx, actor, eventId, row, now)
+  await end(tx, actor, eventId, row, now, returnedAt)
   await writeAudit(tx, actor, {
     eventId,
-    action: "presence.withdraw",
+    action: returnedAt ? "presence.return" : "presence.withdraw",
     subject: { kind: "participation", id, title: person.name },
     before: { answer: row.answer },
   })
@@ -132,10 +154,10 @@ export async function awaitAgain(
   row: Presence,
   now: Date,
 ): Promise<string> {
-  await end(tx, actor, person.eventId, row, now)
+  await end(tx, actor, person.eventId, row, now, null)
   const about = pick(row, ["participationId", "meetingId", "from", "to", "answer", "reason", "endorsedBy"])
   const substitute = pick(row, SUBSTITUTE_FIELDS)
-  const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion"])
+  const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion", "beginsAt"])
   const { id } = await tx.presence.create({
     data: { ...about, ...substitute, ...by, decision: "PENDING" },
     select: { id: true },
@@ -155,12 +177,24 @@ export async function awaitAgain(
  * The row is kept as history. After an approved absence the person has to be planned for again, so the draft gets a new
  * revision, and the substitute leaves the list.
  */
-async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date): Promise<void> {
+async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date, returnedAt: Date | null): Promise<void> {
   const wasAway = isAway(receiptStateOf(row))
+  // The listener tells a return from an undo by it.
+  if (returnedAt) await tx.presence.update({ where: { id: row.id }, data: { returnedAt } })
   if (wasAway) await absenceListener()?.leaveEnds({ tx, actor, now }, row.id)
   await tx.presence.update({ where: { id: row.id }, data: { endedAt: now } })
   if (wasAway) await raiseDraft(tx, eventId)
-  if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
+  if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId, now)
+}
+
+/** For the undo of leave from which the person has returned already: it never was. */
+export async function forgetReturnedLeave(tx: Tx, eventId: string, id: string, now: Date): Promise<void> {
+  const [row] = await tx.presence.updateManyAndReturn({
+    where: { id, returnedAt: { not: null } },
+    data: { returnedAt: null },
+  })
+  if (row) await raiseDraft(tx, eventId)
+  if (row?.substituteId) await removeSubstitute(tx, row.substituteId, now)
 }
 
 /** Runs `work`, for which this person has no approved absence. Afterwards their answers are as before. */
@@ -179,11 +213,13 @@ export async function supposeBack<T>(tx: Tx, participationId: string, now: Date,
 export async function supposeAway(
   tx: Tx,
   actor: Actor,
+  event: EventPeriod,
   now: Date,
   work: (enter: (participationId: string) => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const ids: string[] = []
   const setAside: string[] = []
+  const beginsAt = momentWithin(WHOLE_EVENT, event, now)
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   await work(async (participationId) => {
     // Only one answer about the whole event can stand.
@@ -192,7 +228,7 @@ export async function supposeAway(
     })
     if (own && isAway(receiptStateOf(own))) return
     if (own) setAside.push((await tx.presence.update({ where: { id: own.id }, data: { endedAt: now } })).id)
-    const data = { participationId, answer: "LEAVE", decision: "APPROVED", ...by } as const
+    const data = { participationId, answer: "LEAVE", decision: "APPROVED", beginsAt, ...by } as const
     ids.push((await tx.presence.create({ data, select: { id: true } })).id)
   })
   await tx.presence.deleteMany({ where: { id: { in: ids } } })

@@ -1,6 +1,6 @@
 import { eventSettings } from "@/lib/core/events/schema"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
-import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { logsOfPeople } from "@/lib/day/attendance/queries/log"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
@@ -44,7 +44,7 @@ async function fromRegisters(
     const [rows, logs, presence] = await Promise.all([
       db().register.findMany({ where: { eventId: event.id, ...closed }, orderBy: { startsAt: "asc" } }),
       logsOfPeople(places.map(({ id }) => id)),
-      presenceOnRecord(event.id),
+      presenceOf(event.id),
     ])
     const registers = rows.flatMap(({ startsAt, endedAt, ...row }) =>
       startsAt && endedAt ? { ...row, startsAt, endedAt, entries: logs.get(row.meetingId) ?? [] } : [],

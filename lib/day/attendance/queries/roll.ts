@@ -9,7 +9,7 @@ import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
-import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { Recent } from "@/lib/kernel/recent"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
@@ -30,7 +30,7 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
     tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true, memberIds: true } }),
     stateOfMeeting(meetingId, tx),
     latestPublished(tx, eventId),
-    presenceOnRecord(eventId, tx),
+    presenceOf(eventId, tx),
     mandatesOf(eventId, tx),
     tx.headCount.findFirst({ where: { meetingId }, select: { number: true, at: true }, orderBy: { number: "desc" } }),
   ])

@@ -8,7 +8,8 @@ import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { barredAbsences, barsIn } from "@/lib/core/presence/queries/bars"
-import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { exclusionAt } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
 import { readLog } from "@/lib/day/attendance/queries/log"
@@ -69,7 +70,7 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
 /** Who was called, with leave and substitutes. Whoever has no mandate is not on leave. */
 async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): Promise<Attender[]> {
   const { participants } = ground.plan
-  const presence = await presenceOnRecord(meeting.eventId, tx)
+  const presence = await presenceOf(meeting.eventId, tx)
   const coming = new Set(comingTo(meeting, participants, presence, ROLES))
   const barred = [...(await barredAbsences({ eventIds: [meeting.eventId] }, tx)).values()]
     .filter(({ scope }) => scopeCovers(scope, heldOf(meeting)))
@@ -79,6 +80,7 @@ async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): P
   return participants
     .filter((person) => !isPlaceholder(person))
     .filter(({ id }) => (called.has(id) && !barred.includes(id)) || coming.has(id))
+    .filter(({ id }) => exclusionAt(presence, id, heldOf(meeting)) !== "unlisted")
     .filter(({ id }) => !barOf(id, scope, fromMinutes(meeting.from ?? 0)))
     .sort((a, b) => importanceOf(a) - importanceOf(b))
     .map(({ id, name, category }) => ({

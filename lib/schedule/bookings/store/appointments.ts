@@ -61,6 +61,7 @@ export const createAppointment = (
           confidential,
           createdById: actorId(actor),
           createdByName: actor.name,
+          createdAt: clock.now(),
         },
       ],
     })
@@ -95,6 +96,8 @@ export const removeAppointment = (actor: Actor, input: { holdId: string }): Prom
       },
     })
     if (found.role === ABSENT)
-      await unnoted(tx, () => endTimeAway({ tx, actor, now: clock.now() }, { ...found, personId: found.subjectId }))
+      await unnoted(tx, () =>
+        endTimeAway({ tx, actor, now: clock.now() }, { ...found, personId: found.subjectId }, found.createdAt),
+      )
     return accept(null)
   })

@@ -4,10 +4,12 @@ import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
 import { decidePresenceIn } from "@/lib/core/leave/store/decide"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { checkNoneClosed } from "@/lib/core/presence/queries/closed-since"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { answerFields } from "@/lib/core/presence/schema"
-import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
+import { endPresence, lockPresence, returnMoment, sayPresence } from "@/lib/core/presence/store/say"
+import { actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -23,7 +25,7 @@ const say = wordsOf("bookings")
 async function placesDuring(tx: Tx, { personId, from, to }: TimeAway): Promise<{ id: string; eventId: string }[]> {
   const meetings = { where: { cancelledAt: null, startsAt: { gte: from, lt: to } }, select: { id: true } }
   const places = await tx.participation.findMany({
-    where: { personId, tasksOnly: false, event: { archivedAt: null, id: { not: OFFICE_ID } } },
+    where: { personId, ...ON_LIST, event: { archivedAt: null, id: { not: OFFICE_ID } } },
     include: { event: { include: { meetings } } },
     orderBy: { eventId: "asc" },
   })
@@ -75,8 +77,13 @@ export async function beginTimeAway(
       where: { participationId: id, ...about, endedAt: null, decision: "APPROVED" },
     })
     if (!person || standing > 0) continue
-    const asked = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
+    const asked = await sayPresence(tx, actor, person, { about, fields, seenVersion: null, hasOwnStart: true }, now)
     if (!asked.ok) continue
+    // The new leave covers the same time, so an earlier return from it no longer holds.
+    await tx.presence.updateMany({
+      where: { participationId: id, ...about, returnedAt: { not: null } },
+      data: { returnedAt: null },
+    })
     const decidedBy = approvedBy ?? (await formerApprover(tx, id, away))
     const approval = { decision: "APPROVED", note: "", decidedBy } as const
     const isApproved =
@@ -106,9 +113,24 @@ async function tellOfReturn({ tx, now }: Reporting, personId: string, from: Date
   await tellPersons(tx, { noun: "bookings", topic, personIds: [personId], words }, now)
 }
 
-/** Takes back the leave for exactly the time of an absence whose hold has been deleted. */
-export async function endTimeAway(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
+/** Events that only read the absence get it as leave of their own, so that their past outlasts its hold. */
+async function keepAsLeave({ tx, actor }: Reporting, away: TimeAway, saidAt: Date): Promise<void> {
+  const by = { saidAt, saidById: actorId(actor), saidByName: actor.name }
+  for (const { id, eventId } of await placesDuring(tx, away)) {
+    const where = { participationId: id, from: away.from, to: away.to }
+    if ((await lockPresence(tx, eventId, id)) && (await tx.presence.count({ where })) === 0)
+      await tx.presence.create({ data: { ...where, ...by, answer: "LEAVE", decision: "APPROVED" } })
+  }
+}
+
+/**
+ * Ends the leave for exactly the time of an absence whose hold has been deleted. With `enteredAt` the person is back, and the days
+ * until now stay leave. An undo gives none.
+ */
+export async function endTimeAway(reporting: Reporting, away: TimeAway, enteredAt?: Date): Promise<void> {
   const { tx, actor, now } = reporting
+  const { id, personId, from, to } = away
+  await keepAsLeave(reporting, away, enteredAt ?? now)
   const where = { participation: { personId, event: { archivedAt: null } }, from, to, endedAt: null }
   const places = await tx.presence.findMany({
     where,
@@ -118,7 +140,8 @@ export async function endTimeAway(reporting: Reporting, { id, personId, from, to
   for (const { participation } of places) {
     const person = await lockPresence(tx, participation.eventId, participation.id)
     const row = await tx.presence.findFirst({ where: { ...where, participationId: participation.id, answer: "LEAVE" } })
-    if (person && row) await endPresence(tx, actor, person, row, now)
+    if (person && row)
+      await endPresence(tx, actor, person, row, now, enteredAt ? returnMoment(actor, person, row, now) : null)
   }
   if (places.length > 0 && to > now) await tellOfReturn(reporting, personId, from, to)
   await absenceListener()?.timeAwayEnded(reporting, id)

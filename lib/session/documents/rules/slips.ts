@@ -1,3 +1,4 @@
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
 import { strokeRanks } from "@/lib/seating/rules/name-order"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
@@ -86,7 +87,8 @@ export function slipsDocument(
   const itineraries = itinerariesOf(plan)
   const contact = paper.contact?.phone ? t("slipContact", paper.contact) : ""
   const ranks = strokeRanks(plan.people, plan.event.settings)
-  const people = [...plan.people]
+  const people = plan.people
+    .filter((person) => !hasLeftList(person))
     .filter((person) => (itineraries.get(person.id)?.length ?? 0) > 0 && (only?.has(person.id) ?? true))
     .sort(
       (a, b) =>

@@ -4,6 +4,7 @@ import { type Assembly, eventTraits, usualEventType } from "@/lib/core/events/ru
 import type { EventHead } from "@/lib/core/events/schema"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
@@ -39,7 +40,7 @@ export async function staffChoices(eventId: string, named: readonly (string | nu
       person: { isPlaceholder: false },
       OR: [
         { id: { in: ids } },
-        { tasksOnly: false, OR: staffOnly ? [{ category: "STAFF" }, { rank: { not: null } }] : undefined },
+        { ...ON_LIST, OR: staffOnly ? [{ category: "STAFF" }, { rank: { not: null } }] : undefined },
       ],
     },
     select: { id: true },

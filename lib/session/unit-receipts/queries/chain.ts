@@ -4,6 +4,7 @@ import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/q
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import type { Actor } from "@/lib/kernel/actor"
 import { decoded } from "@/lib/kernel/decoded"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
@@ -43,7 +44,7 @@ export async function chainNoticeFor(
   const asked = asking.at(-1)?.notice ?? { id: first.noticeId, title: first.noticeTitle }
   const askingIds = new Map(asking.map(({ id, participationId }) => [participationId, id]))
   const places = await tx.participation.findMany({
-    where: { eventId, tasksOnly: false },
+    where: { eventId, ...ON_LIST },
     select: { id: true, person: { select: { post: true, isPlaceholder: true } } },
   })
   const posts = new Map(places.map(({ id, person }) => [id, person.post]))

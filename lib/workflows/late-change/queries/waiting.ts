@@ -54,7 +54,10 @@ async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presenc
       meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)
     if (!uncancelled.some(touches)) return false
     if (stands) return bar !== null && !barred.has(id)
-    if (meetings.length === 0) return (presence.get(who) ?? []).every(({ decision }) => decision !== "APPROVED")
+    if (meetings.length === 0)
+      return (presence.get(who) ?? []).every(
+        ({ decision, onlyAt, until }) => decision !== "APPROVED" || (onlyAt && !until),
+      )
     return meetings.every(({ meetingId, startsAt }) => comesTo(presence, who, meetingId, startsAt))
   })
 }

@@ -5,11 +5,13 @@ import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { listingMoment } from "@/lib/core/people/queries/listing"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { readRequestedPlaces } from "@/lib/core/people/queries/placeholders"
 import { barsIn } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { withoutBars } from "@/lib/core/presence/rules/bars"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { db, type Tx } from "@/lib/platform/db"
@@ -99,7 +101,9 @@ export async function workOut(
   tx: Tx = db(),
   known?: KnownPlan,
 ): Promise<WorkedOut | null> {
-  const { read, state: before } = await stateOf(event, tx, known)
+  const { read, state } = await stateOf(event, tx, known)
+  const leaving = input.happened.what === "leave" ? [input.happened.who] : []
+  const before = { ...state, presence: withoutBars(state.presence, leaving) }
   const found = await happeningOf({ ...before, event }, input, now, tx)
   if (!found) return null
   const {
@@ -180,7 +184,15 @@ async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): 
     happened.what === "joins"
       ? readRequestedPlaces(before.event, { ...happened, unit: happened.details?.unit ?? "" })
       : null
-  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now, request, places)
+  const listedFrom = happened.what === "joins" ? await listingMoment(tx, before.event.id, now) : null
+  const supposed = suppose(
+    happened,
+    { ...before, listedFrom },
+    regroups ? await groupsOf(before.event.id, tx) : [],
+    now,
+    request,
+    places,
+  )
   if (!supposed) return null
   const { subject, seats, participants, presence } = supposed
   const { id, name } = subject

@@ -1,11 +1,13 @@
 import type { EventState } from "@/lib/core/contracts/change"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { PlaceRequest } from "@/lib/core/people/rules/import/placeholder-text"
 import type { GroupRow, Participant } from "@/lib/core/people/schema"
 import { BLANK_PERSON, PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
-import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
+import { type Presence, presenceIndex, type Said } from "@/lib/core/presence/rules/at-meeting"
+import { limitedToTime, meetingEnds, momentWithin, outsideListing } from "@/lib/core/presence/rules/dated"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { pick } from "@/lib/kernel/pick"
 import { changedRanks } from "@/lib/seating/rules/change/ranks"
@@ -54,13 +56,15 @@ export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ra
  */
 export function suppose(
   happened: ToPerson,
-  before: Before,
+  before: Before & { readonly listedFrom?: Date | null },
   groups: readonly GroupRow[],
   now: Date,
   request: Requested | null,
   places: PlaceRequest | null,
 ): Supposed | null {
-  const { participants, presence } = before
+  const { participants, presence, meetings, listedFrom = null } = before
+  const closes = meetings.filter(({ closed }) => closed).map(({ id }) => ({ meetingId: id, since: now }))
+  const ends = meetingEnds(meetings, closes)
   if (happened.what === "joins") {
     const { name, post, category, groupId, rank, details } = happened
     const fellow = participants.find((participant) => participant.groupId === groupId)
@@ -84,15 +88,18 @@ export function suppose(
     const ranks = rank === null ? [] : [{ participationId: NEWCOMER, rank }]
     // The ranks are stored before the newcomer is seated, so the seats are worked out on them too.
     const ranked = changedRanks(people, ranks)
+    const unlisted = [NEWCOMER, ...furtherIds].flatMap((id) =>
+      outsideListing({ id, listedFrom, listedUntil: null }, ends),
+    )
     return {
       participants: people.map((person) => ({ ...person, rank: ranked.get(person.id) ?? person.rank })),
-      presence,
+      presence: new Map([...presence, ...presenceIndex(unlisted)]),
       seats: { ...NO_SEATS, added: [NEWCOMER, ...furtherIds] },
       subject,
     }
   }
   const subject = participants.find((participant) => participant.id === happened.who)
-  if (!subject) return null
+  if (!subject || hasLeftList(subject)) return null
   if (happened.what === "rank") {
     const seats = { ...NO_SEATS, ranks: [{ participationId: subject.id, rank: happened.rank }] }
     return { participants, presence, seats, subject }
@@ -123,7 +130,8 @@ export function suppose(
     substitutePost: "",
     substituteId: happened.what === "leave" ? null : NEWCOMER,
   }
-  const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), receipt])
+  const leave = limitedToTime(receipt, momentWithin(scope, before.event, receipt.saidAt), null, ends)
+  const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), leave])
   if (happened.what === "leave")
     return { participants, presence: after, seats: { ...NO_SEATS, absent: [subject.id] }, subject }
   const { name, post } = request?.substitute ?? happened

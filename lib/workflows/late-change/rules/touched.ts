@@ -6,7 +6,7 @@ import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
-import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { isHere } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -56,11 +56,8 @@ export function absenceOf(
     substitute,
     covers: (occasion) => scopeCovers(scope, timeOfOccasion(occasion)),
     others(occasion) {
-      const ids = [...after.presence.keys()]
-      const away = new Set(
-        absentOf(ids, after.presence, timeOfOccasion(occasion)).map(({ participationId }) => participationId),
-      )
-      return [...(substitute ? [substitute] : []), ...regulars.filter(({ id }) => !away.has(id))]
+      const when = timeOfOccasion(occasion)
+      return [...(substitute ? [substitute] : []), ...regulars.filter(({ id }) => isHere(after.presence, id, when))]
     },
   }
 }

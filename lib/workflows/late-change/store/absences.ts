@@ -15,6 +15,7 @@ import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Said } from "@/lib/core/presence/rules/at-meeting"
+import { withoutBars } from "@/lib/core/presence/rules/bars"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { supposeAway } from "@/lib/core/presence/store/say"
 import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
@@ -81,7 +82,9 @@ const withLeave = (state: EventState, participationId: string, scope: PresenceSc
 }
 
 function withoutLeave(state: EventState, row: PresenceRow): EventState {
-  const others = (state.presence.get(row.participationId) ?? []).filter(({ scope }) => !isSame(scope, scopeOf(row)))
+  const others = (state.presence.get(row.participationId) ?? []).filter(
+    ({ scope, exclusion, onlyAt }) => exclusion || onlyAt || !isSame(scope, scopeOf(row)),
+  )
   return { ...state, presence: new Map(state.presence).set(row.participationId, others) }
 }
 
@@ -131,7 +134,7 @@ async function takeBack(
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
-  if (leave && reporting.actor.kind === "delegate")
+  if (leave && (leave.returnedAt || reporting.actor.kind === "delegate"))
     await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
@@ -163,15 +166,16 @@ async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise
   const many = { title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.many", { count: ids.length }))] }
   const all: Done = { parts: among ? [many] : [], told: [] }
   let { state } = await stateOf(event, tx)
+  state = { ...state, presence: withoutBars(state.presence, ids) }
   const going = new Set(ids)
   const asked = among ? await servedByOffice(tx, eventId) : going
   const people = state.participants.filter(({ id }) => going.has(id) && asked.has(id))
-  await supposeAway(tx, reporting.actor, now, async (enter) => {
+  await supposeAway(tx, reporting.actor, event, now, async (enter) => {
     for (const person of people) {
       const before = among ? { ...state, participants: [person] } : state
       if (!among) {
         await enter(person.id)
-        state = { ...state, presence: await presenceOf(eventId, tx) }
+        state = { ...state, presence: withoutBars(await presenceOf(eventId, tx), ids) }
       }
       const after = among ? before : state
       const absent = { person, scope: WHOLE_EVENT, substituteId: null, before, after, alsoGoing: going }

@@ -8,7 +8,7 @@ import { type Addressees, addAddressees, collectAddressees } from "@/lib/core/no
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
-import { endPresence, lockPresence, supposeBack, forgetReturnedLeave } from "@/lib/core/presence/store/say"
+import { endPresence, forgetReturnedLeave, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -115,7 +115,8 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     const own = cards.filter(({ participationId }) => gone.includes(participationId))
     const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
     // A substitute whose request waits again has left the list with their seats.
-    if (leaves.length === 0 || (await tx.participation.count({ where: { id: { in: gone }, listedUntil: null } })) === 0) continue
+    if (leaves.length === 0 || (await tx.participation.count({ where: { id: { in: gone }, listedUntil: null } })) === 0)
+      continue
     const left = await moveSeats(tx, actor, {
       eventId,
       planId,

@@ -2,6 +2,7 @@ import { installation as cars } from "@/lib/cars/cars/queries/installation"
 import type { Installation } from "@/lib/core/contracts/facts"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import { installation as notices } from "@/lib/core/notices/queries/refusals-sent"
+import { installation as presence } from "@/lib/core/presence/queries/presence"
 import { installation as attendance } from "@/lib/day/attendance/queries/mandates"
 import { installation as duty } from "@/lib/day/duty/queries"
 import { installation as incidents } from "@/lib/day/incidents/queries/office-plans"
@@ -15,6 +16,7 @@ import { installation as veterans } from "@/lib/veterans/queries/dead-on-list"
 
 /** What only an installation knows of an event, such as other events. The `facts` of the same noun receive it. */
 export const INSTALLATION: ByNoun<Installation> = {
+  presence,
   conflicts,
   notices,
   documents,

@@ -4,6 +4,7 @@ import { eventStage } from "@/lib/core/events/queries/stage"
 import type { Cure } from "@/lib/core/findings/schema"
 import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { mostOpen, sumOf } from "@/lib/core/notices/rules/tally"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import type { Category } from "@/lib/core/people/schema"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { deputiesInOffice, outOfOffice } from "@/lib/core/presence/rules/mandates"
@@ -57,7 +58,7 @@ export async function overviewFor(
     }),
     db().participation.groupBy({
       by: ["category"],
-      where: { eventId, person: { isPlaceholder: false }, tasksOnly: false },
+      where: { eventId, person: { isPlaceholder: false }, ...ON_LIST },
       _count: true,
     }),
     db().room.count(),

@@ -1,4 +1,5 @@
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
 import type { EventHead } from "@/lib/core/events/schema"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
 import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
@@ -7,6 +8,7 @@ import type { Finding } from "@/lib/core/findings/schema"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
+import { toMinutes } from "@/lib/kernel/interval"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import { chosenFor } from "@/lib/kernel/severity"
 import { clock } from "@/lib/platform/clock"
@@ -114,7 +116,16 @@ export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPla
 }
 
 async function judged(event: EventHead, snapshot: Partial<EventSnapshot>, tx: Tx): Promise<JudgedFinding[]> {
-  const findings = findAll(checksInUse(await areasOff(tx), assemblyOf(event)), snapshot, await severitiesOf(event, tx))
+  const { plan, closedIds } = snapshot
+  const now = clock.now()
+  // Yesterday's seats cannot be mended, so they do not hold up today's version.
+  const endedIds =
+    plan && isEventUnderWay(event, now) ? endedMeetingIds({ plan, closedIds, now: toMinutes(now) }) : closedIds
+  const findings = findAll(
+    checksInUse(await areasOff(tx), assemblyOf(event)),
+    { ...snapshot, endedIds },
+    await severitiesOf(event, tx),
+  )
   return withWaivers(findings, await waiversInForce(event.id, tx))
 }
 

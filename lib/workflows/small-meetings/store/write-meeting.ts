@@ -6,6 +6,8 @@ import { callForItems } from "@/lib/core/meetings/store/attendees"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Booking, Meeting } from "@/lib/generated/prisma/client"
@@ -13,6 +15,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { mayDecide } from "@/lib/schedule/bookings/policy"
 import { roomFacts } from "@/lib/schedule/bookings/queries/room-facts"
@@ -144,6 +147,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   const chairOf = async () =>
     (await tx.meetingScope.findFirst({ where: { meeting: { eventId }, role: "CHAIR" } }))?.participationId
   const settled = before ? await loadSettledPlan(tx, eventId, before.id) : null
+  const absentBefore = before ? await absentIds(tx, eventId) : []
   const chairBefore = await chairOf()
   const listed = await writePeople(tx, actor, eventId, wanted.people)
   if (!listed.ok) return listed
@@ -168,7 +172,11 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
       await grantRoom(tx, actor, { eventId, meetingId }, { decidedById, decidedByName, decidedAt })
     else await requestRoom(tx, actor, { eventId, meetingId }, now)
   }
-  const seatsStay = before?.roomId === room.id && !listed.value.changed && chairBefore === (await chairOf())
+  const seatsStay =
+    before?.roomId === room.id &&
+    !listed.value.changed &&
+    chairBefore === (await chairOf()) &&
+    isSame(absentBefore, await absentIds(tx, eventId))
   const seated = seatsStay
     ? accept(null)
     : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after, settled })
@@ -176,4 +184,12 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   const { owners, answers } = form
   const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })
   return tasks.ok ? accept(meetingId) : tasks
+}
+
+/** Who is on leave from the meeting. Another time may change that, and with it the seats. */
+async function absentIds(tx: Tx, eventId: string): Promise<string[]> {
+  const presence = await presenceOf(eventId, tx)
+  if (presence.size === 0) return []
+  const { id: meetingId, startsAt } = await tx.meeting.findFirstOrThrow({ where: { eventId } })
+  return absentOf(presence.keys(), presence, { meetingId, startsAt }).map(({ participationId }) => participationId)
 }

@@ -33,6 +33,8 @@ const TIES = [
   "formerPosts",
   "isPlaceholder",
   "tasksOnly",
+  "listedFrom",
+  "listedUntil",
 ]
 /** Holds the columns of a file that are no field. */
 const KEPT = "keptColumns"

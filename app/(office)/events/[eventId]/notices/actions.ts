@@ -5,6 +5,7 @@ import { z } from "zod"
 import { chooseChannelsInput } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
 import { decidePresence } from "@/lib/core/leave/store/decide"
+import { correctLeavePeriod, correctListedPeriod, recordReturn } from "@/lib/core/leave/store/periods"
 import {
   dryRunOf,
   enterAnswerInput,
@@ -19,7 +20,7 @@ import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { sendNotice, writeNotice } from "@/lib/core/notices/store/send"
-import { decideInput } from "@/lib/core/presence/schema"
+import { correctPeriodInput, decideInput, periodInput } from "@/lib/core/presence/schema"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
@@ -80,6 +81,24 @@ export const decideAction = formAction(
   "presence.decide",
   decideInput,
   followingAbsences((actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now())),
+  again,
+)
+export const recordReturnAction = formAction(
+  "presence.return",
+  periodInput,
+  followingAbsences((actor, input) => recordReturn(actor, input, clock.now())),
+  again,
+)
+export const correctLeavePeriodAction = formAction(
+  "presence.correct_leave",
+  correctPeriodInput,
+  (actor, input) => correctLeavePeriod(actor, input, clock.now()),
+  again,
+)
+export const correctListedPeriodAction = formAction(
+  "presence.correct_listing",
+  correctPeriodInput,
+  (actor, input) => correctListedPeriod(actor, input, clock.now()),
   again,
 )
 export const remindAction = formAction(

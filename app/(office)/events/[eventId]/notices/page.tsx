@@ -41,6 +41,7 @@ import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
 import { NoticeMenu } from "./notice-tabs"
+import { PeriodsPanel } from "./periods-panel"
 import { UndoSending } from "./undo-sending"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
@@ -231,6 +232,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
         {tab === "receipts" ? (
           <Receipts actor={actor} access={access} board={board} asked={asked} pageData={pageData} view={view} />
         ) : null}
+        <PeriodsPanel actor={actor} access={access} />
         {board.failed.length > 0 && <FailedMails eventId={eventId} failed={board.failed} retry={retryMailAction} />}
       </div>
     </>

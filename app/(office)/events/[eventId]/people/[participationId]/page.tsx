@@ -25,6 +25,7 @@ import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { linkCheckFor } from "@/lib/workflows/links/queries/helped"
 import { wholePersonFor } from "@/lib/workflows/privacy/queries/person"
+import { PeriodsPanel } from "../../notices/periods-panel"
 import { EditPerson } from "../edit-person"
 import { PersonalData } from "./personal-data"
 import { PersonalLink } from "./personal-link"
@@ -79,6 +80,7 @@ export default async function PersonPage({ params }: { params: Params }) {
           </>
         }
       />
+      {access ? <PeriodsPanel actor={actor} access={access} participationId={person.id} className="mb-4" /> : null}
       {mayEdit ? (
         <EditPerson key={person.id} eventId={eventId} person={person} groups={groups} inUse={found.columns} />
       ) : (
