@@ -60,12 +60,3 @@ export function frozenLists(meeting: MeetingPlan, roster: Roster, presence: Pres
     ...(away.length > 0 ? { away } : {}),
   }
 }
-
-/** Whether somebody is away for the whole event, and has not said since that they come to one of its meetings. */
-export const isAwayThroughout = (
-  presence: Presence,
-  id: string,
-  meetings: readonly Pick<MeetingPlan, "id" | "from">[],
-): boolean =>
-  presence.has(id) &&
-  [{ id: "", from: null }, ...meetings].every((meeting) => absentOf([id], presence, heldOf(meeting)).length > 0)
