@@ -34,7 +34,7 @@ export const seatingTables = {
       ...inEvent,
       meetingId: of("Meeting"),
       hallId: of("Hall"),
-      settings: asStored(label(planState)),
+      settings: asStored(prose(planState)),
       constraints: asStored(personal(constraints)),
       hallFromId: perhaps("SeatingPlan"),
       revision: whole,

@@ -36,7 +36,7 @@ export const veteranTables = {
       title: prose(),
       fromDay: day(calendarDay),
       untilDay: day(calendarDay),
-      destination: label(),
+      destination: prose(),
       bring: prose(),
     },
     {
@@ -45,7 +45,7 @@ export const veteranTables = {
     },
   ),
   RoundTeam: localTable(
-    { id, roundId: of("Round"), name: label(), leaderId: perhaps("Person"), others: prose() },
+    { id, roundId: of("Round"), name: prose(), leaderId: perhaps("Person"), others: prose() },
     { ...office, unique: [["roundId", "name"]], internal: "byCar printed" },
   ),
   RoundStop: localTable(

@@ -16,11 +16,13 @@ export const POST = route({ signedIn: true, writes: true, bytes: LARGEST }, asyn
   const actor = await currentActor()
   const { list, page = "" } = Object.fromEntries(new URL(request.url).searchParams)
   if (!actor || (list !== undefined && !mayTakeFiles(actor))) return new Response(null, { status: 403 })
-  const written = await aside("writePostedTable", new Uint8Array(await request.arrayBuffer()))
+  const body = new Uint8Array(await request.arrayBuffer())
+  const content = list === undefined ? "" : new TextDecoder().decode(body)
+  const written = await aside("writePostedTable", body)
   if (!written.ok) return Response.json(written.refusal, { status: 400 })
   if (list !== undefined) {
     const subject = { kind: "list", id: page.slice(0, LONGEST_TITLE), title: list.slice(0, LONGEST_TITLE) }
-    await recordHandOut(actor, { action: "list.export", subject, people: [], version: null })
+    await recordHandOut(actor, { action: "list.export", subject, people: [], content, version: null })
   }
   return new Response(new Uint8Array(written.value), {
     headers: {

@@ -13,7 +13,7 @@ export const carsTables = {
     {
       id,
       name: prose(),
-      otherNames: label(texts),
+      otherNames: prose(texts),
       address: prose(),
       venueId: perhaps("Venue"),
       keptColumns: personal(keptColumns),
@@ -31,7 +31,7 @@ export const carsTables = {
   Vehicle: localTable(
     {
       id,
-      name: label(),
+      name: prose(),
       plate: label(),
       driverId: perhaps("Driver"),
       note: prose(),

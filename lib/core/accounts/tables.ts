@@ -7,6 +7,7 @@ export const accountTables = {
     {
       belongsTo: "office",
       unique: [["loginName"]],
+      notSearched: "An account stays until an administrator changes it.",
       internal: `id role passwordHash mustChangePassword passwordSetAt earlierPasswords secondFactor secondFactorStep
         recoveryCodes disabledAt createdAt language`,
     },

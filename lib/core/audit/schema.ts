@@ -15,6 +15,7 @@ export const HAND_OUTS = [
   "event.export",
   "file.download",
   "list.export",
+  "neighbour.export",
   "notice.links",
   "notice.phone_list",
   "people.export",

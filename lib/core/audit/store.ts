@@ -5,6 +5,7 @@ import { clientAddress } from "@/lib/platform/client-address"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { editUnderWay, noteWritten } from "@/lib/platform/editing"
+import { loadPersonsIn } from "./queries/persons-in"
 import type { HandOut } from "./schema"
 import { refuseOverwriting } from "./store/overwrites"
 
@@ -55,28 +56,35 @@ export async function writeAudits(tx: Tx, actor: Actor, records: readonly AuditR
   noteWritten(written.map(({ id }) => Number(id)))
 }
 
-/** More people than this are kept as a number only: then everybody of the event may be among them. */
+/** More people of an event than this are kept as a number only: then everybody on its list may be among them. */
 const NAMED = 200
 
 export type HandedOut = Omit<AuditRecord, "action" | "before" | "after"> & {
   action: HandOut
-  /** Ids of the participations whose names or details are in the file. */
+  /** Ids of the participations or persons whose names or details are in the file. */
   people: readonly string[]
+  /** The data that the file is made of. It is not stored, but whoever it names is recorded too. */
+  content?: unknown
   /** The version it was made from; null where there are no versions. */
   version: number | "draft" | null
   facts?: Readonly<Record<string, string | number | null>>
 }
 
 /** The audit record of a file that leaves the product: who took it, how many people are in it, and from which version. */
-export const handOutRecord = ({ action, people, version, facts, ...record }: HandedOut): AuditRecord => ({
-  ...record,
-  action,
-  after: { ...facts, version, people: people.length, ...(people.length <= NAMED ? { _people: [...people] } : {}) },
-})
+export async function handOutRecord(
+  { action, people, content, version, facts, ...record }: HandedOut,
+  tx: Tx = db(),
+): Promise<AuditRecord> {
+  const persons = await loadPersonsIn(tx, record.eventId ?? null, people, content)
+  const isWholeList = persons.filter(({ isListed }) => isListed).length > NAMED
+  const ids = persons.filter(({ isListed }) => !(isWholeList && isListed)).map(({ id }) => id)
+  const after = { ...facts, version, people: people.length || persons.length, _people: ids, _wholeList: isWholeList }
+  return { ...record, action, after }
+}
 
 /** Records a file before it is sent. Without the record there is no file. */
-export const recordHandOut = (actor: Actor, given: HandedOut): Promise<void> =>
-  writeAudit(db(), actor, handOutRecord(given))
+export const recordHandOut = async (actor: Actor, given: HandedOut): Promise<void> =>
+  writeAudit(db(), actor, await handOutRecord(given))
 
 /** Somebody who looks again within this time is not recorded again (milliseconds). */
 const SAME_LOOK = 60 * 60_000
@@ -91,7 +99,7 @@ export async function recordLook(tx: Tx, actor: Actor, given: HandedOut, now: Da
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${JSON.stringify(same)}, 0))`
   const lately = now === "ever" ? {} : { at: { gt: new Date(now.getTime() - SAME_LOOK) } }
   const seen = await tx.auditEntry.findFirst({ where: { ...same, ...lately }, select: { id: true } })
-  if (!seen) await writeAudit(tx, actor, handOutRecord(given))
+  if (!seen) await writeAudit(tx, actor, await handOutRecord(given, tx))
 }
 
 /** The same in a transaction of its own. */

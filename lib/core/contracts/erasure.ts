@@ -1,4 +1,5 @@
 import type { Tx } from "@/lib/platform/db"
+import type { Reporting } from "./absences"
 
 /** Where a person lives or has lived, and the addresses of other people and of open places, which must stay. */
 type Homes = { readonly own: readonly string[]; readonly others: readonly string[] }
@@ -21,6 +22,8 @@ type Forgotten = {
 export type Erasure = {
   /** Events whose participants the rule of retention must spare for now, the oldest first. */
   readonly spares?: (today: string) => Promise<{ id: string; title: string }[]>
+  /** Calls off what is still arranged for the person. It comes first, so that erasure also reaches its messages and audit entries. */
+  readonly callOff?: (reporting: Reporting, personId: string) => Promise<void>
   /** The addresses that erasure takes out of all texts. */
   readonly homes?: (tx: Tx, person: { personId: string; name: string }) => Promise<Homes>
   /** Called in the transaction that erases a person from these events, before the texts are searched. */

@@ -14,7 +14,7 @@ import {
 } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
-const member = { personId: of("Person"), role: label(), delegation: label() }
+const member = { personId: of("Person"), role: prose(), delegation: label() }
 
 export const directoryTables = {
   Body: localTable(

@@ -1,17 +1,5 @@
 import { z } from "zod"
-import {
-  asStored,
-  code,
-  day,
-  id,
-  inEvent,
-  label,
-  leftOut,
-  of,
-  perhaps,
-  prose,
-  whole,
-} from "@/lib/kernel/tables/columns"
+import { asStored, code, day, id, inEvent, leftOut, of, perhaps, prose, whole } from "@/lib/kernel/tables/columns"
 import { localTable, planTable } from "@/lib/kernel/tables/table"
 import { nextSettings, nextShortTitle } from "./rules/next-session"
 import { EVENT_KINDS, eventDetails, eventSettings } from "./schema"
@@ -22,8 +10,8 @@ export const eventTables = {
   Event: planTable(
     {
       id,
-      title: label(details.title),
-      shortTitle: label(details.shortTitle),
+      title: prose(details.title),
+      shortTitle: prose(details.shortTitle),
       startsOn: day(details.startsOn),
       endsOn: day(details.endsOn),
       zone: code(details.zone),

@@ -1,9 +1,9 @@
-import { code, id, label, of } from "@/lib/kernel/tables/columns"
+import { code, id, of, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 export const webhookTables = {
   Webhook: localTable(
-    { id, url: code(), name: label() },
+    { id, url: code(), name: prose() },
     { belongsTo: "office", unique: [["url"]], internal: "kinds sealedSecret disabledAt gone pausedUntil createdAt" },
   ),
   WebhookDelivery: localTable(

@@ -16,6 +16,7 @@ import {
   perhaps,
   personal,
   prose,
+  spared,
   texts,
   whole,
 } from "@/lib/kernel/tables/columns"
@@ -71,7 +72,7 @@ export const attendanceTables = {
       figures: code(frozen(headCountFormat)),
       silentDoors: label(texts),
       at: instant,
-      byName: account(),
+      byName: spared(account()),
     },
     { unique: [["eventId", "number"]] },
   ),

@@ -13,7 +13,7 @@ const anyDay = day(calendarDay.or(z.literal("")))
 export const suggestionTables = {
   SuggestionDesk: localTable({ id }, { ...office, internal: "userIds settings" }),
   SuggestionIntake: localTable(
-    { id, title: label(), eventId: perhaps("Event"), bodyId: perhaps("Body") },
+    { id, title: prose(), eventId: perhaps("Event"), bodyId: perhaps("Body") },
     { ...office, internal: "year kind motionDeadline closesAt signersNeeded countedFor createdAt" },
   ),
   Suggestion: localTable(

@@ -66,7 +66,7 @@ export const minutesTables = {
       supervisorId: leftOut(perhaps("User")),
       supervisorName: account(),
       due: day(z.union([z.literal(""), calendarDay])),
-      dueWords: code(),
+      dueWords: prose(),
       itemId: leftOut(perhaps("FollowUpItem")),
     },
     { unique: [["partId", "blockId"], ["itemId"]] },

@@ -1,9 +1,9 @@
-import { cascading, id, label, of, perhaps, personal } from "@/lib/kernel/tables/columns"
+import { cascading, id, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 export const tokenTables = {
   ApiToken: localTable(
-    { id, userId: of("User"), name: label() },
+    { id, userId: of("User"), name: prose() },
     {
       belongsTo: "office",
       unique: [["tokenHash"]],

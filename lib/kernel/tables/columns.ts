@@ -11,7 +11,7 @@ import type { Erased } from "./erased"
  * | label    | the name of a room or a group  | left             | names become numbers         |
  * | contact  | a phone number                 | searched         | emptied                      |
  * | personal | a diet, who did something      | searched         | emptied                      |
- * | account  | the name of a user who signed  | left             | emptied                      |
+ * | account  | the name of a user who signed  | left for a user  | emptied                      |
  * | code     | an id, a choice, a figure      | left             | left                         |
  */
 type Holds = "prose" | "label" | "contact" | "personal" | "account" | "code"
@@ -28,6 +28,8 @@ export type Column<Schema extends z.ZodType = z.ZodType> = {
   readonly cascades?: true
   /** It stays out of the event file. */
   readonly leftOut?: true
+  /** Erasure does not search it. */
+  readonly spared?: true
   readonly time?: "instant" | "day"
   /** In next year's copy times move with the event, unless they are kept. Any column can be emptied. */
   readonly nextTime?: "kept" | "emptied"
@@ -103,6 +105,11 @@ export const once = (table: string) => ({ ...id, refers: table, loose: true }) a
 
 /** A column of a table in the event file that itself stays out of the file. */
 export const leftOut = (column: Column) => ({ ...column, leftOut: true }) as const
+/** A column that erasure leaves: it says who somebody else is, or the database lets nobody change it. */
+export const spared = <Schema extends z.ZodType>(column: Column<Schema>): Column<Schema> => ({
+  ...column,
+  spared: true,
+})
 /** A time that stays as it is in next year's copy. */
 export const unmoved = <Schema extends z.ZodType>(column: Column<Schema>): Column<Schema> => ({
   ...column,

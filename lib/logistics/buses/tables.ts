@@ -14,6 +14,7 @@ import {
   of,
   perhaps,
   personal,
+  prose,
   whole,
 } from "@/lib/kernel/tables/columns"
 import { planTable, recordTable } from "@/lib/kernel/tables/table"
@@ -26,9 +27,9 @@ export const busTables = {
   Bus: planTable(
     {
       ...inEvent,
-      name: label(named),
+      name: prose(named),
       seats: whole,
-      stop: label(),
+      stop: prose(),
       plate: label(),
       driverName: personal(),
       driverPhone: contact(),
@@ -38,7 +39,7 @@ export const busTables = {
     { unique: [["eventId", "name"], ["leaderId"]], internal: "revision" },
   ),
   BusRun: planTable(
-    { id, busId: of("Bus"), meetingId: of("Meeting"), before: count, after: count, minutes: whole, stop: label() },
+    { id, busId: of("Bus"), meetingId: of("Meeting"), before: count, after: count, minutes: whole, stop: prose() },
     { unique: [["busId", "meetingId"]] },
   ),
   BusRider: planTable({ participationId, busId: busOrOwnWay }, { key: ["participationId"] }),

@@ -11,6 +11,7 @@ import {
   named,
   of,
   prose,
+  spared,
   thisTimeOnly,
   whole,
 } from "@/lib/kernel/tables/columns"
@@ -67,7 +68,7 @@ export const costTables = {
       daysEstimated: flag,
       note: prose(),
       at: instant,
-      byName: account(),
+      byName: spared(account()),
     },
     { unique: [["eventId", "stage"]] },
   ),

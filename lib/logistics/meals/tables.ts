@@ -8,7 +8,6 @@ import {
   flag,
   inEvent,
   instant,
-  label,
   named,
   of,
   perhaps,
@@ -25,8 +24,8 @@ export const mealTables = {
   Sitting: planTable(
     {
       ...inEvent,
-      name: label(named),
-      place: label(),
+      name: prose(named),
+      place: prose(),
       startsAt: instant,
       endsAt: instant,
       meetingId: cascading(perhaps("Meeting")),

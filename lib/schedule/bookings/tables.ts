@@ -9,7 +9,7 @@ export const bookingTables = {
       title: prose(),
       note: prose(),
       layout: label(),
-      equipment: label(),
+      equipment: prose(),
       bookedByName: account(),
       decidedByName: account(),
       decisionNote: prose(),

@@ -10,7 +10,6 @@ import {
   id,
   inEvent,
   instantOf,
-  label,
   named,
   of,
   perhaps,
@@ -68,7 +67,7 @@ export const taskTables = {
   TaskFile: recordTable({ id, taskId: of("Task"), name: prose(named), bytes: code(binary) }, { internal: "sender" }),
   AreaLead: planTable({ eventId: of("Event"), area: choice(WORK_AREAS), ...leads }, { key: ["eventId", "area"] }),
   TaskTemplate: localTable(
-    { name: label(), rows: label(), keptColumns: personal(z.array(keptColumns)) },
+    { name: prose(), rows: prose(), keptColumns: personal(z.array(keptColumns)) },
     { belongsTo: "office", key: ["name"] },
   ),
 }

@@ -67,6 +67,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/releases/read-back",
       "store/app/actions",
       "store/workflows/late-change/walk",
+      "store/workflows/privacy/every-text",
       "store/workflows/privacy/readers",
       "store/workflows/privacy/who-sees-what",
       "store/session/documents/sweep",

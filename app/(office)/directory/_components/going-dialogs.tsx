@@ -122,7 +122,7 @@ export function DeleteUnitDialog({ name }: { name: string }) {
   )
 }
 
-export function ErasePersonDialog({ personId }: { personId: string }) {
+export function ErasePersonDialog({ personId, children }: { personId: string; children: ReactNode }) {
   const t = useTranslations("directory.person")
   const router = useRouter()
   return (
@@ -134,6 +134,8 @@ export function ErasePersonDialog({ personId }: { personId: string }) {
       action={eraseUnlistedAction}
       fixed={{ personId }}
       onDone={() => router.push("/directory")}
-    />
+    >
+      {children}
+    </FormDialog>
   )
 }

@@ -20,7 +20,14 @@ export const GET = route({}, async (request: Request) => {
   const book = await aside("writeWorkbook", [{ ...sheet, name: sheet.name.slice(0, 30) }], { author: actor.name })
   const subject = { kind: "list", id: "/directory", title: sheet.name }
   const facts = { count: sheet.rows.length }
-  await recordHandOut(actor, { action: "list.export", subject, people: [], version: null, facts })
+  await recordHandOut(actor, {
+    action: "list.export",
+    subject,
+    people: sheet.personIds ?? [],
+    content: sheet.rows,
+    version: null,
+    facts,
+  })
   return new Response(new Uint8Array(book), {
     headers: {
       "Content-Type": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",

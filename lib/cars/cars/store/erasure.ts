@@ -1,11 +1,19 @@
+import type { Reporting } from "@/lib/core/contracts/absences"
 import type { Erasure } from "@/lib/core/contracts/erasure"
 import { forgetRecords } from "@/lib/core/undo-steps/store/erase"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
+import { planOf } from "../queries/plan"
 import { PRIVATE_REQUESTS } from "../queries/reader"
+import { requestsOf } from "../queries/requests"
+import { tripsOf } from "../queries/trips"
+import { takeOff } from "../rules/moves"
+import { pickUpsOf } from "../rules/rides"
 import { OPEN_PLACES } from "../schema/fleet"
-import { PRIVATE_ORIGIN } from "../schema/request"
+import { LIVE_STATES, PRIVATE_ORIGIN } from "../schema/request"
 import { lockCars } from "./lock"
+import { withoutRider } from "./own"
+import { writeDraft } from "./write"
 
 /** A filter for the requests in which only this person rides. */
 const aloneIn = (personId: string): Prisma.CarRequestWhereInput => ({
@@ -31,8 +39,28 @@ function ownPlaces(tx: Tx, { personId, name }: { personId: string; name: string 
 /** The contact of a veteran's ride is their phone, followed by their address of that time. */
 const addressIn = (contact: string): string => contact.replace(/^[\d\s+-]+/, "")
 
-/** Rides stay for the register and the accounts. They lose whom to call and a private purpose, and their private places lose name and address. */
+/** The person leaves their coming rides, and those whom they were to drive wait for another car. What is driven refuses, and stays. */
+async function callOff({ tx, actor, now }: Reporting, personId: string): Promise<void> {
+  const coming = {
+    state: { in: LIVE_STATES },
+    riders: { some: { personId } },
+    OR: [{ at: { gt: now } }, { backAt: { gt: now } }],
+  }
+  const driving: Prisma.TripWhereInput = { state: "PLANNED", startsAt: { gt: now }, driver: { personId } }
+  if ((await tx.carRequest.count({ where: coming })) + (await tx.trip.count({ where: driving })) === 0) return
+  await lockCars(tx)
+  const untold = [personId]
+  for (const request of await requestsOf(tx, coming)) await withoutRider(tx, actor, request, { personId, untold }, now)
+  const trips = await tripsOf(tx, driving)
+  if (trips.length === 0) return
+  const plan = await planOf(tx, trips, now)
+  const rides = trips.flatMap((trip) => pickUpsOf(trip))
+  await writeDraft(tx, actor, plan, takeOff(plan, rides), untold)
+}
+
+/** Past rides stay for the register and the accounts. They lose whom to call and a private purpose, and their private places lose name and address. */
 export const erasure: Erasure = {
+  callOff,
   homes: async (tx, person) => {
     const places = await ownPlaces(tx, person)
     const rides = await tx.carRequest.findMany({ where: { ...aloneIn(person.personId), originKind: PRIVATE_ORIGIN } })

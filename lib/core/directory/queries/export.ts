@@ -28,16 +28,17 @@ const sheetOf = (name: string, headers: readonly string[], rows: SheetToWrite["r
   rows,
 })
 
+type DirectorySheet = SheetToWrite & { readonly personIds?: readonly string[] }
+
 /** A sheet with the kept columns of its people, who are in the order of its rows. */
-async function withKept(sheet: SheetToWrite, people: readonly { personId: string }[]): Promise<SheetToWrite> {
-  const stored = await keptOfPersons(
-    db(),
-    people.map(({ personId }) => personId),
-  )
+async function withKept(sheet: SheetToWrite, people: readonly { personId: string }[]): Promise<DirectorySheet> {
+  const personIds = people.map(({ personId }) => personId)
+  const stored = await keptOfPersons(db(), personIds)
   const records = people.map(({ personId }) => ({ keptColumns: stored.get(personId) ?? [] }))
   const kept = keptForExport(records)
   return {
     ...sheet,
+    personIds,
     columns: [...sheet.columns, ...kept.map(({ header }) => ({ header }))],
     rows: records.map((record, at) => [...(sheet.rows[at] ?? []), ...kept.map(({ cell }) => cell(record))]),
   }
@@ -64,7 +65,7 @@ export async function directorySheet(
   view: DirectoryView,
   now: Date,
   locale: Locale,
-): Promise<SheetToWrite | null> {
+): Promise<DirectorySheet | null> {
   if (!mayTakeFiles(actor)) return null
   const t = wordsFor(locale, "directory")
   const people = wordsFor(locale, "people")

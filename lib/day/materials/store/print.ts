@@ -21,10 +21,17 @@ type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 async function original(actor: UserActor, { event, membership }: MaterialPageData, id: string): Printed {
   if (!mayTakeOriginal(actor, membership)) return refuse({ code: "not_allowed" })
   const where = { id, version: { material: { eventId: event.id } } }
-  const file = await db().materialFile.findFirst({ where, select: { name: true, bytes: true } })
+  const file = await db().materialFile.findFirst({ where, select: { name: true, bytes: true, texts: true } })
   if (!file) return refuse({ code: "nothing_to_print" })
   const subject = { kind: "document", id: event.id, title: file.name }
-  await recordHandOut(actor, { eventId: event.id, action: "document.print", subject, people: [], version: null })
+  await recordHandOut(actor, {
+    eventId: event.id,
+    action: "document.print",
+    subject,
+    people: [],
+    content: [file.name, file.texts],
+    version: null,
+  })
   return accept({ bytes: Buffer.from(file.bytes), fileName: file.name, contentType: CONTENT_TYPES.pdf })
 }
 

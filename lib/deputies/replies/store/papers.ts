@@ -46,7 +46,7 @@ export async function printReply(
   const file = await letterFile(reply.id, input.format, paper, replyVersion(reply))
   if (!file) return refuse({ code: "nothing_to_print" })
   const subject = { kind: "document", id: reply.id, title: paper.title.join("") }
-  const handed = { action: "document.print", subject, people: [], version: null } as const
+  const handed = { action: "document.print", subject, people: [], content: paper, version: null } as const
   await (isLinkHolder(actor) ? recordHandOutOnce(actor, handed, now) : recordHandOut(actor, handed))
   return accept(file)
 }

@@ -84,7 +84,11 @@ export async function printItemPaper(party: Party, input: LetterInput, { now }: 
       : paper && (await letterFile("", input.format, paper, signed))
   if (!file) return refuse({ code: "nothing_to_print" })
   const subject = { kind: "file", id: input.id, title: file.fileName }
-  await recordHandOutOnce(actorOf(party), { action: "file.download", subject, people: [], version: null }, now)
+  await recordHandOutOnce(
+    actorOf(party),
+    { action: "file.download", subject, people: [], content: paper ?? file.fileName, version: null },
+    now,
+  )
   return accept(file)
 }
 

@@ -36,6 +36,7 @@ async function handOut(
     action: "document.print",
     subject: { ...subject, title },
     people,
+    content: paper,
     version: null,
   })
   return accept(made)

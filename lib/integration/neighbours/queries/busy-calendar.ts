@@ -71,5 +71,9 @@ export async function busyCalendar(neighbourId: string, now: Date) {
     ),
   )
   const title = wordsFor(officeLocale(), "neighbours")("share.calendarName", { office: office.name }).trim()
-  return { title, people: people.length, text: writeIcs(title, entries, { [BUSY_MARK]: utcStamp(toMinutes(now)) }) }
+  return {
+    title,
+    names: people.map(({ name }) => name),
+    text: writeIcs(title, entries, { [BUSY_MARK]: utcStamp(toMinutes(now)) }),
+  }
 }

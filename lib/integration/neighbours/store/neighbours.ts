@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto"
 import type { z } from "zod"
 import { linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { handOutRecord, writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -97,9 +98,16 @@ export async function handOutBusyFile(
   now: Date,
 ): Promise<Outcome<{ title: string; text: string }>> {
   if (!mayKeepNeighbours(actor)) return refuse({ code: "not_allowed" })
-  const { people, ...file } = await busyCalendar(neighbourId, now)
+  const { names, ...file } = await busyCalendar(neighbourId, now)
   return withNeighbour(actor, neighbourId, async (tx, neighbour) => {
-    await auditNeighbour(tx, actor, "neighbour.export", neighbour, { after: { people } })
+    const shares = await tx.neighbourShare.findMany({ where: { neighbourId, person: { death: null } } })
+    const people = shares.map(({ personId }) => personId)
+    const subject = { kind: "neighbour", id: neighbour.id, title: neighbour.name }
+    const record = await handOutRecord(
+      { action: "neighbour.export", subject, people, content: names, version: null },
+      tx,
+    )
+    await writeAudit(tx, actor, record)
     return accept(file)
   })
 }

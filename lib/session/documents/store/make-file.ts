@@ -6,7 +6,8 @@ import { buildSpreadsheet } from "../rules/spreadsheet"
 import type { DocumentInput } from "../schema"
 import type { StaleCards } from "../schema/cards"
 
-export type Made = { bytes: Buffer; title: string }
+/** `content`: the data that the file is made of. */
+export type Made = { bytes: Buffer; title: string; content: unknown }
 
 /**
  * Creates the file of a document in the requested format; null when there is nothing to print. `codes`, `stale`, `people`: see
@@ -25,20 +26,27 @@ export async function makeFile(
       chart && {
         bytes: await aside("writeLayout", { ...chart.sheet, title: chart.title, author: paper.author }),
         title: chart.title,
+        content: chart.sheet,
       }
     )
   }
   if (input.format === "xlsx") {
     const book = buildSpreadsheet(paper, input)
-    return book && { bytes: await aside("writeWorkbook", book.sheets, book.about), title: book.about.title }
+    return (
+      book && {
+        bytes: await aside("writeWorkbook", book.sheets, book.about),
+        title: book.about.title,
+        content: book.sheets,
+      }
+    )
   }
   const built = buildDocument(paper, input, codes, stale, people)
   if (!built) return null
   const { title } = built.data.head
   const { template, data, tags, pieces } = built
   if (input.format === "pdf" && pieces && pieces.length > 1)
-    return { bytes: await aside("renderInPieces", template, pieces), title }
-  if (input.format === "pdf") return { bytes: await aside("renderPdf", template, data, { tags }), title }
-  if (input.format === "png") return { bytes: await aside("renderPng", template, data), title }
-  return { bytes: Buffer.from(await aside("renderSvg", template, data)), title }
+    return { bytes: await aside("renderInPieces", template, pieces), title, content: data }
+  if (input.format === "pdf") return { bytes: await aside("renderPdf", template, data, { tags }), title, content: data }
+  if (input.format === "png") return { bytes: await aside("renderPng", template, data), title, content: data }
+  return { bytes: Buffer.from(await aside("renderSvg", template, data)), title, content: data }
 }

@@ -121,14 +121,16 @@ async function recordHandedOut(
   eventId: string,
   { paper, kept, ask, stale, facts, people }: Prepared,
   title: string,
+  content: unknown,
 ): Promise<void> {
   const { version, release = null, now } = paper
   const { kind, format } = ask
-  const handedOut = handOutRecord({
+  const handedOut = await handOutRecord({
     eventId,
     action: "document.print",
     subject: { kind: "document", id: ask.meeting ?? eventId, title },
     people: peopleOn(paper, ask, stale, people),
+    content,
     version: release ? null : (version ?? "draft"),
     facts: { kind, release: release?.number ?? null, format },
   })
@@ -165,7 +167,7 @@ export async function printDocument(
   const made = await makeFile(paper, ask, codes, stale, people)
   if (!made)
     return refuse({ code: people !== undefined || isUpToDate(asked, stale) ? "nothing_changed" : "nothing_to_print" })
-  await recordHandedOut(actor, eventId, prepared.value, made.title)
+  await recordHandedOut(actor, eventId, prepared.value, made.title, made.content)
   return accept({
     bytes: made.bytes,
     fileName: fileNameOf(paper, ask, made.title),
@@ -211,7 +213,7 @@ export async function printTogether(
   const cover = paperOf(found.value, actor, when)
   const own = first?.(cover)
   const parts: DocumentPart[] = own ? [own] : []
-  const made: [Prepared, string][] = []
+  const made: [Prepared, string, unknown?][] = []
   for (const { since, ...asked } of asks) {
     const prepared = await prepare(actor, eventId, asked, when, findPlan)
     if (!prepared.ok) return prepared
@@ -224,7 +226,7 @@ export async function printTogether(
     if (!built && ask.kind === "name-cards" && stale?.print.length) made.push([prepared.value, title(cover)])
     if (!built) continue
     parts.push(built)
-    made.push([prepared.value, built.data.head.title])
+    made.push([prepared.value, built.data.head.title, built.data])
   }
   if (parts.length === 0) return refuse({ code: "nothing_to_print" })
   const bytes = await aside("renderParts", parts, { tags: false })
@@ -234,10 +236,11 @@ export async function printTogether(
       action: "document.print",
       subject: { kind: "document", id: subjectId, title: title(cover) },
       people: named,
+      content: own.data,
       version: cover.version ?? "draft",
       facts: { kind: own.template, release: null, format: "pdf" },
     })
-  for (const [prepared, of] of made) await recordHandedOut(actor, eventId, prepared, of)
+  for (const [prepared, of, content] of made) await recordHandedOut(actor, eventId, prepared, of, content)
   return accept({ bytes, fileName: `${title(cover)}.pdf`, contentType: CONTENT_TYPES.pdf })
 }
 

@@ -108,10 +108,11 @@ export async function handOutReport(
     action: "document.print",
     subject,
     people,
+    content: report,
     version: version ?? null,
     facts: { format, ...made },
   }
-  if (print && actor.kind === "user") await recordPrint(actor, print, handOutRecord(handedOut), now)
+  if (print && actor.kind === "user") await recordPrint(actor, print, await handOutRecord(handedOut), now)
   else await recordHandOut(actor, handedOut)
   return accept({ bytes, fileName: `${title}.${format}`, contentType: CONTENT_TYPES[format], ...(mark && { mark }) })
 }

@@ -44,7 +44,7 @@ export async function weeklyListFor(
   }
 }
 
-export type WeeklyFile = { bytes: Buffer; fileName: string; contentType: string }
+export type WeeklyFile = { bytes: Buffer; fileName: string; contentType: string; content: WeeklyDocument }
 
 /** The same list as a file: one A4 page as PDF, or a spreadsheet. */
 export async function weeklyFile(
@@ -60,6 +60,7 @@ export async function weeklyFile(
     return {
       bytes: await aside("renderPdf", "weekly-list", data, { tags: true }),
       fileName,
+      content: data,
       contentType: "application/pdf",
     }
   const contentType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -70,6 +71,7 @@ export async function weeklyFile(
       foot: [data.head.subtitle, data.head.stamp].join(" · "),
     }),
     fileName,
+    content: data,
     contentType,
   }
 }

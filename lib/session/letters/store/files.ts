@@ -60,6 +60,7 @@ export async function printLetter(
     action: "document.print",
     subject: { kind: "letter", id: letterId, title: letter.title },
     people,
+    content: ["pdf", "docx", "text"].includes(file) ? (draft ?? (await signedPaper(letterId))) : made.fileName,
     version: null,
   })
   return accept(made)

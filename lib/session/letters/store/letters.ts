@@ -244,7 +244,7 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, fields: Input, now
     await writeAudit(
       tx,
       actor,
-      handOutRecord({ ...handedOut, action: "document.print", people: participationIds, version: null }),
+      await handOutRecord({ ...handedOut, action: "document.print", people: participationIds, version: null }, tx),
     )
   }
   const units = new Set(participationIds.flatMap((id) => listedAs(plan.participants, id) ?? []).flatMap(unitsOfPerson))

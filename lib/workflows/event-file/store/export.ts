@@ -62,6 +62,7 @@ export async function exportEvent(
     action: "event.export",
     subject: { kind: "event", id: eventId, title },
     people,
+    content: file.tables,
     version: "draft",
   })
   return {

@@ -111,14 +111,18 @@ async function recordPrint(
     await writeAudit(
       tx,
       actor,
-      handOutRecord({
-        eventId,
-        action: "document.print",
-        subject,
-        people,
-        version: version ?? "draft",
-        facts: { format: "pdf", ...(accepts && acceptedFact(edition.gaps)) },
-      }),
+      await handOutRecord(
+        {
+          eventId,
+          action: "document.print",
+          subject,
+          people,
+          content: rows,
+          version: version ?? "draft",
+          facts: { format: "pdf", ...(accepts && acceptedFact(edition.gaps)) },
+        },
+        tx,
+      ),
     )
     return accept(null)
   })

@@ -53,9 +53,12 @@ export async function heldAbout(
   )
   const sections = groupedBy((await Promise.all(parts)).flat(), ([section]) => section)
   const details = sections.get(t("sections.details")) ?? []
-  const copies = (await handOutsAbout(ids)).map(
-    (copy): CopyLine => [t("sections.copies"), stamp(copy.at, copy.eventId), `${copy.who} ${copyText(copy)}`],
-  )
+  // A personal link has no person id, and shows only its own event.
+  const isShown = ({ eventId }: HandedOutCopy): boolean =>
+    person.personId !== "" || person.participations.some((place) => place.eventId === eventId)
+  const copies = (await handOutsAbout([person.personId, ...ids]))
+    .filter(isShown)
+    .map((copy): CopyLine => [t("sections.copies"), stamp(copy.at, copy.eventId), `${copy.who} ${copyText(copy)}`])
   return [...details, ...[...sections.values()].filter((lines) => lines !== details).flat(), ...copies]
 }
 

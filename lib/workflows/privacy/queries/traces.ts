@@ -1,4 +1,5 @@
 import { mergeRecord } from "@/lib/core/directory/schema/merge"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import type { Tx } from "@/lib/platform/db"
@@ -68,8 +69,12 @@ export async function tracesOf(
     const holders = await tx.person.findMany({
       where: { id: { not: personId }, OR: [{ phone: known }, { email: known }] },
     })
-    return known.in.filter((detail) => !holders.some(({ phone, email }) => phone === detail || email === detail))
+    const further = await tx.otherPhone.findMany({ where: { personId: { not: personId }, phone: known } })
+    const shared = [...holders.flatMap(({ phone, email }) => [phone, email]), ...further.map(({ phone }) => phone)]
+    return known.in.filter((detail) => !shared.includes(detail))
   }
+  const { contactPhone } = await officeSettingsOf(tx)
+  const otherPhones = await tx.otherPhone.findMany({ where: { personId, phone: { not: contactPhone } } })
 
   const recordIds = [personId, ...merges.map(({ goneId }) => goneId)]
   const places = [...participations, ...(await formerPlaces(knowsFormer ? recordIds.slice(1) : recordIds, tx))]
@@ -90,7 +95,10 @@ export async function tracesOf(
   const common = {
     ids: new Set([...known, ...logged.map(({ id }) => id)]),
     pseudonym,
-    phones: await ownOnly([...records.map(({ phone }) => phone), ...logged.flatMap(({ phones }) => phones)]),
+    phones: await ownOnly([
+      ...[...records, ...otherPhones].map(({ phone }) => phone),
+      ...logged.flatMap(({ phones }) => phones),
+    ]),
     emails: await ownOnly([...records.map(({ email }) => email), ...logged.flatMap(({ emails }) => emails)]),
     homes: telling(homes.flatMap(({ own }) => own)).filter((home) => !otherHomes.some((other) => other.includes(home))),
     unitAndPost: `${person.unit} ${person.post}`,

@@ -15,6 +15,10 @@ const phonePattern = (phone: string): string => [...phone].map(literal).join(pho
 export const detailsPattern = ({ phones, emails, homes }: Erased): string =>
   anyOf([...phones.map(phonePattern), ...[...emails, ...homes].map(literal)])
 
+/** The same for the name. Lists space out one of two characters, as in 王　伟. */
+export const namePattern = ({ name }: Erased): string =>
+  /^\p{Script=Han}{2}$/u.test(name) ? [...name].join("[ \u3000]{0,2}") : literal(name)
+
 /** The same for the names of others that contain the person's, longest first. */
 export const longerNamesPattern = ({ longerNames }: Erased): string =>
   anyOf([...longerNames].sort((a, b) => b.length - a.length).map(literal))
@@ -24,7 +28,7 @@ export const longerNamesPattern = ({ longerNames }: Erased): string =>
  * the text's field; one for a phone is emptied instead, so that it shows as missing.
  */
 export function withoutName(who: Erased): (text: string, field: string) => string {
-  const names = new RegExp(`(${longerNamesPattern(who)})|${literal(who.name)}`, "g")
+  const names = new RegExp(`(${longerNamesPattern(who)})|${namePattern(who)}`, "g")
   const details = new RegExp(
     anyOf([
       ...who.phones.map((phone) => `(?<!\\w)(?:\\+?86[ -]?)?${phonePattern(phone)}(?!\\d)`),

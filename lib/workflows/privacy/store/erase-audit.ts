@@ -2,7 +2,7 @@ import { ERASABLE } from "@/lib/core/audit/queries/linked"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import type { Tx } from "@/lib/platform/db"
-import { detailsPattern, longerNamesPattern } from "../rules/without-name"
+import { detailsPattern, longerNamesPattern, namePattern } from "../rules/without-name"
 
 /** What an entry `e` holds in words. Its actor counts unless it is an account, whose name stays. */
 const TEXTS = Prisma.sql`concat_ws(' ', e."subjectTitle", e.before::text, e.after::text,
@@ -12,7 +12,7 @@ const TEXTS = Prisma.sql`concat_ws(' ', e."subjectTitle", e.before::text, e.afte
 export const mentions = (text: Prisma.Sql, who: Erased, marks: readonly string[]): Prisma.Sql =>
   Prisma.sql`EXISTS (SELECT 1 FROM (SELECT ${text} AS text OFFSET 0) stored WHERE stored.text ~* ${detailsPattern(who)}
     OR EXISTS (SELECT 1 FROM unnest(${[...marks]}::text[]) AS mark WHERE position(mark IN stored.text) > 0)
-    OR NOT ${who.shared} AND position(${who.name} IN regexp_replace(stored.text, ${longerNamesPattern(who)}, ' ', 'g')) > 0)`
+    OR NOT ${who.shared} AND regexp_replace(stored.text, ${longerNamesPattern(who)}, '|', 'g') ~ ${namePattern(who)})`
 
 /** SQL: whether a row's `eventId` is one of these. Null stands for all events. */
 export const inEvents = (eventIds: readonly string[] | null): Prisma.Sql =>

@@ -14,7 +14,7 @@ const quoted = (name: string): Prisma.Sql => Prisma.raw(`"${name}"`)
 /** A text as it stands inside of a JSON string. */
 const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 
-const isSearched = ({ holds }: NamedColumn): boolean => holds === "prose" || holds === "contact" || holds === "personal"
+const SEARCHED: readonly NamedColumn["holds"][] = ["prose", "contact", "personal"]
 
 /** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows; with null, in every row. `byRule` spares what is kept for good. */
 export async function eraseFromRecords(
@@ -28,6 +28,10 @@ export async function eraseFromRecords(
   await tx.$executeRaw`UPDATE "Presence" SET "saidByName" = ${who.pseudonym} WHERE "saidById" = ANY(${links})`
   await tx.$executeRaw`UPDATE "RegisterEntry" SET "byName" = ${who.pseudonym}
     WHERE "participationId" = ANY(${[...who.ids]}) AND "byId" = ANY(${links})`
+  // Whoever acts by a personal link signs where users do.
+  const isUser = (await tx.user.count({ where: { displayName: { contains: who.name } } })) > 0
+  const isSearched = ({ holds, spared }: NamedColumn): boolean =>
+    !spared && (SEARCHED.includes(holds) || (holds === "account" && !isUser))
   for (const [name, table] of Object.entries<Tables[string]>(TABLES)) {
     const columns = columnsOf(table).filter(isSearched)
     if (columns.length > 0 && !table.notSearched && !(byRule && table.keptForGood))

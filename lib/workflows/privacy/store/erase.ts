@@ -10,6 +10,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import { eraseLookups } from "@/lib/platform/channels/members"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
@@ -25,7 +26,7 @@ import { eraseFromRecords } from "./erase-records"
 type Places = WholePerson["participations"]
 
 /**
- * Erases a person in every event: their data, seats, answers, links and appointments go. Published versions, releases and what is
+ * Erases a person in every event: their data, seats, answers, links, appointments and coming rides go. Published versions, releases and what is
  * known of prints name a pseudonym instead, and the audit log keeps what happened without the values. Returns the files and
  * prints that are outside and have to be destroyed by hand. An account of the person stays, and so do archives. Refusals: see wholePersonFor.
  */
@@ -85,11 +86,14 @@ async function erase(
   tx: Tx,
   actor: Actor,
   { eventId, participationId }: { eventId: string | null; participationId: string },
-  person: WholePerson,
+  found: WholePerson,
 ) {
-  const { personId, name } = person
+  const { personId, name } = found
+  for (const { callOff } of Object.values(ERASURES)) await callOff?.({ tx, actor, now: clock.now() }, personId)
+  // Calling off may have put them on the office's own list.
+  const person = { ...found, participations: [...found.participations, ...(await placesOf(tx, personId))] }
   const participationIds = person.participations.map(({ id }) => id)
-  const copies = await handOutsAbout(participationIds, tx)
+  const copies = await handOutsAbout([personId, ...participationIds], tx)
   const byRule = actor === THE_PROGRAM
   const pseudonym = await nextPseudonym(tx)
   const { aliases, personIds, eventIds, details, otherHomes } = await tracesOf(tx, person, {

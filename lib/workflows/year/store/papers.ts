@@ -65,6 +65,13 @@ export async function printYear(
   const data = { ...yearSheet(period, lines, words), head, paper: lines.length > MOST_ON_A4 ? "a3" : "a4" }
   const bytes = await aside("renderPdf", "year", data, { tags: false })
   const subject = { kind: "document", id: office.id, title }
-  await recordHandOut(actor, { eventId: office.id, action: "document.print", subject, people: [], version: null })
+  await recordHandOut(actor, {
+    eventId: office.id,
+    action: "document.print",
+    subject,
+    people: [],
+    content: data,
+    version: null,
+  })
   return accept({ bytes, fileName: `${title}.pdf`, contentType: CONTENT_TYPES.pdf })
 }

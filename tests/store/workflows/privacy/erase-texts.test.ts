@@ -87,6 +87,16 @@ it("a contact leaves settings, contingency plans, incidents, file names, registe
   expect(await printed(letterId)).toContain(`联系人：${pseudonym.replace(" ", "")}`)
 })
 
+it("a title, somebody else's post, a spaced name and a further number lose the person", async () => {
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: idOf("王伟") } })
+  await db().otherPhone.create({ data: { personId, phone: PHONE } })
+  await setPerson("赵四", { post: "王伟的秘书" })
+  await db().event.update({ where: { id: eventId }, data: { title: "欢送王　伟座谈会" } })
+  await db().meeting.update({ where: { id: session.opening }, data: { note: PHONE } })
+  await erase("王伟")
+  for (const trace of ["王伟", "王　伟", PHONE]) expect(await tablesWith(trace), trace).toEqual([])
+})
+
 it("a number that somebody else has too stays where it is given to call", async () => {
   await db().event.update({ where: { id: eventId }, data: { settings: { contactPhone: "13900000000" } } })
   await erase("李龚")

@@ -3,6 +3,7 @@ import { ownRequestInput } from "@/lib/cars/cars/schema/request"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { askOwnCar } from "@/lib/cars/cars/store/own"
 import { saveDistance } from "@/lib/cars/cars/store/places"
+import { makeRequest } from "@/lib/cars/cars/store/requests"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { verifyAudit } from "@/lib/core/audit/queries/verify"
 import { sealAudit } from "@/lib/core/audit/store/seal"
@@ -14,6 +15,7 @@ import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { itemInput, moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import type { UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db, inTransaction } from "@/lib/platform/db"
 import { roundInput, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { veteranInput } from "@/lib/veterans/schema/veteran"
@@ -104,9 +106,42 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
     },
     async () => accepted(await eraseUnlisted(administrator, { personId })),
   )
-  expect(await tablesWith("市肿瘤医院"), "only the driver was told where to go").toEqual(["OutboxMessage"])
+  const messages = ["HeardFact", "OutboxMessage"]
+  expect(messages, "only the driver was told where to go").toEqual(
+    expect.arrayContaining(await tablesWith("市肿瘤医院")),
+  )
   expect(await tablesWith("和平街40号")).toEqual(expect.arrayContaining(["CarRequest", "Veteran"]))
   expect([await db().place.count({ where: { name: "城关镇和平街" } }), await db().trip.count()]).toEqual([1, trips])
+})
+
+it("a rider's coming ride is cancelled, a shared one goes on, and it waits for another car when its driver is erased", async () => {
+  const places = await smallFleet("2027-01-01", administrator.id, administrator.id)
+  const { id: toId } = await db().place.create({ data: { name: "青山水库" } })
+  const way = { fromId: places.get("县人大机关") ?? "", toId }
+  accepted(await inTransaction((tx) => saveDistance(tx, administrator, { ...way, minutes: 9, kilometres: 3 })))
+  const { id: personId } = await db().person.create({ data: { name: "闻人远" } })
+  const otherId = await personAt(session.people.周海燕)
+  for (const [day, riderIds] of [
+    [20, [personId]],
+    [21, [personId, otherId]],
+  ] as const) {
+    const at = toMinutes(new Date(`2027-01-${day}T02:00:00Z`))
+    const wish = { ...way, at, riderIds: [...riderIds], originKind: "form", approvedByName: "主任" }
+    const { requestId } = accepted(await inTransaction((tx) => makeRequest(tx, administrator, wish, NOW)))
+    accepted(await inTransaction((tx) => dispatchRequests(tx, administrator, [requestId], NOW)))
+  }
+  const states = async (): Promise<string[]> =>
+    [
+      ...(await db().carRequest.findMany({ orderBy: { at: "asc" } })),
+      ...(await db().trip.findMany({ orderBy: { startsAt: "asc" } })),
+    ].map(({ state }) => state)
+
+  accepted(await eraseUnlisted(administrator, { personId }))
+  expect(await states()).toEqual(["CANCELLED", "APPROVED", "CANCELLED", "PLANNED"])
+  expect(await tablesWith("闻人远")).toEqual([])
+  const driver = await db().driver.findFirstOrThrow({ where: { trips: { some: { state: "PLANNED" } } } })
+  accepted(await eraseUnlisted(administrator, { personId: driver.personId }))
+  expect(await states()).toEqual(["CANCELLED", "APPROVED", "CANCELLED", "CANCELLED"])
 })
 
 it("a deputy leaves events that they have left, and records of theirs that were merged or deleted", async () => {

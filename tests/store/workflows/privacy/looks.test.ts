@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from "vitest"
 import { GET as ownFile } from "@/app/p/[link]/n/[recipientId]/files/[file]/route"
+import { recordHandOut } from "@/lib/core/audit/store"
 import { receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
@@ -89,6 +90,21 @@ it("downloads of many delegates do not hide the office's own files", async () =>
     SELECT CASE n WHEN 0 THEN 'user' ELSE 'link:' || n END, '', '${eventId}', CASE n WHEN 0 THEN 'people.export' ELSE 'file.download' END,
       '', '', '', '{"people": 3000}' FROM generate_series(0, 300) n`)
   expect((await actionsAbout("赵四")).at(-1)).toBe("people.export")
+})
+
+it("a file of the office counts for those whom it names, also on no list, and not for a shorter name or a known namesake", async () => {
+  const [unlisted, namesake] = await db().person.createManyAndReturn({ data: [{ name: "王伟民" }, { name: "赵四" }] })
+  const subject = { kind: "list", id: "/directory", title: "通讯录" }
+  const content = [["王伟民"], ["赵四", "由张　三联系"]]
+  await recordHandOut(session.organiser, {
+    action: "list.export",
+    subject,
+    people: [idOf("赵四")],
+    content,
+    version: null,
+  })
+  const ids = [unlisted.id, idOf("赵四"), idOf("张三"), idOf("王伟"), namesake.id]
+  expect(await Promise.all(ids.map(async (id) => (await handOutsAbout([id])).length))).toEqual([1, 1, 1, 0, 0])
 })
 
 it("the record of an incident is handed out with those it names", async () => {

@@ -1,3 +1,5 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import "@/tests/support/readers/as-reader"
 import { beforeAll, expect, it, vi } from "vitest"
 import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
@@ -165,14 +167,31 @@ async function openPage(page: FoundPage, params: Record<string, string>): Promis
   return [await pageSource(page, { ...params, ...other }, Object.fromEntries(new URLSearchParams(search)))]
 }
 
+/** For each export, reader and name in it: whether that person's record lists the export. */
+const disclosures: { what: string; isRecorded: boolean }[] = []
+
+async function checkDisclosures(address: string, text: string, lastEntry: bigint): Promise<void> {
+  const persons = await db().person.findMany({ select: { id: true, name: true } })
+  const unspaced = text.replace(/\s/g, "")
+  for (const [name, namesakes] of groupedBy(persons, (person) => person.name)) {
+    if (!unspaced.includes(name)) continue
+    const copies = await handOutsAbout(namesakes.map(({ id }) => id))
+    disclosures.push({ what: `${address}: ${name}`, isRecorded: copies.some(({ id }) => BigInt(id) > lastEntry) })
+  }
+}
+
 async function openRoute({ name, path, run }: FoundRoute, given: Record<string, string>): Promise<Answer[]> {
   const usual = ROUTES[name]?.search?.slice(1).replace(WORLD.meetingId, event.params.meetingId) ?? ""
   const answers: Answer[] = []
   for (const { params, search, ofDeputy } of [{ search: usual }, ...variantsOf(path)] satisfies Asked[]) {
     if (ofDeputy && jar.has(SESSION_COOKIE)) continue
     const all = { ...ROUTES[name]?.params, ...given, ...params }
+    const last = await db().auditEntry.findFirstOrThrow({ orderBy: { id: "desc" }, select: { id: true } })
     const answer = await run(new Request(`http://localhost/?${search}`), { params: Promise.resolve(all) })
-    answers.push({ text: await textInFile(Buffer.from(await answer.arrayBuffer())), found: answer.ok })
+    const text = await textInFile(Buffer.from(await answer.arrayBuffer()))
+    const isExport = answer.ok && answer.headers.has("content-disposition") && jar.has(SESSION_COOKIE)
+    if (isExport) await checkDisclosures(`${name} ${params?.kind ?? ""} ${search}`, text, last.id)
+    answers.push({ text, found: answer.ok })
   }
   return answers
 }
@@ -206,6 +225,12 @@ it.each(places.filter(([name]) => !NOT_OPENED[name]))(
     ).toBe(true)
   },
 )
+
+it("every export is in the record of each person whom it names", () => {
+  const missing = disclosures.filter(({ isRecorded }) => !isRecorded).map(({ what }) => what)
+  expect([...new Set(missing)], "pass the file's `content` to recordHandOut").toEqual([])
+  expect(disclosures.length).toBeGreaterThan(50)
+})
 
 it("every secret reached somebody who may see it, so each can be recognised, and no reason is left over", () => {
   const readable = Object.entries(SECRETS).filter(([, secret]) => secret.for.length > 0)

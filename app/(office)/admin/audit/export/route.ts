@@ -57,6 +57,7 @@ export const GET = route({}, async (request: Request) => {
     action: "audit.export",
     subject: { kind: "audit", id: "audit", title: t("title") },
     people: [],
+    content: page.lines,
     version: null,
     facts: { count: page.lines.length },
   })

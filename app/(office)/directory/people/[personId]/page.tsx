@@ -8,6 +8,8 @@ import { FactList } from "@/components/ui/fact-list"
 import { CheckField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
+import { CopiesToDestroy } from "@/components/workflows/privacy/copies-to-destroy"
+import { Disclosures, describeCopies } from "@/components/workflows/privacy/disclosures"
 import { personPage } from "@/lib/core/directory/queries/person"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { recordLookAtPhone } from "@/lib/core/directory/store/people"
@@ -26,6 +28,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import type { SearchParams } from "../../_components/frame"
 import { ErasePersonDialog } from "../../_components/going-dialogs"
 import { PersonFields } from "../../_components/person-fields"
@@ -60,6 +63,8 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   const t = await getTranslations("directory")
   const people = await getTranslations("people")
   const absences = wordsFor(await currentLocale(), "absenceRules")
+  const privacy = await getTranslations("privacy")
+  const copies = person.erasure === "here" ? await describeCopies(await handOutsAbout([personId])) : []
   const facts = PERSON_FIELDS.filter((field) => field !== "ethnicity" || isCongressOffice() || details.ethnicity).map(
     (field) => [people(`fields.${field}`), fieldText(field, details[field], people) || "—"] as const,
   )
@@ -89,7 +94,12 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
             <LinkButton href="/directory">{t("back")}</LinkButton>
             {recordLabel ? <LinkButton href={recordPath(personId, Number(year))}>{recordLabel}</LinkButton> : null}
             {edit}
-            {person.erasure === "here" ? <ErasePersonDialog personId={personId} /> : null}
+            {person.erasure === "here" ? (
+              <ErasePersonDialog personId={personId}>
+                <p className="m-0">{privacy(copies.length > 0 ? "erase.destroy" : "erase.nothing")}</p>
+                <CopiesToDestroy lines={copies} />
+              </ErasePersonDialog>
+            ) : null}
             {person.erasure && person.erasure !== "here" ? (
               <LinkButton href={`/events/${person.erasure.eventId}/people/${person.erasure.id}#personal-data`}>
                 {t("person.personalData")}
@@ -110,6 +120,11 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
         <div className="flex min-w-0 flex-col gap-4">
           <MembershipsPanel person={person} />
           <EventsPanel person={person} />
+          {copies.length > 0 ? (
+            <Panel padded title={privacy("copies.title")}>
+              <Disclosures lines={copies} />
+            </Panel>
+          ) : null}
           {records ? (
             <>
               <YearForm year={year} />

@@ -21,11 +21,12 @@ export const GET = route({}, async (request: Request) => {
   if (!input.success) return new Response(null, { status: 400 })
   const when = { now: clock.now(), locale: await currentLocale() }
   const others = await officeEntries(actor, await weekAround(input.data.day), when.locale)
-  const { bytes, fileName, contentType } = await fileAside(actor, input.data, when, others)
+  const { bytes, fileName, contentType, content } = await fileAside(actor, input.data, when, others)
   await recordHandOut(actor, {
     action: "weekly.export",
     subject: { kind: "weekly", id: input.data.day, title: fileName },
     people: [],
+    content,
     version: null,
     facts: { format: input.data.format },
   })

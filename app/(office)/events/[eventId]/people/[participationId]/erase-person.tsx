@@ -5,13 +5,20 @@ import { useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
+import { CopiesToDestroy, type DisclosureLine } from "@/components/workflows/privacy/copies-to-destroy"
 import type { PersonInput } from "@/lib/workflows/privacy/schema"
 import { erasePersonAction } from "./actions"
 
-type Line = { readonly id: string; readonly at: string; readonly who: string; readonly what: string }
-
 /** Erases the person after a confirmation, then lists what has to be destroyed by hand. `lines`: what left the product. */
-export function ErasePerson({ target, name, lines }: { target: PersonInput; name: string; lines: readonly Line[] }) {
+export function ErasePerson({
+  target,
+  name,
+  lines,
+}: {
+  target: PersonInput
+  name: string
+  lines: readonly DisclosureLine[]
+}) {
   const t = useTranslations("privacy.erase")
   const [asking, setAsking] = useState(false)
   const [pseudonym, setPseudonym] = useState<string | null>(null)
@@ -44,13 +51,7 @@ export function ErasePerson({ target, name, lines }: { target: PersonInput; name
         title={t("done", { pseudonym: pseudonym ?? "" })}
       >
         {lines.length === 0 ? <p className="mt-0">{t("nothing")}</p> : <p className="mt-0">{t("destroy")}</p>}
-        <ul className="m-0 mb-3 max-h-80 list-disc overflow-y-auto pl-5">
-          {lines.map((line) => (
-            <li key={line.id}>
-              {line.at} {line.who} {line.what}
-            </li>
-          ))}
-        </ul>
+        <CopiesToDestroy lines={lines} />
         <LinkButton href={back}>{t("back")}</LinkButton>
       </Dialog>
     </>

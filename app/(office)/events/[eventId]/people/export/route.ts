@@ -34,6 +34,7 @@ export const GET = route({}, async (request: Request, { params }: { params: Prom
     action: "people.export",
     subject: { kind: "event", id: roster.event.id, title: roster.event.shortTitle },
     people: people.map(({ id }) => id),
+    content: sheet.rows,
     version: "draft",
     facts: { format: "xlsx" },
   })

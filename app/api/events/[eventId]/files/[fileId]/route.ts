@@ -21,7 +21,7 @@ export const GET = route(
     const subject = { kind: "file", id: fileId, title: file.name }
     await recordHandOutOnce(
       actor,
-      { eventId, action: "file.download", subject, people: [], version: null },
+      { eventId, action: "file.download", subject, people: [], content: subject.title, version: null },
       clock.now(),
     )
     const type = pictureType(file.bytes)

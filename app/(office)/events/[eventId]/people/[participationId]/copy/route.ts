@@ -35,6 +35,7 @@ export const GET = route({}, async (_request: Request, { params }: Params) => {
     action: "person.export",
     subject: { kind: "participation", id: participationId, title: found.value.name },
     people: [participationId],
+    content: sheet.rows,
     version: null,
     facts: { format: "xlsx" },
   })

@@ -75,6 +75,7 @@ export const GET = route({}, async (request: Request, { params }: Params) => {
     action: "schedule.export",
     subject: { kind: "schedule", id: eventId, title: snapshot.event.shortTitle },
     people: [...new Set(snapshot.meetings.flatMap(({ chair, speak }) => [...chair, ...speak]))],
+    content: typeof body === "string" ? body : outgoingOf(snapshot, version, { uuidOnly: false, kinds }),
     version: number ?? "draft",
     facts: { format },
   })
