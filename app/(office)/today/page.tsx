@@ -16,6 +16,7 @@ import { dayLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { loadUpcomingWork } from "@/lib/workflows/inbox/queries/upcoming"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
 import { firstSteps } from "@/lib/workflows/start/queries/office"
@@ -104,7 +105,13 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
             </div>
           ) : null}
           {asksForAreas ? (
-            <AreasForm isProposal on={USUAL_AREAS} save={chooseAreasAction} className="xl:flex-[3]" />
+            <AreasForm
+              isProposal
+              on={USUAL_AREAS}
+              upcoming={await loadUpcomingWork(actor, now)}
+              save={chooseAreasAction}
+              className="xl:flex-[3]"
+            />
           ) : null}
         </div>
       ) : null}

@@ -1,4 +1,5 @@
 import { requestsOf } from "@/lib/cars/cars/queries/requests"
+import type { CarWarning, TroubleReport } from "@/lib/cars/cars/rules/effects"
 import { LEGS, type Leg } from "@/lib/cars/cars/schema/request"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { changingTrips, withTripsTold } from "@/lib/cars/cars/store/tell"
@@ -47,23 +48,30 @@ function needOf({ round, today }: RoundFacts, line: RoundLine, zone: string): Ne
   }
 }
 
+type Dispatched = { readonly warnings: readonly CarWarning[] }
+
 /** Gives cars to the legs that these lines still need. `toCall`: the names of those whom no message reaches. */
 export const dispatchLines = (
   tx: Tx,
   actor: Actor,
   lines: readonly RoundLine[],
   now: Date,
-): Promise<Outcome<{ toCall: string[] }>> =>
-  withTripsTold({ tx, actor, now }, async (): Promise<Outcome<object>> => {
-    const dispatch = async (legs: readonly Leg[], patience: number): Promise<Outcome<object>> => {
+  reports: readonly TroubleReport[] = [],
+): Promise<Outcome<Dispatched & { toCall: string[] }>> =>
+  withTripsTold({ tx, actor, now }, async (): Promise<Outcome<Dispatched>> => {
+    const dispatch = async (legs: readonly Leg[], patience: number): Promise<Outcome<Dispatched>> => {
       const only = lines.flatMap(({ ride, carless }) =>
         carless.flatMap((leg) => (ride && legs.includes(leg) ? ride.legs[leg].key : [])),
       )
       const requestIds = only.map(({ requestId }) => requestId)
-      return only.length === 0 ? accept({}) : dispatchRequests(tx, actor, requestIds, now, { only, patience })
+      return only.length === 0
+        ? accept({ warnings: [] })
+        : dispatchRequests(tx, actor, requestIds, now, { only, patience, reports })
     }
     const inTime = await dispatch(LEGS, 0)
-    return inTime.ok ? dispatch(["BACK"], PATIENCE) : inTime
+    if (!inTime.ok) return inTime
+    const later = await dispatch(["BACK"], PATIENCE)
+    return later.ok ? accept({ warnings: [...inTime.value.warnings, ...later.value.warnings] }) : later
   })
 
 type Syncing = Readonly<{ tx: Tx; actor: Actor; now: Date; zone: string; refusals: Map<string, Refusal> }>

@@ -1,5 +1,7 @@
 import type { z } from "zod"
+import { openReports } from "@/lib/cars/car-accounts/queries/reports"
 import { mayDispatch } from "@/lib/cars/cars/policy"
+import type { CarWarning } from "@/lib/cars/cars/rules/effects"
 import { STOP_KINDS } from "@/lib/cars/cars/schema/trip"
 import { withCars } from "@/lib/cars/cars/store/lock"
 import { tickStop } from "@/lib/cars/cars/store/ticks"
@@ -133,14 +135,20 @@ export const tickSeveral = (actor: Actor, { roundId, personIds, step }: z.output
   })
 
 /** Gives cars to all legs of a round that have none, as one step of the cars. `left`: how many still lack one. Refusals: not_allowed, no_such_round. */
-export const dispatchRound = (actor: Actor, { roundId }: z.output<typeof oneRoundInput>, now: Date) =>
-  withCars<{ left: number; toCall: string[] }>(actor, mayDispatch, async (tx) => {
-    const open = async (): Promise<RoundLine[] | null> => {
-      const pageData = await roundPageData(tx, roundId, now)
-      return pageData && awaitingCars(pageData.facts, pageData.lines)
-    }
-    const lines = (await rollFor(actor, tx)) && (await open())
-    if (!lines) return refuse({ code: "no_such_round" })
-    const dispatched = await dispatchLines(tx, actor, lines, now)
-    return dispatched.ok ? accept({ left: (await open())?.length ?? 0, toCall: dispatched.value.toCall }) : dispatched
-  })
+export async function dispatchRound(actor: Actor, { roundId }: z.output<typeof oneRoundInput>, now: Date) {
+  const reports = await openReports(now)
+  return withCars<{ left: number; warnings: readonly CarWarning[]; toCall: string[] }>(
+    actor,
+    mayDispatch,
+    async (tx) => {
+      const open = async (): Promise<RoundLine[] | null> => {
+        const pageData = await roundPageData(tx, roundId, now)
+        return pageData && awaitingCars(pageData.facts, pageData.lines)
+      }
+      const lines = (await rollFor(actor, tx)) && (await open())
+      if (!lines) return refuse({ code: "no_such_round" })
+      const dispatched = await dispatchLines(tx, actor, lines, now, reports)
+      return dispatched.ok ? accept({ left: (await open())?.length ?? 0, ...dispatched.value }) : dispatched
+    },
+  )
+}

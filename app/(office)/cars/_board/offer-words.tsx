@@ -12,8 +12,9 @@ import { yuanText } from "@/lib/kernel/money"
 import { expectedCharge, kilometresFor } from "./prices"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
+import { DraftWarnings } from "./warnings"
 
-export const NUMBERS = ["①", "②", "③", "④", "⑤", "⑥", "⑦"]
+export const NUMBERS = ["①", "②", "③", "④", "⑤", "⑥", "⑦", "⑧", "⑨", "⑩"]
 
 /** More fellow riders than this get in and out along the way, and a list of them says nothing. */
 const MOST_NAMED = 3
@@ -73,6 +74,7 @@ export function OfferWords({ desk, plan, requestId, offer: { way, draft, takenFr
         <span>{charge === null ? t("ways.noPrice") : t("ways.price", { yuan: yuanText(charge, locale) })}</span>
       </span>
       {clauses([...changes, hiring, consent, distance, tells], locale)}
+      <DraftWarnings desk={desk} plan={plan} draft={draft} />
     </>
   )
 }

@@ -1,21 +1,20 @@
 "use client"
 
-import { useLocale, useTranslations } from "next-intl"
+import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useList } from "@/components/ui/use-list"
 import { peopleTold } from "@/lib/cars/cars/rules/arrangements"
-import { rideChanges, type Seat, tripChanges, warningsOf } from "@/lib/cars/cars/rules/effects"
+import { rideChanges, type Seat, tripChanges } from "@/lib/cars/cars/rules/effects"
 import { whyNotPosed } from "@/lib/cars/cars/rules/problem"
 import { keyOf, tripOf, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
-import { sentenceText } from "@/lib/kernel/sentence"
 import { LeftWithout } from "./left-without"
-import { ReportWarnings } from "./report-note"
 import { PLAIN_LIST, SidePanel } from "./side"
 import type { Desk, Pending } from "./use-desk"
 import { useBoardWords } from "./use-words"
 import { WaitOffers } from "./wait-offer"
+import { DraftWarnings } from "./warnings"
 
 export function Searching({ desk, progress }: { desk: Desk; progress: number }) {
   const t = useTranslations("cars")
@@ -39,7 +38,6 @@ const takesOtherTime = (before: Seat, after: Seat): boolean =>
 export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
   const { kind, draft, refusal } = pending
   const t = useTranslations("cars")
-  const locale = useLocale()
   const list = useList()
   const refusalWords = useRefusalWords()
   const { plan, day } = desk.board
@@ -66,7 +64,6 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
     ? draft.put.flatMap(({ stops }) => stops.filter((stop) => stop.brokenOff && stop.kind === "DROP_OFF"))
     : []
   const subject = [...plan.vehicles, ...plan.drivers].find(({ id }) => id === outage?.subjectId)
-  const warnings = warningsOf(plan, draft).map((warning) => sentenceText(t, warning, { locale, zone: plan.zone }))
   return (
     <SidePanel title={t(`changes.${kind}`)} tone="pine">
       {outage && subject ? (
@@ -74,7 +71,7 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
           {t("outage.line", { name: subject.name, from: words.time(outage.from), to: words.time(outage.to) })}
         </p>
       ) : null}
-      <ReportWarnings desk={desk} draft={draft} />
+      <DraftWarnings desk={desk} plan={plan} draft={draft} />
       {stranded.map(({ requestId, leg, placeId }) => (
         <p key={keyOf({ requestId, leg })} className="m-0">
           {t("outage.brokenOff", { who: words.who(requestId), place: placeName(plan, placeId) })}
@@ -108,11 +105,6 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
       ))}
       {kind === "auto" && !draft.waitsFor ? <WaitOffers desk={desk} draft={draft} /> : null}
       {["auto", "outage", "delay"].includes(kind) ? <LeftWithout desk={desk} pending={pending} /> : null}
-      {[...new Set(warnings)].map((warning) => (
-        <p key={warning} className="m-0 text-amber">
-          ▲ {warning}
-        </p>
-      ))}
       {voided.length > 0 ? <p className="m-0 text-ink-2">{t("board.voided", { tickets: list(voided) })}</p> : null}
       {people.length > 0 ? (
         <p className="m-0 text-ink-2">{t("board.tells", { count: people.length, names: list(people) })}</p>

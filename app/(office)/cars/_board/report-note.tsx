@@ -4,11 +4,11 @@ import { useLocale, useTranslations } from "next-intl"
 import { useEffect, useEffectEvent, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import { outageOf, replanPath, reportsAgainst } from "@/lib/cars/car-accounts/rules/report"
+import { outageOf, replanPath } from "@/lib/cars/car-accounts/rules/report"
 import type { OpenReport } from "@/lib/cars/car-accounts/schema/driver"
 import { strandedBy } from "@/lib/cars/cars/rules/breakdown"
 import { withDelay } from "@/lib/cars/cars/rules/moves"
-import { type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
+import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { OutageDialog, proposeOutage } from "./outage-dialog"
@@ -75,17 +75,4 @@ export function OtherReports({ desk }: { desk: Desk }) {
         </Callout>
       )
     })
-}
-
-/** Says that a draft gives work to a driver who has reported ill, or to a vehicle that is reported broken down. */
-export function ReportWarnings({ desk, draft }: { desk: Desk; draft: Draft }) {
-  const t = useTranslations("cars")
-  const warnings = reportsAgainst(desk.board.plan, draft, desk.reports).map(({ kind, name, vehicle }) =>
-    t("report.stillGiven", { kind, name, vehicle }),
-  )
-  return [...new Set(warnings)].map((warning) => (
-    <p key={warning} className="m-0 text-seal">
-      ▲ {warning}
-    </p>
-  ))
 }

@@ -8,6 +8,7 @@ import { classNames } from "@/components/ui/class-names"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useList } from "@/components/ui/use-list"
+import { warningsOf } from "@/lib/cars/cars/rules/effects"
 import { whyIdle } from "@/lib/cars/cars/rules/fitness"
 import { judgeDraft } from "@/lib/cars/cars/rules/judge"
 import { type Offer, offersFor } from "@/lib/cars/cars/rules/offers"
@@ -20,7 +21,6 @@ import type { UnservedReason } from "@/lib/cars/dispatch/schema"
 import { sentenceText } from "@/lib/kernel/sentence"
 import { approveCarRequestAction, referCarRequestAction } from "../actions"
 import { NUMBERS, OfferWords } from "./offer-words"
-import { ReportWarnings } from "./report-note"
 import { PLAIN_LIST } from "./side"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
@@ -145,6 +145,8 @@ export function WaysOut({ desk, ride }: { desk: Desk; ride: Ride }) {
   )
   const at = chosen < offers.length ? chosen : 0
   const offer = offers[at]
+  const hasWarnings = offer && warningsOf(board.plan, offer.draft, desk.reports).length > 0
+  const chosenFrame = hasWarnings ? "border-2 border-amber bg-amber-soft" : "border-2 border-pine bg-pine-soft"
   return (
     <>
       {reason ? <Why desk={desk} ride={ride} reason={reason} withoutOwnDriver={withoutOwnDriver} /> : null}
@@ -155,14 +157,13 @@ export function WaysOut({ desk, ride }: { desk: Desk; ride: Ride }) {
           aria-pressed={index === at}
           className={classNames(
             "rounded-md px-3 py-2 text-left",
-            index === at ? "border-2 border-pine bg-pine-soft" : "border border-line bg-white",
+            index === at ? chosenFrame : "border border-line bg-white",
           )}
           onClick={() => setChosen(index)}
         >
           <OfferWords desk={desk} plan={board.plan} requestId={requestId} offer={other} number={NUMBERS[index] ?? ""} />
         </button>
       ))}
-      {offer ? <ReportWarnings desk={desk} draft={offer.draft} /> : null}
       {offer ? (
         <TakeOffer desk={desk} ride={ride} offer={offer} number={NUMBERS[at] ?? ""} />
       ) : (

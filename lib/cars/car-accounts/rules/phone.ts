@@ -1,5 +1,6 @@
 // The rules that a driver's phone runs itself. They import no schema at run time, which keeps its script small.
 
+import { isStopPassed } from "@/lib/cars/cars/rules/passed"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
@@ -25,9 +26,15 @@ export const routeOf = ({ stops }: { readonly stops: readonly Pick<DriverStop, "
 const isOfRide = ({ ride }: DriverStop, other: DriverStop["ride"]): boolean =>
   ride?.requestId === other?.requestId && ride?.leg === other?.leg
 
-/** Who has got out has also got in. */
-export const isMade = ({ stops }: DriverTrip, stop: DriverStop): boolean =>
-  stops.some((other) => other.ticked && isOfRide(other, stop.ride) && (other === stop || !other.boards))
+const kindOf = ({ boards }: DriverStop): "PICK_UP" | "DROP_OFF" => (boards ? "PICK_UP" : "DROP_OFF")
+
+/** `isStopPassed` by the ticks that the phone has, sent or not. */
+export function isMade({ stops }: DriverTrip, stop: DriverStop): boolean {
+  const ticks = stops.flatMap((other) =>
+    other.ticked && other.ride ? [{ ...other.ride, kind: kindOf(other), at: other.at }] : [],
+  )
+  return stop.ride !== undefined && isStopPassed({ state: "UNDER_WAY", ticks }, { ...stop.ride, kind: kindOf(stop) })
+}
 
 /** The pick-ups that were not ticked, although somebody has since been set down: these riders may still be waiting. */
 export function doorsPassedBy(trip: DriverTrip): DriverStop[] {

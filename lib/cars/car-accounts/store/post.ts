@@ -1,3 +1,4 @@
+import { requestsOf } from "@/lib/cars/cars/queries/requests"
 import { personsWithAllowance } from "@/lib/cars/cars/queries/usual-payer"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -30,6 +31,13 @@ export async function addEntries({ tx, actor, now }: Writing, lines: readonly Li
   for (const data of inParts(rows)) await tx.carEntry.createMany({ data })
 }
 
+/** A payer whom nobody chose is final once a trip has been charged to them. */
+async function settlePayers(tx: Tx, tripIds: string[]): Promise<void> {
+  for (const part of inParts(tripIds))
+    for (const { id, payer } of await requestsOf(tx, { payerIsOpen: true, stops: { some: { tripId: { in: part } } } }))
+      await tx.carRequest.update({ where: { id }, data: { payerIsOpen: false, payerPersonId: payer?.id ?? null } })
+}
+
 type Reposted = { readonly tripId: string; readonly before: number; readonly after: number }
 
 /** Brings the accounts in line with these trips and the price list. Returns the trips whose entries had to change, with their costs. */
@@ -46,6 +54,10 @@ export async function postTrips(writing: Writing, where: Prisma.TripWhereInput, 
   await addEntries(
     writing,
     trips.flatMap(({ trip, added }) => added.map((entry): Line => ({ ...entry, kind: "TRIP", tripId: trip.id, note }))),
+  )
+  await settlePayers(
+    writing.tx,
+    trips.map(({ trip }) => trip.id),
   )
   return trips.map(({ trip, added }) => ({
     tripId: trip.id,

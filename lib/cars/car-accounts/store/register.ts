@@ -68,6 +68,7 @@ function valuesOf(trip: TripSheet, input: RecordInput, zone: Zone, now: Date): O
 
 /** The columns of a request that name its payer. */
 export const requestPayer = ({ kind, id }: Payer) => ({
+  payerIsOpen: false,
   payerPersonId: kind === "person" ? id : null,
   payerUnitId: kind === "unit" ? id : null,
   payerEventId: kind === "event" ? id : null,

@@ -2,11 +2,12 @@ import { z } from "zod"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
-import { reportedProgress } from "../rules/progress"
+import { rideProgress } from "../rules/progress"
 import { legsOf, ticketOf } from "../rules/rides"
 import { type CarRequest, LEGS, type Leg, type Payer, REQUEST_SHAPES, REQUEST_STATES } from "../schema/request"
 import { type Progress, TRIP_STATES, type TripState } from "../schema/trip"
 import { ticksOf } from "./trips"
+import { resolveOpenPayers } from "./usual-payer"
 
 const shapeOf = z.enum(REQUEST_SHAPES)
 const stateOf = z.enum(REQUEST_STATES)
@@ -24,21 +25,24 @@ export async function requestsOf(tx: Tx, where: Prisma.CarRequestWhereInput): Pr
     },
     orderBy: [{ at: "asc" }, { id: "asc" }],
   })
-  return rows.map(({ payerPersonId, payerUnitId, payerEventId, payerPerson, payerUnit, payerEvent, ...row }) => {
-    const id = payerPersonId ?? payerUnitId ?? payerEventId
-    const kind: Payer["kind"] = payerPersonId ? "person" : payerUnitId ? "unit" : "event"
-    return {
-      ...row,
-      shape: shapeOf.parse(row.shape),
-      state: stateOf.parse(row.state),
-      at: toMinutes(row.at),
-      backAt: row.backAt && toMinutes(row.backAt),
-      riderIds: row.riders.map(({ personId }) => personId),
-      riders: row.riders.map(({ personId, person }) => ({ personId, name: person.name })),
-      payer: id === null ? null : { kind, id },
-      payerName: payerPerson?.name ?? payerUnit?.name ?? payerEvent?.shortTitle ?? "",
-    }
-  })
+  const requests: CarRequest[] = rows.map(
+    ({ payerPersonId, payerUnitId, payerEventId, payerPerson, payerUnit, payerEvent, ...row }) => {
+      const id = payerPersonId ?? payerUnitId ?? payerEventId
+      const kind: Payer["kind"] = payerPersonId ? "person" : payerUnitId ? "unit" : "event"
+      return {
+        ...row,
+        shape: shapeOf.parse(row.shape),
+        state: stateOf.parse(row.state),
+        at: toMinutes(row.at),
+        backAt: row.backAt && toMinutes(row.backAt),
+        riderIds: row.riders.map(({ personId }) => personId),
+        riders: row.riders.map(({ personId, person }) => ({ personId, name: person.name })),
+        payer: id === null ? null : { kind, id },
+        payerName: payerPerson?.name ?? payerUnit?.name ?? payerEvent?.shortTitle ?? "",
+      }
+    },
+  )
+  return resolveOpenPayers(tx, requests)
 }
 
 /** One way of a request that has a car. Instants are minutes since the epoch. */
@@ -100,8 +104,8 @@ export async function servedRequests(tx: Tx, where: Prisma.CarRequestWhereInput)
           tripId: trip.id,
           ticket: ticketOf(trip),
           state,
-          progress: reportedProgress({ state, ticks: ticksOf(trip.ticks) }, { requestId: request.id, leg }),
-          ticked: reportedProgress({ state: "UNDER_WAY", ticks: ticksOf(trip.ticks) }, { requestId: request.id, leg }),
+          progress: rideProgress({ state, ticks: ticksOf(trip.ticks) }, { requestId: request.id, leg }),
+          ticked: rideProgress({ state: "UNDER_WAY", ticks: ticksOf(trip.ticks) }, { requestId: request.id, leg }),
           vehicleId: trip.vehicleId,
           vehicleName: trip.vehicle.name,
           plate: trip.vehicle.plate,

@@ -1,5 +1,6 @@
 import { overlaps, uncovered } from "@/lib/kernel/interval"
 import type { Drive } from "../schema/fleet"
+import { PRIVATE_ORIGIN } from "../schema/request"
 import {
   type CarPlan,
   type Draft,
@@ -7,6 +8,7 @@ import {
   OUTAGE,
   type Outage,
   type PlannedTrip,
+  type Progress,
   type RideKey,
   type Stop,
   type Trip,
@@ -14,8 +16,9 @@ import {
 import { driverUnfit, vehicleUnfit } from "./fitness"
 import { judgeDraft } from "./judge"
 import { joined } from "./moves"
-import { isOnRoad, progressAtFailure, tickOf } from "./progress"
-import { dayIn, isRide, pickUpsOf, rideOf } from "./rides"
+import { tickOf } from "./passed"
+import { isOnRoad, rideProgress } from "./progress"
+import { dayIn, isRide, pickUpsOf, requestIn, rideOf } from "./rides"
 import { driveIn } from "./roads"
 import { withWaysBack } from "./way-back"
 
@@ -28,6 +31,11 @@ const tripsHit = (plan: CarPlan, outage: Outage): Trip[] =>
       (overlaps(trip, outage) ||
         (isOnRoad(trip) && trip.to <= outage.from && ridesAboard(plan, trip, outage.from).length > 0)),
   )
+
+function progressAtFailure(plan: CarPlan, trip: Trip, key: RideKey, minute: number): Progress {
+  const mayBeLeftBehind = requestIn(plan, key.requestId).originKind === PRIVATE_ORIGIN
+  return rideProgress(trip, key, { minute, trouble: "failed", mayBeLeftBehind })
+}
 
 const ridesAboard = (plan: CarPlan, trip: Trip, minute: number): Stop[] =>
   pickUpsOf(trip).filter((stop) => progressAtFailure(plan, trip, stop, minute) === "aboard")

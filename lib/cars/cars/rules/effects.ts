@@ -1,8 +1,19 @@
 import { LEGAL_REST } from "@/lib/cars/dispatch/schema"
 import { isSame } from "@/lib/kernel/same"
-import type { Sentence } from "@/lib/kernel/sentence"
 import type { CarPlan, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
-import { isRide, keyOf, pickUpsOf, requestIn, rideOf, stopsOf, tripOf, tripsAfter, whoOf, withPut } from "./rides"
+import {
+  isRide,
+  keyOf,
+  pickUpsOf,
+  requestIn,
+  rideOf,
+  stopsOf,
+  strandedAt,
+  tripOf,
+  tripsAfter,
+  whoOf,
+  withPut,
+} from "./rides"
 import { drivesOf } from "./roads"
 import { strainOf } from "./timing"
 
@@ -93,12 +104,50 @@ function ridesTwice(plan: CarPlan, trips: readonly PlannedTrip[], key: RideKey, 
     .map(({ name }) => name)
 }
 
-/** What a draft does against the office's rule or the law. The dispatcher may do it all the same. */
-export function warningsOf(plan: CarPlan, draft: Draft): Sentence[] {
+/** Minutes that it takes to tell riders and a driver of a time that they do not expect. */
+export const NOTICE_MINUTES = 10
+export const SHORT_NOTICE = "warnings.shortNotice"
+
+/** The riders must get in, or their driver must leave, at an unexpected time and before they can be told. A relief cannot come too soon. */
+function isAtShortNotice(plan: CarPlan, draft: Draft, { before, after, ...key }: RideChange): boolean {
+  const trip = tripOf(draft.put, key)
+  if (!after || !trip || after.pickUp.at < plan.now || strandedAt(withPut(plan, draft), key)) return false
+  const soonest = plan.now + NOTICE_MINUTES
+  const expected = before?.pickUp.at ?? rideOf(plan, key).wanted
+  const known = plan.trips.find(({ id, driverId }) => id === trip.id && driverId === trip.driverId)
+  const leavesAtOnce = trip.from < Math.min(soonest, known?.from ?? soonest)
+  return after.pickUp.at < Math.min(expected, soonest) || (leavesAtOnce && after.pickUp.at !== expected)
+}
+
+/** A driver's open report. `subjectId`: the driver or vehicle that it says is out. */
+export type TroubleReport = Readonly<{ subjectId: string | null; kind: string; name: string; vehicle: string }>
+
+/** The reports whose driver or vehicle gets a further ride by a draft that does not answer them. */
+function reportsAgainst(
+  changes: readonly RideChange[],
+  draft: Draft,
+  reports: readonly TroubleReport[],
+): TroubleReport[] {
+  const crewOf = (seat: Seat | null): (string | null)[] => (seat ? [seat.vehicleId, seat.driverId] : [])
+  const given = changes.flatMap(({ before, after }) =>
+    crewOf(after).filter((id) => id !== null && !crewOf(before).includes(id)),
+  )
+  return reports.filter(({ subjectId }) => given.includes(subjectId) && subjectId !== draft.outage?.subjectId)
+}
+
+/** A key of the messages of cars, with its values. */
+export type CarWarning = { readonly key: string; readonly values: Readonly<Record<string, string | number>> }
+
+/** All that speaks against a draft, however it was made. The dispatcher may carry it out all the same. */
+export function warningsOf(plan: CarPlan, draft: Draft, reports: readonly TroubleReport[] = []): CarWarning[] {
   const trips = tripsAfter(plan, draft)
-  const warnings: Sentence[] = []
-  const warn = (key: string, values: Sentence["values"]): number => warnings.push({ key: `warnings.${key}`, values })
-  for (const { after, before, ...key } of rideChanges(plan, draft)) {
+  const changes = rideChanges(plan, draft)
+  const warnings = reportsAgainst(changes, draft, reports).map(
+    ({ kind, name, vehicle }): CarWarning => ({ key: "report.stillGiven", values: { kind, name, vehicle } }),
+  )
+  const warn = (key: string, values: CarWarning["values"]): number => warnings.push({ key: `warnings.${key}`, values })
+  for (const change of changes) {
+    const { after, before, ...key } = change
     if (!after) continue
     const ride = rideOf(withPut(plan, draft), key)
     const who = whoOf(ride.request)
@@ -108,6 +157,8 @@ export function warningsOf(plan: CarPlan, draft: Draft): Sentence[] {
     if (late > 0 && ride.due === null) warn("late", { who, minutes: after.pickUp.at - ride.wanted })
     if (long > 0) warn("long", { who, minutes: after.dropOff.at - after.pickUp.at })
     if (after.pickUp.at < plan.now && after.pickUp.at !== before?.pickUp.at) warn("past", { who })
+    if (isAtShortNotice(plan, draft, change))
+      warnings.push({ key: SHORT_NOTICE, values: { who, minutes: NOTICE_MINUTES } })
     for (const name of ridesTwice(plan, trips, key, after)) warn("twice", { who: name })
   }
   for (const { id, name } of plan.drivers.filter(({ id }) => draft.put.some(({ driverId }) => driverId === id))) {

@@ -27,6 +27,7 @@ export function timeFields(at: number, backAt: number | null, zone: Zone) {
 
 export function formOfRequest(request: CarRequest, zone: Zone): GivenRequest {
   const { id, revision, riders, payer, fromId, toId, shape, purpose, groupName, groupCount, contact, alone } = request
+  const chosenPayer = payer?.kind === "person" && payer.id === request.riderIds[0] ? "rider" : payerText(payer)
   return {
     ...timeFields(request.at, request.backAt, zone),
     requestId: id,
@@ -43,7 +44,7 @@ export function formOfRequest(request: CarRequest, zone: Zone): GivenRequest {
     alone,
     essential: request.essential,
     holidayReason: request.holidayReason,
-    payer: payer?.kind === "person" && payer.id === request.riderIds[0] ? "rider" : payerText(payer),
+    payer: request.payerIsOpen ? "usual" : chosenPayer,
   }
 }
 

@@ -8,7 +8,7 @@ import { type CarPlan, type Draft, type Hold, OUTAGE, type PlannedTrip, type Rid
 import { approvalLacking } from "./approval"
 import { driverUnfit, vehicleUnfit } from "./fitness"
 import { placesOf } from "./onward"
-import { isOnRoad, reportedProgress } from "./progress"
+import { isOnRoad, rideProgress } from "./progress"
 import {
   dayIn,
   isRide,
@@ -105,7 +105,7 @@ function tripRefusal(plan: CarPlan, draft: Draft, trip: PlannedTrip): Refusal | 
   // A tick does not outdate the board, so a draft may have been made before it.
   const isKept = ({ requestId, leg }: RideKey): boolean =>
     trip.stops.some((stop) => stop.requestId === requestId && stop.leg === leg)
-  if (stored?.stops.some((stop) => !stop.brokenOff && reportedProgress(stored, stop) !== "ahead" && !isKept(stop)))
+  if (stored?.stops.some((stop) => !stop.brokenOff && rideProgress(stored, stop) !== "ahead" && !isKept(stop)))
     return { code: "car_request_driven" }
   const day = dayIn(plan, trip.to - 1)
   const driver = plan.drivers.find(({ id }) => id === trip.driverId)

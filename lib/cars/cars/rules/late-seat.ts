@@ -1,6 +1,6 @@
 import { OWN_ORIGINS } from "../schema/request"
 import type { CarPlan, Draft, PlannedTrip, Stop, Trip } from "../schema/trip"
-import { warningsOf } from "./effects"
+import { SHORT_NOTICE, warningsOf } from "./effects"
 import { placeRide } from "./moves"
 import { hasStarted, isRide, type Ride, requestIn, tripOf } from "./rides"
 import { driveIn } from "./roads"
@@ -47,7 +47,8 @@ export function lateSeat(
       const pickUp = stop && comesInTime(plan, car, nth, stop) && !isKeptWaiting(plan, car, nth) && stop.at
       if (!placed.ok || !pickUp || pickUp > Math.max(ride.latest, wanted) + patience) return []
       const ownWarnings = Number(pickUp > ride.latest)
-      return warningsOf(plan, placed.value).length > ownWarnings ? [] : [{ pickUp, draft: placed.value }]
+      const broken = warningsOf(plan, placed.value).filter(({ key }) => key !== SHORT_NOTICE)
+      return broken.length > ownWarnings ? [] : [{ pickUp, draft: placed.value }]
     })
     const [first] = seats.sort((a, b) => a.pickUp - b.pickUp)
     if (first) return first.draft

@@ -95,7 +95,7 @@ function driverFor(plan: CarPlan, vehicleId: string, span: Interval, draft: Draf
 /** A car on the road that has lost its last riders turns back, from as far out as their door. */
 function turnedBack(plan: CarPlan, trip: Trip, stops: readonly Stop[]): PlannedTrip {
   const homeFrom = (stop?: Stop): number => driveIn(plan, stop?.placeId ?? null, plan.rule.baseId)?.minutes ?? 0
-  const next = trip.stops[stopsPassed(trip, plan.now)]
+  const next = trip.stops[stopsPassed(trip, { minute: plan.now })]
   const to = Math.max(trip.from + 1, (stops.at(-1)?.at ?? 0) + homeFrom(stops.at(-1)), plan.now + homeFrom(next))
   return { ...trip, stops, to: Math.min(trip.to, to) }
 }
@@ -127,7 +127,7 @@ const TRIED = 40
 /** Takes rides into a trip, in the best way that breaks no rule. */
 function joinTrip(plan: CarPlan, before: Draft, trip: PlannedTrip, [ride, back]: readonly Ride[]): Outcome<Draft> {
   const onRoad = plan.trips.find((stored) => stored.id === trip.id && isOnRoad(stored))
-  const passed = onRoad ? Math.max(1, stopsPassed({ ...onRoad, ...trip }, plan.now)) : 0
+  const passed = onRoad ? Math.max(1, stopsPassed({ ...onRoad, ...trip }, { minute: plan.now })) : 0
   const there = ride ? insertions(plan, trip, ride, Math.min(passed, trip.stops.length)).slice(0, TRIED) : []
   const ways =
     ride && back
@@ -211,7 +211,7 @@ function idleBefore(plan: CarPlan, last: Stop, stop: Stop): number {
 export function withDelay(plan: CarPlan, tripId: string, minutes: number): Draft {
   const trip = plan.trips.find(({ id }) => id === tripId)
   if (!trip) return NO_CHANGE
-  const passed = trip.ticks?.length ? stopsPassed(trip, plan.now) : trip.stops.filter(({ at }) => at < plan.now).length
+  const passed = stopsPassed(trip, { minute: plan.now - 1, trouble: "late" })
   let behind = minutes
   const stops = trip.stops.map((stop, nth) => {
     const last = trip.stops[nth - 1]

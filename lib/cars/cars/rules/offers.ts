@@ -5,14 +5,15 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
 import { type CarRequest, OWN_ORIGINS, PRIVATE_ORIGIN } from "../schema/request"
 import type { CarPlan, Draft, RideKey } from "../schema/trip"
-import { rideChanges } from "./effects"
+import { NOTICE_MINUTES, rideChanges, SHORT_NOTICE, warningsOf } from "./effects"
 import { draftOf } from "./found-trips"
 import { judgeDraft } from "./judge"
 import { lateSeat } from "./late-seat"
 import { joined, planAfter, takeOff } from "./moves"
 import { hasBegun, mayAskToYield, rivalsOf } from "./precedence"
 import { type Posed, poseProblem, ridesToDispatch, type Tariffs } from "./problem"
-import { isAboutToLeave, presumedProgress } from "./progress"
+import { isAboutToLeave, rideProgress } from "./progress"
+import { seatInRelief } from "./relief"
 import type { PlannedDay } from "./replan"
 import {
   dayIn,
@@ -46,6 +47,8 @@ const FAR_METRES = 30_000
 const ASKED = 6
 /** A car on the road is offered if the riders wait for it at most so many minutes longer than the rule allows. */
 const PATIENCE = 30
+/** At most so many ways out are offered before those that leave no time to tell people. */
+const TIMELY = 3
 
 const offerOf = (posed: Posed, way: WayOut): Offer => ({
   way,
@@ -75,7 +78,7 @@ function withInstead(
 }
 
 /** The car of the lowest request that makes room, or else of all the lower ones in one car. For somebody at the roadside the dispatcher may ask anybody. */
-function takeOffer(plan: CarPlan, posed: Posed, key: RideKey): Offer | null {
+function takeOffers(plan: CarPlan, posed: Posed, key: RideKey): Offer[] {
   const lower = rivalsOf(plan, key)
     .filter(({ request }) => !hasBegun(plan, request.id))
     .filter(
@@ -91,13 +94,16 @@ function takeOffer(plan: CarPlan, posed: Posed, key: RideKey): Offer | null {
       (previous, id) => withInstead(plan, posed.problem, previous, id),
       way.trips,
     )
-    return { way, draft: draftOf(posed, trips), takenFrom }
+    return [{ way, draft: draftOf(posed, trips), takenFrom }]
   }
-  return null
+  return []
 }
 
+/** A seat in the relief for the same failed trip, or else in a car on the road. */
 function onRoadOffer(plan: CarPlan, key: RideKey): Offer | null {
-  const draft = tripOf(plan.trips, key) ? null : lateSeat(plan, rideOf(plan, key), PATIENCE)
+  if (tripOf(plan.trips, key)) return null
+  const ride = rideOf(plan, key)
+  const draft = seatInRelief(plan, ride) ?? lateSeat(plan, ride, PATIENCE)
   const trip = draft && tripOf(draft.put, key)
   if (!draft || !trip) return null
   const extraMetres =
@@ -145,6 +151,28 @@ function waitOffers(plan: CarPlan, posed: Posed, requestId: string): Offer[] {
   })
 }
 
+const isRushed = (plan: CarPlan, { draft }: Offer): boolean =>
+  warningsOf(plan, draft).some(({ key }) => key === SHORT_NOTICE)
+
+/** What `search` finds. If any of it leaves no time to tell people, it follows what is found once they can have been told. */
+function searchWithNotice(plan: CarPlan, posed: Posed, search: (posed: Posed) => Offer[]): Offer[] {
+  const found = search(posed)
+  const rushed = found.filter((offer) => isRushed(plan, offer))
+  if (rushed.length === 0) return found
+  const later = search({ ...posed, problem: { ...posed.problem, now: plan.now + NOTICE_MINUTES } })
+  const timely = [...found, ...later].filter((offer) => !isRushed(plan, offer))
+  return [
+    ...timely.filter((offer) => timely.find(({ way }) => way.kind === offer.way.kind) === offer).slice(0, TIMELY),
+    ...rushed,
+  ]
+}
+
+/** The search names any one car of the request, but the way there and the way back may have different ones. */
+function withCarOfRide(plan: CarPlan, key: RideKey, offer: Offer): Offer {
+  const trip = tripOf(tripsAfter(plan, offer.draft), key)
+  return trip && offer.way.kind !== "hire" ? { ...offer, way: { ...offer.way, vehicle: trip.vehicleId } } : offer
+}
+
 type Offers = {
   readonly reason: UnservedReason | null
   readonly offers: readonly Offer[]
@@ -156,11 +184,14 @@ export function offersFor({ plan, day, span }: PlannedDay, key: RideKey, tariffs
   const { requestId } = key
   const open = ridesToDispatch(plan, day).filter((other) => other.requestId === requestId)
   const posed = poseProblem(heldBack(plan), span, [key, ...open], { tariffs })
-  const usual = waysOut(posed.problem, requestId)
-    .filter(({ other }) => mayAskToYield(plan, requestId, other))
-    .map((way) => offerOf(posed, way))
-    .filter((offer) => !cutsCheckUp(plan, offer))
-  const taken = usual[0]?.way.kind === "as_asked" ? null : takeOffer(plan, posed, key)
+  const usual = searchWithNotice(plan, posed, ({ problem }) =>
+    waysOut(problem, requestId)
+      .filter(({ other }) => mayAskToYield(plan, requestId, other))
+      .map((way) => offerOf(posed, way))
+      .filter((offer) => !cutsCheckUp(plan, offer)),
+  )
+  const taken =
+    usual[0]?.way.kind === "as_asked" ? null : searchWithNotice(plan, posed, (asked) => takeOffers(plan, asked, key))[0]
   const shuttles = usual.length === 0 || usual.some(({ draft }) => !isOnOneTrip(plan, draft, requestId))
   const waiting = shuttles && isFarReturn(plan, requestIn(plan, requestId)) ? waitOffers(plan, posed, requestId) : []
   const isTaken = ({ draft }: Offer): boolean => isSame(draft.put, taken?.draft.put)
@@ -175,7 +206,9 @@ export function offersFor({ plan, day, span }: PlannedDay, key: RideKey, tariffs
       ...(taken ? [taken] : []),
       ...usual.filter(({ way }) => way.kind === "hire"),
       ...waiting,
-    ],
+    ]
+      .map((offer) => withCarOfRide(plan, key, offer))
+      .sort((a, b) => Number(isRushed(plan, a)) - Number(isRushed(plan, b))),
     withoutOwnDriver: posed.withoutOwnDriver,
   }
 }
@@ -185,7 +218,7 @@ export function isShuttled(plan: CarPlan, request: CarRequest): boolean {
   const out = { requestId: request.id, leg: "OUT" } as const
   const [there, back] = [out, { ...out, leg: "BACK" } as const].map((key) => tripOf(plan.trips, key))
   if (!there || !back || there === back || !isFarReturn(plan, request) || hasStarted(back, plan.now)) return false
-  return presumedProgress(there, out, plan.now) !== "over" && plan.now < there.to
+  return rideProgress(there, out, { minute: plan.now }) !== "over" && plan.now < there.to
 }
 
 /** The draft in which a car waits for a request that `isShuttled`; null when none is free for so long. */

@@ -32,6 +32,7 @@ import {
   stopsOf,
   strandedAt,
   tripOf,
+  tripsWith,
   unservedOn,
 } from "./rides"
 import { driveIn, drivesOf } from "./roads"
@@ -158,7 +159,9 @@ function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: read
       carWaits: request.shape === "WAIT" && second !== undefined && trips.length < 2,
       alone: request.alone,
       group: sharingClass({ ...request, alone: false }),
-      alsoWith: trips.flatMap(pickUpsOf).map(({ requestId }) => requestId),
+      alsoWith: tripsWith(plan.trips, request.id)
+        .flatMap(pickUpsOf)
+        .map(({ requestId }) => requestId),
       vehicles: [...allowed.map(({ id }) => id), ...trips.map(({ vehicleId }) => vehicleId), CAR_TO_HIRE],
     },
   ]

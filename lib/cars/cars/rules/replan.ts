@@ -6,6 +6,7 @@ import { lateSeat } from "./late-seat"
 import { followedBy, joined, planAfter, planShown } from "./moves"
 import { standingOf } from "./precedence"
 import { type Posed, poseProblem, ridesToDispatch, type Tariffs } from "./problem"
+import { seatInRelief } from "./relief"
 import { type Ride, tripOf } from "./rides"
 
 export type PlannedDay = { readonly plan: CarPlan; readonly day: string; readonly span: Interval }
@@ -52,7 +53,7 @@ export function withOwnCar(planned: PlannedDay, kind: ChangeKind, first: Draft):
   return withSeats(planned, first, (next, ride) => lateSeat(next, ride, 0, lateIn(next)))
 }
 
-/** `first` with what the search has found. A ride that would still lose its car goes by one that is on the road, if it can. */
+/** `first` with what the search has found. A ride that would still lose its car joins the relief of its trip, or a car on the road. */
 export function proposalOf(
   planned: PlannedDay,
   kind: ChangeKind,
@@ -61,5 +62,9 @@ export function proposalOf(
   found: readonly PromisedTrip[],
 ): Draft {
   const draft = joined(first, draftOf(posed, found))
-  return kind === "auto" ? draft : withSeats(planned, draft, (next, ride) => lateSeat(next, ride, 0))
+  if (kind === "auto") return draft
+  const rescued = withSeats(planned, draft, (next, ride) =>
+    seatInRelief(next, ride, tripOf(planned.plan.trips, ride)?.id),
+  )
+  return withSeats(planned, rescued, (next, ride) => lateSeat(next, ride, 0))
 }

@@ -55,6 +55,8 @@ export type Wish = TransportNeeds & {
   readonly essential?: boolean
   /** Null: the office pays. */
   readonly payer: Payer | null
+  /** Nobody chose the payer, who follows the riders' allowances until a trip is charged. */
+  readonly payerIsOpen?: boolean
   readonly holidayReason: string
 }
 

@@ -134,6 +134,7 @@ export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
         ...journey.value,
         ...pick(form, ["riderIds", "groupName", "groupCount", "contact", "alone"]),
         payer,
+        payerIsOpen: form.payer === "usual",
       }
       if (!(await mayName(tx, actor, wish, before))) return refuse({ code: "no_such_person" })
       if (before) {

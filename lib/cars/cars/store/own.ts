@@ -29,6 +29,7 @@ export const askOwnCar = (rider: LinkedRider, fields: JourneyFields, now: Date) 
       riderIds: [personId],
       groupName: "",
       payer: await usualPayer(tx, [personId], journey.value.at),
+      payerIsOpen: true,
     } as const
     if (await isAskedAlready(tx, wish)) return accept("asked")
     const open = { originKind: "link", at: { gt: now }, riders: { some: { personId } } }

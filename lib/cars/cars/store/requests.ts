@@ -17,7 +17,7 @@ import { planAfter, takeOff } from "../rules/moves"
 import { placesOf } from "../rules/onward"
 import { legsDriven } from "../rules/progress"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
-import { dayIn, isLive, leftToCancel, tripOf, whoOf } from "../rules/rides"
+import { dayIn, isLive, leftToCancel, tripOf, tripsWith, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
@@ -58,6 +58,7 @@ const columnsOf = (wish: Wish) => ({
   ...pick(wish, ["wheelchair", "escort", "doorMinutes"]),
   at: fromMinutes(wish.at),
   backAt: wish.backAt === null ? null : fromMinutes(wish.backAt),
+  payerIsOpen: wish.payerIsOpen === true,
   payerPersonId: wish.payer?.kind === "person" ? wish.payer.id : null,
   payerUnitId: wish.payer?.kind === "unit" ? wish.payer.id : null,
   payerEventId: wish.payer?.kind === "event" ? wish.payer.id : null,
@@ -205,11 +206,13 @@ async function rewriteRequest(
     return refuse({ code: "car_request_driven" })
   const stands =
     isLive(before) && isSameJourney(plan, before, wish) && before.holidayReason === check.value.holidayReason
+  const isSettled = !before.payerIsOpen && tripsWith(plan.trips, requestId).some((trip) => trip.state === "DONE")
   const state = stands ? before.state : check.value.needsApproval ? "WAITING" : "APPROVED"
   await tx.carRequest.update({
     where: { id: requestId },
     data: {
       ...columnsOf({ ...wish, holidayReason: check.value.holidayReason }),
+      payerIsOpen: wish.payerIsOpen === true && !isSettled,
       originKey,
       state,
       approvedByName: stands ? before.approvedByName : "",

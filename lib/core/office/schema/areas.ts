@@ -26,6 +26,18 @@ export const NOUNS_OF_AREA: Readonly<Record<OptionalArea, readonly string[]>> = 
   integration: ["neighbours", "screens"],
 }
 
+/** The kinds of message that leave the list 待通知 with each. */
+export const MESSAGES_OF_AREA: Readonly<Record<OptionalArea, readonly string[]>> = {
+  "follow-up": ["follow-up", "bulletin"],
+  duty: ["duty", "incident"],
+  deputies: ["suggestions", "record"],
+  logistics: ["visit"],
+  cars: ["cars"],
+  veterans: ["veterans"],
+  year: [],
+  integration: [],
+}
+
 /** What an area cannot work without: the deadlines of suggestions are watched as items of follow-up, and veterans ride to their check-up. */
 export const AREA_NEEDS: Readonly<Partial<Record<OptionalArea, OptionalArea>>> = {
   deputies: "follow-up",

@@ -4,6 +4,8 @@ import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { maySendNotices } from "@/lib/core/notices/policy"
+import { areasOff } from "@/lib/core/office/queries/areas"
+import { MESSAGES_OF_AREA } from "@/lib/core/office/schema/areas"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { mayKeepFollowUp } from "@/lib/follow-up/follow-up/policy"
@@ -27,7 +29,7 @@ export const isOfEvents = (ids: readonly string[]): Prisma.Sql =>
  * SQL condition: the actor passes message `m` on. That is whoever sends the notices of its event `e`, or works at its desk. The
  * office's other messages are for those who run its directory or keep its follow-up, about the persons whose numbers they may see.
  */
-export async function scopeOf(tx: Tx, actor: Actor): Promise<Prisma.Sql> {
+async function loadActorScope(tx: Tx, actor: Actor): Promise<Prisma.Sql> {
   if (maySendNotices(actor, null)) return Prisma.sql`true`
   const desks: string[] = []
   for (const [kind, worksAt] of Object.entries(DESKS)) if (await worksAt(actor, tx)) desks.push(kind)
@@ -40,4 +42,10 @@ export async function scopeOf(tx: Tx, actor: Actor): Promise<Prisma.Sql> {
     : []
   return Prisma.sql`(m.kind = ANY(${desks}) OR m.kind <> ALL(${Object.keys(DESKS)}) AND (${isOfEvents(eventIds)}
     OR e.id = ${OFFICE_ID} AND person.id = ANY(${persons.map(({ id }) => id)}) AND (m.kind = 'follow-up' OR ${mayRunDirectory(actor)})))`
+}
+
+/** SQL condition: the actor passes message `m` on, and its area is switched on. */
+export async function scopeOf(tx: Tx, actor: Actor): Promise<Prisma.Sql> {
+  const silent = (await areasOff(tx)).flatMap((area) => MESSAGES_OF_AREA[area])
+  return Prisma.sql`(m.kind <> ALL(${silent}::text[]) AND ${await loadActorScope(tx, actor)})`
 }

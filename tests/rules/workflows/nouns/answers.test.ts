@@ -32,6 +32,7 @@ const EXPORTS = {
   search: "search",
   today: "todayPart",
   turn: "turn",
+  "upcoming-work": "upcomingWork",
   waiting: "waiting",
 }
 

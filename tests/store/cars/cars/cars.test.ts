@@ -79,7 +79,7 @@ test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and
   const auto = accepted(
     await inTransaction((tx) => dispatchRequests(tx, dispatcher, ids.slice(0, -1), at(day, "06:00"))),
   )
-  expect(auto).toEqual({ unserved: [], toCall: expect.arrayContaining(["贺志刚", "吴一凡", "许文彬"]) })
+  expect(auto).toEqual({ unserved: [], warnings: [], toCall: expect.arrayContaining(["贺志刚", "吴一凡", "许文彬"]) })
   expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).toContain("用车已安排")
   expect(await mails()).toMatch(/已派车：3月9日 周二 07:\d\d 在县人大机关上车，前往高铁站。\d号车 浙A·3000\d，司机/)
   const first = await read()

@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from "vitest"
 import { getsDriverReports, openReports } from "@/lib/cars/car-accounts/queries/reports"
-import { reportsAgainst } from "@/lib/cars/car-accounts/rules/report"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
 import { firstToCall, leadsToCalls } from "@/lib/cars/cars/rules/arrangements"
 import { withOutage } from "@/lib/cars/cars/rules/breakdown"
+import { warningsOf } from "@/lib/cars/cars/rules/effects"
 import { placeRide, withDelay } from "@/lib/cars/cars/rules/moves"
 import { offersFor } from "@/lib/cars/cars/rules/offers"
 import { unservedOn } from "@/lib/cars/cars/rules/rides"
@@ -35,8 +35,9 @@ test("a draft that gives a further ride to a reported driver or vehicle meets th
   }
   const reports = await openReports(now)
   const met = (draft: Draft): string[] =>
-    reportsAgainst(plan, draft, reports)
-      .map(({ kind }) => kind)
+    warningsOf(plan, draft, reports)
+      .filter(({ key }) => key === "report.stillGiven")
+      .map(({ values }) => String(values.kind))
       .sort()
   const put = (car: string): Draft =>
     accepted(placeRide(plan, unservedOn(plan, day)[0], { vehicleId: carOf(plan, car) }))

@@ -6,11 +6,16 @@ import { NOUNS_OF_AREA, OPTIONAL_AREAS } from "@/lib/core/office/schema/areas"
 import { chooseAreas } from "@/lib/core/office/store/areas"
 import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import { db } from "@/lib/platform/db"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { loadUpcomingWork } from "@/lib/workflows/inbox/queries/upcoming"
 import { allJobs } from "@/lib/workflows/jobs/store"
 import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
+import { UPCOMING_WORK } from "@/lib/workflows/nouns/answers/upcoming-work"
 import { NOUNS } from "@/lib/workflows/nouns/list"
 import { setUpOffice } from "@/lib/workflows/start/store/office"
 import { NOUN_FOLDERS } from "@/tests/support/architecture/place"
+import { at, carOffice } from "@/tests/support/cars/desk"
+import { morningOf } from "@/tests/support/cars/morning"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 
@@ -72,4 +77,29 @@ test("every noun of an optional folder falls silent with it, except those that s
   const inOptional = NOUN_FOLDERS.map((folder) => folder.split("/")).filter(([, area]) => area in NOUNS_OF_AREA)
   // Other programs rely on tokens, and a poll is a vote of a meeting.
   expect(inOptional.map((parts) => parts.at(-1)).filter((noun) => !named.includes(noun))).toEqual(["tokens", "polls"])
+})
+
+test("every area can say what it has to come", () => {
+  expect(OPTIONAL_AREAS.filter((area) => !NOUNS_OF_AREA[area].some((noun) => noun in UPCOMING_WORK))).toEqual([])
+})
+
+test("booked trips and their calls are named before cars are switched off, and the calls rest until they are on again", async () => {
+  const admin = await makeUser("fourth", "ADMINISTRATOR")
+  await chooseAreas(admin, without())
+  const day = "2027-03-09"
+  const now = at(day, "06:30")
+  const office = await carOffice()
+  await morningOf(office, day).ask(0, "1号车")
+  await morningOf(office, day).ask(1, null)
+  expect(await loadUpcomingWork(admin, now)).toMatchObject([
+    { area: "cars", kind: "trips", count: 1, first: [{ title: "崔毅", day }] },
+    { area: "cars", kind: "carRequests", count: 1, first: [{ title: "徐兰毅", day }] },
+    { area: "cars", kind: "untold", first: expect.arrayContaining([{ title: "贺志刚", day: null }]) },
+  ])
+  expect(await loadUpcomingWork(office.dispatcher, now)).toEqual([])
+  expect(await loadUpcomingWork(admin, at("2027-04-09", "06:30"))).toEqual([])
+  await chooseAreas(admin, without("cars", "veterans"))
+  expect((await untoldFor(admin, now)).people).toBe(0)
+  await chooseAreas(admin, without())
+  expect((await untoldFor(admin, now)).people).toBeGreaterThan(0)
 })

@@ -18,6 +18,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { loadUpcomingWork } from "@/lib/workflows/inbox/queries/upcoming"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { BackupKeyReminder } from "../../../backup-key-reminder"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
@@ -67,6 +68,7 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
       ) : topic === "areas" ? (
         <AreasForm
           on={OPTIONAL_AREAS.filter((area) => !settings.areasOff.includes(area))}
+          upcoming={await loadUpcomingWork(actor, clock.now())}
           save={chooseAreasAction}
           className="max-w-4xl"
         />

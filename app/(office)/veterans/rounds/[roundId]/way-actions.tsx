@@ -1,11 +1,13 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
+import { useWarningTexts } from "@/components/cars/cars/use-warning-texts"
 import { Button } from "@/components/ui/button"
 import { useChosenRows } from "@/components/ui/list/tools"
 import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
+import { clauses } from "@/lib/kernel/listed"
 import type { DAY_STEPS } from "@/lib/veterans/schema/round"
 import { dispatchRoundAction, tickRoundStopsAction } from "../../actions"
 
@@ -35,7 +37,13 @@ export function TickChosen({ roundId, step }: { roundId: string; step: (typeof D
 /** Gives all open legs of a round their cars. */
 export function DispatchButton({ roundId }: { roundId: string }) {
   const t = useTranslations("veterans")
+  const locale = useLocale()
+  const tell = useToast()
+  const warningTexts = useWarningTexts()
   const { run, busy } = useAction(dispatchRoundAction, {
+    onDone: ({ warnings }) => {
+      if (warnings.length > 0) tell(clauses(warningTexts(warnings), locale), "refused")
+    },
     done: ({ left, toCall }) => t("way.dispatched", { left, calls: toCall.length }),
   })
   return (

@@ -29,7 +29,7 @@ async function submit(
     ...change,
     requestId: before?.id,
     meetingId: "",
-    payer: before?.payer ? `${before.payer.kind}:${before.payer.id}` : "",
+    payer: before?.payerIsOpen ? "usual" : before?.payer ? `${before.payer.kind}:${before.payer.id}` : "",
     day: dayOf(at, zone),
     time: timeOf(at, zone),
     timeIs: arrive ? "arrive" : "leave",
