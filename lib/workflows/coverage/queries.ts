@@ -5,6 +5,7 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { answersInUse } from "@/lib/core/office/queries/areas"
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { isHere, occasionsOfDay, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
@@ -119,7 +120,9 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
       lacking: lacking.length,
       holes: lacking.reduce((sum, covered) => sum + holesOf(covered), 0),
       waiting: everybody.filter(({ covers }) => covers.includes("waiting") && !covers.includes("hole")).length,
-      away: away.size,
+      away: snapshot.participants.filter(
+        (person) => !hasLeftList(person) && !isHere(snapshot.presence, person.id, occasions),
+      ).length,
     },
     chosen:
       chosen && withWords ? { person: chosen.person, holes: holes.map((hole) => ({ ...hole, may: may(hole) })) } : null,
