@@ -17,9 +17,6 @@ ALTER TABLE "Presence" ADD COLUMN     "beginsAt" TIMESTAMPTZ(3),
 ADD COLUMN     "returnedAt" TIMESTAMPTZ(3);
 
 -- CreateIndex
-CREATE INDEX "AuditEntry_action_idx" ON "AuditEntry"("action");
-
--- CreateIndex
 CREATE INDEX "Body_previousId_idx" ON "Body"("previousId");
 
 -- AddForeignKey

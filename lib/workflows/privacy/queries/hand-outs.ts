@@ -23,7 +23,7 @@ export const handOutsAbout = (ids: readonly string[], tx: Tx = db()): Promise<Ha
         row_number() OVER (PARTITION BY a."actorId" LIKE 'link:%' ORDER BY a.id DESC) AS nth,
         row_number() OVER (PARTITION BY a.action, a."subjectId" ORDER BY a.id DESC) AS "nthOfSubject"
       FROM "AuditEntry" a
-      WHERE a.action = ANY(${[...HAND_OUTS]}) AND a.after IS NOT NULL AND (
+      WHERE a.action COLLATE "C" = ANY(${[...HAND_OUTS]}) AND a.after IS NOT NULL AND (
         a.after->'_people' ?| ARRAY(SELECT id FROM own)
         -- A long list counts for everybody of its event. Earlier releases left out the ids to say so.
         OR a."eventId" IN (SELECT "eventId" FROM places) AND (a.after->>'_wholeList' = 'true'
