@@ -6,8 +6,9 @@ import { SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
-import { shownBodies } from "@/lib/core/directory/queries/bodies"
+import { sittingBodies } from "@/lib/core/directory/queries/bodies"
 import { peoplePage } from "@/lib/core/directory/queries/people"
+import { officeDay } from "@/lib/core/directory/queries/today"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
@@ -25,7 +26,8 @@ export async function generateMetadata() {
 export default async function DirectoryPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
   const view = directoryView.parse(await searchParams)
-  const [list, bodies] = await Promise.all([peoplePage(actor, view, clock.now()), shownBodies(actor)])
+  const today = await officeDay(clock.now())
+  const [list, bodies] = await Promise.all([peoplePage(actor, view, clock.now()), sittingBodies(actor, today)])
   if (!list) notFound()
   const t = await getTranslations("directory")
   const options = namedOptions(bodies.map((body) => ({ id: body.id, name: bodyTitle(body) })))

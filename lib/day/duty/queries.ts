@@ -75,7 +75,9 @@ const FOR_GOOD = 3660
 async function goneFromDirectory(tx: Tx, event: EventHead): Promise<DutyFacts["leave"]> {
   const rows = await tx.$queryRaw<{ participationId: string; lastDay: string }[]>`
     SELECT own.id AS "participationId", max(member."untilDay") AS "lastDay"
-    FROM "DutyMember" pool JOIN "Participation" own ON own.id = pool."participationId" JOIN "BodyMember" member USING ("personId")
+    FROM "DutyMember" pool JOIN "Participation" own ON own.id = pool."participationId"
+    JOIN (SELECT "personId", least("untilDay", body."lastDay") AS "untilDay"
+      FROM "BodyMember" JOIN "Body" body ON body.id = "bodyId") member USING ("personId")
     WHERE own."eventId" = ${event.id} GROUP BY own.id
     HAVING every(member."untilDay" IS NOT NULL) AND max(member."untilDay") >= to_char(own."createdAt" - interval '1 day', 'YYYY-MM-DD')
     ORDER BY own.id`

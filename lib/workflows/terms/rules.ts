@@ -1,10 +1,10 @@
 import type { DirectoryWrite } from "@/lib/core/directory/rules/import-plan"
 import { PLACE_FIELDS, placeOfValues } from "@/lib/core/directory/rules/member-values"
-import { retitle, TERM_IN_TITLE } from "@/lib/core/directory/rules/terms"
 import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
+import { withOrdinal, yearOf } from "@/lib/core/events/rules/series"
+import { retitle, TERM_IN_TITLE } from "@/lib/core/events/rules/terms"
 import { chineseNumber, numberOf } from "@/lib/kernel/chinese-number"
 import { pick } from "@/lib/kernel/pick"
-import { withOrdinal, yearOf } from "@/lib/workflows/small-meetings/rules/series"
 
 /** What a row's person is in the new term. A delegation stays unless the file has a column for it. */
 export function placeInTerm({ listed, values, changes }: DirectoryWrite): MemberPlace {

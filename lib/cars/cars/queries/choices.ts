@@ -1,3 +1,4 @@
+import { sittingOn } from "@/lib/core/directory/queries/bodies"
 import { findPersons } from "@/lib/core/directory/queries/people"
 import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
 import { maySeeEvent } from "@/lib/core/events/policy"
@@ -91,7 +92,7 @@ async function peopleOfLine(actor: Actor, line: string, day: string, leaders: re
   const named = await db().$queryRaw<{ id: string }[]>`
     SELECT id FROM "Person" WHERE length(name) > 1 AND strpos(${line}, name) > 0`
   const current: Prisma.BodyMemberWhereInput = {
-    body: { archivedAt: null, AND: keptBodies(await asNamer(actor, db())) },
+    body: { ...sittingOn(day), AND: keptBodies(await asNamer(actor, db())) },
     fromDay: { lte: day },
     OR: [{ untilDay: null }, { untilDay: { gte: day } }],
   }

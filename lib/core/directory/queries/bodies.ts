@@ -34,6 +34,25 @@ export async function shownBodies(actor: Actor, tx: Tx = db(), withArchived = fa
   return bodies.filter(({ id }) => id !== roll?.id)
 }
 
+/** A filter for the bodies that have not ended by an ISO day. A term is archived once its end is entered, and sits until then. */
+export const sittingOn = (day: string): Prisma.BodyWhereInput => ({
+  OR: [{ archivedAt: null }, { lastDay: { gte: day } }],
+})
+
+/** The shown bodies that have not ended by an ISO day. */
+export async function sittingBodies(actor: Actor, day: string): Promise<BodyHead[]> {
+  const sitting = await db().body.findMany({ where: sittingOn(day), select: { id: true } })
+  return (await shownBodies(actor, db(), true)).filter(({ id }) => sitting.some((body) => body.id === id))
+}
+
+/** A filter for the memberships that neither their own last day nor a change of term has ended before an ISO day. */
+export const lastsUntil = (day: string): Prisma.BodyMemberWhereInput => ({
+  AND: [
+    { OR: [{ untilDay: null }, { untilDay: { gte: day } }] },
+    { body: { OR: [{ lastDay: null }, { lastDay: { gte: day } }] } },
+  ],
+})
+
 /** Null when there is no such body, or the actor does not keep it. */
 export async function bodyFor(actor: Actor, bodyId: string, tx: Tx = db()): Promise<BodyHead | null> {
   const row = await tx.body.findFirst({ where: { id: bodyId, ...keptBodies(actor) } })

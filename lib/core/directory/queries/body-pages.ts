@@ -1,4 +1,5 @@
 import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
+import { untilInTerm } from "@/lib/core/events/rules/terms"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -8,7 +9,7 @@ import { personOrder } from "../rules/order"
 import { pageOf } from "../rules/paging"
 import type { BodyHead, BodyMemberRow } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
-import { bodyFor, holdsOn, memberRows, shownBodies } from "./bodies"
+import { bodyFor, holdsOn, memberRows, shownBodies, sittingBodies } from "./bodies"
 import { foundBy } from "./people"
 import { officeDay } from "./today"
 
@@ -19,13 +20,16 @@ export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | n
   if (!mayOpenDirectory(actor)) return null
   const bodies = await shownBodies(actor, db(), true)
   const bodyId = { in: bodies.map(({ id }) => id) }
+  const today = await officeDay(now)
+  const sitting = await sittingBodies(actor, today)
   const [members, meetings] = await Promise.all([
-    db().bodyMember.groupBy({ by: ["bodyId"], where: { bodyId, ...holdsOn(await officeDay(now)) }, _count: true }),
+    db().bodyMember.groupBy({ by: ["bodyId"], where: { bodyId, ...holdsOn(today) }, _count: true }),
     db().event.groupBy({ by: ["bodyId"], where: { bodyId, ...knownEvents(actor) }, _count: true }),
   ])
   return bodies
     .map((body) => ({
       ...body,
+      archived: !sitting.some(({ id }) => id === body.id),
       members: members.find((row) => row.bodyId === body.id)?._count ?? 0,
       meetings: meetings.find((row) => row.bodyId === body.id)?._count ?? 0,
     }))
@@ -50,7 +54,10 @@ export async function membersPage(
   const body = await bodyFor(actor, bodyId)
   if (!body) return null
   const today = await officeDay(now)
-  const time = view.former ? { untilDay: { lt: today } } : { OR: holdsOn(today).OR }
+  const { lastDay } = await db().body.findUniqueOrThrow({ where: { id: bodyId }, select: { lastDay: true } })
+  // An ended term keeps the list of its last day.
+  const day = untilInTerm(today, lastDay) ?? today
+  const time = view.former ? { untilDay: { lt: day } } : { OR: holdsOn(day).OR }
   const where = { bodyId, ...time, person: await foundBy(view.q) }
   const { skip, take, ...paging } = pageOf(await db().bodyMember.count({ where }), view.page, size)
   const isEmpty = (await db().bodyMember.findFirst({ where: { bodyId }, select: { id: true } })) === null

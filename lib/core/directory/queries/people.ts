@@ -17,7 +17,7 @@ import { byName, personOrder } from "../rules/order"
 import { pageOf } from "../rules/paging"
 import type { DirectoryPerson } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
-import { holdsOn, shownBodies } from "./bodies"
+import { holdsOn, sittingBodies } from "./bodies"
 import { officeDay } from "./today"
 
 /** The names that a query in letters means, by initials or pinyin. Of Chinese names, only those whose first character can be read so are spelt. */
@@ -122,9 +122,10 @@ export async function peoplePage(
   size?: number,
 ): Promise<Paged<PersonLine> | null> {
   if (!mayOpenDirectory(actor)) return null
+  const today = await officeDay(now)
   const current = {
-    ...holdsOn(await officeDay(now)),
-    body: { id: { in: (await shownBodies(actor)).map(({ id }) => id) } },
+    ...holdsOn(today),
+    body: { id: { in: (await sittingBodies(actor, today)).map(({ id }) => id) } },
   }
   const where = {
     AND: [

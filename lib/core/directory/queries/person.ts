@@ -1,5 +1,6 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
+import { untilInTerm } from "@/lib/core/events/rules/terms"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { joinablePersons, keptBodies, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
@@ -103,7 +104,7 @@ export async function personPage(actor: Actor, personId: string, page: number, q
     eventsPage(actor, personId, page, q),
     db().bodyMember.findMany({
       where: { personId, body: keptBodies(actor) },
-      include: { body: { select: { name: true } } },
+      include: { body: { select: { name: true, term: true, lastDay: true } } },
       orderBy: [{ fromDay: "desc" }, { id: "desc" }],
     }),
     personsNamed(db(), actor, [person.name]),
@@ -122,7 +123,10 @@ export async function personPage(actor: Actor, personId: string, page: number, q
     mayMerge: whole,
     erasure: whole ? await erasureOf(actor, personId) : null,
     events,
-    memberships,
+    memberships: memberships.map((member) => ({
+      ...member,
+      untilDay: untilInTerm(member.untilDay, member.body.lastDay),
+    })),
     namesakes: namesakes
       .filter(({ id }) => id !== personId)
       .map(({ id, name, unit, post }) => ({ personId: id, name, unit, post })),

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { checkTerm } from "@/lib/core/events/store/check-term"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { listedPeople } from "@/lib/core/people/queries/participants"
@@ -10,7 +11,6 @@ import { bodyFor, bodyOfEvent } from "../queries/bodies"
 import { withBodyRules } from "../rules/event-settings"
 import type { bodyFromEventInput, eventBodyInput, takeBodyInput, takePersonsInput } from "../schema/inputs"
 import { insertBody } from "./bodies"
-import { checkTerm } from "./check-term"
 import { enlistBody, enlistPersons } from "./enlist"
 import { insertMembers } from "./members"
 
@@ -26,7 +26,7 @@ async function writeEventBody(
   if ((before?.id ?? "") === bodyId) return accept(null)
   const body = bodyId ? await bodyFor(actor, bodyId, tx) : null
   if (bodyId && !body) return refuse({ code: "no_such_body" })
-  const inTerm = await checkTerm(tx, bodyId, opened.value.event.startsOn)
+  const inTerm = await checkTerm(tx, bodyId, opened.value.event.startsOn, opened.value.event.endsOn)
   if (!inTerm.ok) return inTerm
   const { title, settings } = opened.value.event
   await tx.event.update({

@@ -8,7 +8,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
-import { holdsOn } from "../queries/bodies"
+import { holdsOn, sittingOn } from "../queries/bodies"
 import type { BodyHead, BodyKind } from "../schema/body"
 
 const say = wordsOf("directory")
@@ -27,7 +27,7 @@ export async function askAboutLeaving(tx: Tx, actor: Actor, body: BodyHead, leav
   const staying = await tx.bodyMember.findMany({
     where: {
       personId,
-      body: { ...keptBodies(actor), archivedAt: null, kind: { in: RESTING_ON[body.kind] ?? [] } },
+      body: { ...keptBodies(actor), ...sittingOn(dayAfter(untilDay, 1)), kind: { in: RESTING_ON[body.kind] ?? [] } },
       ...holdsOn(dayAfter(untilDay, 1)),
     },
     select: { body: { select: { name: true } } },

@@ -11,7 +11,7 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx, transaction } from "@/lib/platform/db"
 import { mayRunDirectory } from "../policy"
-import { holdsOn } from "../queries/bodies"
+import { lastsUntil } from "../queries/bodies"
 import { answersFor, personFor } from "../queries/person"
 import { eventsOfLink, linksOf, type OpenedLink, standingToken } from "../queries/standing-links"
 import { officeDay } from "../queries/today"
@@ -78,7 +78,7 @@ export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof on
       by: ["personId"],
       where: {
         bodyId,
-        OR: holdsOn(await officeDay(now, tx)).OR,
+        ...lastsUntil(await officeDay(now, tx)),
         person: { standingLinks: { none: { revokedAt: null } } },
       },
     })

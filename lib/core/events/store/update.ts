@@ -5,11 +5,13 @@ import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type DaysRefusal, decideDays } from "../rules/days"
 import { mealWords } from "../rules/meal-words"
+import type { TermRefusal } from "../rules/terms"
 import { type EventDetails, type EventHead, type EventRules, type EventSettings, isVisit } from "../schema"
+import { checkEventTerm } from "./check-term"
 import { type DraftRefusal, openDraft } from "./draft"
 import { recountLeadTimes } from "./lead-times"
 
-export type UpdateEventRefusal = DraftRefusal | DaysRefusal | { readonly code: "zone_held_by_meetings" }
+export type UpdateEventRefusal = DraftRefusal | DaysRefusal | TermRefusal | { readonly code: "zone_held_by_meetings" }
 
 /**
  * Changes title, days and zone. The zone cannot change once meetings have times, because they would silently show
@@ -36,6 +38,10 @@ export async function writeEventDetails(
   if (!draft.ok) return draft
   if (isVisit(draft.value.event)) return refuse({ code: "not_allowed" })
   const { title, shortTitle, startsOn, endsOn, zone } = draft.value.event
+  if (details.startsOn < startsOn || details.endsOn > endsOn) {
+    const inTerm = await checkEventTerm(tx, eventId, details.startsOn, details.endsOn)
+    if (!inTerm.ok) return inTerm
+  }
   const timed = zone === details.zone ? 0 : await tx.meeting.count({ where: { eventId, startsAt: { not: null } } })
   if (timed > 0) return refuse({ code: "zone_held_by_meetings" })
   // A short name that was never typed follows the full name.

@@ -1,4 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { TermRefusal } from "@/lib/core/events/rules/terms"
+import { checkEventTerm } from "@/lib/core/events/store/check-term"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -11,14 +13,16 @@ const setCancelled = (
   actor: Actor,
   input: CancelMeeting,
   cancelledAt: Date | null,
-): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
-  ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal>> => {
+): Promise<Outcome<{ revision: number }, MeetingRefusal | TermRefusal>> =>
+  ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal | TermRefusal>> => {
     const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const found = await expectCurrent(opened.value, input.meetingId, input.revision)
     if (!found.ok) return found
     const { id, title, revision, cancelled } = found.value
     if (cancelled === (cancelledAt !== null)) return accept({ revision })
+    const inTerm = cancelledAt ? accept(null) : await checkEventTerm(tx, input.eventId, opened.value.event.startsOn)
+    if (!inTerm.ok) return inTerm
     await tx.meeting.update({ where: { id }, data: { cancelledAt, revision: { increment: 1 } } })
     opened.value.wrote([{ ...found.value, cancelled: !cancelled, revision: revision + 1 }])
     const holds = await rewriteHolds(tx, opened.value, new Set(cancelledAt ? [] : [id]))

@@ -1,4 +1,4 @@
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { bodiesOf, lastsUntil } from "@/lib/core/directory/queries/bodies"
 import { loadMemberDetails, MEMBER_DETAILS } from "@/lib/core/directory/queries/term-posts"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
@@ -19,7 +19,7 @@ export const keptMandates = (actor: Actor): Prisma.BodyMemberWhereInput => ({
 /** A filter for the mandates that held on some day of a year. */
 export const inYear = (year: number): Prisma.BodyMemberWhereInput => ({
   fromDay: { lte: `${year}-12-31` },
-  OR: [{ untilDay: null }, { untilDay: { gte: `${year}-01-01` } }],
+  ...lastsUntil(`${year}-01-01`),
 })
 
 /** The congresses whose records the actor keeps: those in office, and then past ones, each the newest first. */

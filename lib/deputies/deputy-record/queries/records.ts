@@ -1,5 +1,7 @@
 import { z } from "zod"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { termIdOn, untilInTerm } from "@/lib/core/events/rules/terms"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { HANDED_IN, SIGNED } from "@/lib/deputies/suggestions/queries/filters"
 import type { Actor } from "@/lib/kernel/actor"
@@ -19,10 +21,12 @@ function deputyOf(mandates: readonly Mandate[]): Mandate | undefined {
 /** The records of a congress in one year, of the deputies whom the view or `personId` selects. Null for whoever keeps no congress. */
 export async function recordsFor(actor: Actor, view: RecordView, now: Date, personId = "") {
   const congresses = await congressesOf(actor)
-  const body = congresses.find(({ id }) => id === view.body) ?? congresses[0]
-  if (!body) return null
   const today = await officeDay(now)
   const year = view.year ?? Number(today.slice(0, 4))
+  const day = [today, `${year}-12-31`].sort()[0] ?? today
+  const bodyId = view.body || termIdOn(await loadTerms(), congresses[0]?.id ?? "", day)
+  const body = congresses.find(({ id }) => id === bodyId) ?? congresses[0]
+  if (!body) return null
   const mandates = await mandatesWhere({ bodyId: body.id, ...inYear(year) })
   const all = [...groupedBy(mandates, (mandate) => mandate.personId).values()].flatMap((own) => deputyOf(own) ?? [])
   const delegations = groupedBy(all, ({ delegation }) => delegation)
@@ -106,8 +110,10 @@ export async function yearsOfRecord(personId: string, today: string): Promise<nu
     }),
   ])
   const yearOf = (day: string): number => Number(day.slice(0, 4))
-  const inOffice = mandates.flatMap(({ fromDay, untilDay }) => {
-    const last = Math.min(yearOf(untilDay ?? today), yearOf(today))
+  const terms = await loadTerms()
+  const inOffice = mandates.flatMap(({ bodyId, fromDay, untilDay }) => {
+    const until = untilInTerm(untilDay, terms.find(({ id }) => id === bodyId)?.lastDay ?? null)
+    const last = Math.min(yearOf(until ?? today), yearOf(today))
     // A mandate whose beginning was never entered reaches back one term.
     const first = fromDay === "" ? last - TERM_YEARS + 1 : yearOf(fromDay)
     return Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at)

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { lastsUntil } from "@/lib/core/directory/queries/bodies"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -55,7 +56,7 @@ export async function checkNotAhead(tx: Tx, day: string, now: Date): Promise<Out
 /** A filter for the mandates that held on an ISO day. */
 export const heldOn = (day: string): Prisma.BodyMemberWhereInput => ({
   fromDay: { lte: day },
-  OR: [{ untilDay: null }, { untilDay: { gte: day } }],
+  ...lastsUntil(day),
 })
 
 /** An entry is of a past day on which each of its people was a deputy. Refusals: record_day_ahead, record_not_deputy. */

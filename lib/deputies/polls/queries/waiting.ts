@@ -47,10 +47,10 @@ async function ownPolls(eventIds: string[], { now, locale }: WaitingInput): Prom
 async function ratingsToPrepare(eventIds: string[], { now, zone, locale, events }: WaitingInput): Promise<Matter[]> {
   const t = wordsFor(locale, "polls.toDo")
   const rows = await db().$queryRaw<{ id: string; earlier: string }[]>`
-    SELECT e.id, earlier."shortTitle" AS earlier FROM "Event" e, LATERAL (
+    SELECT e.id, earlier."shortTitle" AS earlier FROM "Event" e JOIN "Body" body ON body.id = e."bodyId", LATERAL (
       SELECT b.id, b."shortTitle" FROM "Event" b JOIN "Poll" chose ON chose."eventId" = b.id
-      WHERE b."bodyId" = e."bodyId" AND b."endsOn" < e."startsOn" AND chose.kind = 'projects' AND chose.state = 'announced'
-        AND NOT EXISTS (SELECT FROM "Event" later WHERE later."bodyId" = e."bodyId" AND later.kind = 'event'
+      WHERE b."bodyId" IN (body.id, body."previousId") AND b."endsOn" < e."startsOn" AND chose.kind = 'projects' AND chose.state = 'announced'
+        AND NOT EXISTS (SELECT FROM "Event" later WHERE later."bodyId" IN (body.id, body."previousId") AND later.kind = 'event'
           AND later."startsOn" > b."endsOn" AND later."startsOn" < e."startsOn")
       ORDER BY b."startsOn" DESC LIMIT 1) earlier
     WHERE e.id = ANY(${eventIds}) AND e.kind = 'event' AND e."endsOn" >= ${dayOf(now, zone)}

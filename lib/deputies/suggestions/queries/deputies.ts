@@ -1,4 +1,7 @@
+import { lastsUntil } from "@/lib/core/directory/queries/bodies"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { termIdOn } from "@/lib/core/events/rules/terms"
 import { mandatesAmong } from "@/lib/core/presence/queries/mandates"
 import { barredAt } from "@/lib/core/presence/rules/mandates"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -31,6 +34,17 @@ const ofBody = (tx: Tx, bodyId: string, day: string, only: readonly string[] | n
     AND (${only}::text[] IS NULL OR person.id = ANY(${only}::text[]))
   GROUP BY person.id ORDER BY min(member.id)`
 
+/** The members of a term that has ended by an ISO day, without those who have a seat in the term then in force. */
+async function leftWithTerm(tx: Tx, bodyId: string | null, day: string): Promise<Set<string>> {
+  if (!bodyId || (await tx.body.count({ where: { id: bodyId, lastDay: { lt: day } } })) === 0) return new Set()
+  const termId = termIdOn(await loadTerms(tx), bodyId, day)
+  const rows = await tx.bodyMember.findMany({
+    where: { bodyId, person: { memberships: { none: { bodyId: termId, category: "DEPUTY", ...lastsUntil(day) } } } },
+    select: { personId: true },
+  })
+  return new Set(rows.map(({ personId }) => personId))
+}
+
 /** The deputies of an intake as of an instant, or `only` those persons among them. Null when it has no list. Callers check the right. */
 export async function deputiesOf(
   tx: Tx,
@@ -43,9 +57,10 @@ export async function deputiesOf(
   if (!rows) return null
   const holders = rows.map(({ placeId, personId }) => ({ id: placeId ?? personId, personId }))
   const barred = barredAt(await mandatesAmong(tx, rows[0]?.bodyId ?? null, holders), at)
+  const left = await leftWithTerm(tx, rows[0]?.bodyId ?? null, day)
   return rows.map(({ placeId, hasJoined, bodyId: _, ...deputy }) => ({
     ...deputy,
-    inOffice: hasJoined && !barred.has(placeId ?? deputy.personId),
+    inOffice: hasJoined && !left.has(deputy.personId) && !barred.has(placeId ?? deputy.personId),
   }))
 }
 

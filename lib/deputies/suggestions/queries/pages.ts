@@ -1,5 +1,6 @@
-import { shownBodies } from "@/lib/core/directory/queries/bodies"
+import { sittingBodies } from "@/lib/core/directory/queries/bodies"
 import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
+import { officeDay } from "@/lib/core/directory/queries/today"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -9,6 +10,7 @@ import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayRunDesk } from "../policy"
 import { deputyLabel } from "../rules/names"
@@ -65,7 +67,8 @@ export async function intakeSources(actor: Actor): Promise<{ value: string; name
     orderBy: { startsOn: "desc" },
     take: 40,
   })
-  const bodies = (await shownBodies(actor)).filter(({ kind }) => kind !== "staff")
+  const today = await officeDay(clock.now())
+  const bodies = (await sittingBodies(actor, today)).filter(({ kind }) => kind !== "staff")
   return [
     ...events.map(({ id, title, startsOn }) => ({
       value: `event:${id}`,

@@ -1,5 +1,5 @@
-import { loadTerms } from "@/lib/core/directory/queries/terms"
-import { latestTermId, type Term } from "@/lib/core/directory/rules/terms"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { latestTermId, type Term } from "@/lib/core/events/rules/terms"
 import { type Item, isStillOpen, STILL_OPEN } from "@/lib/follow-up/follow-up/schema/item"
 import { db, type Tx } from "@/lib/platform/db"
 import { isSameSeries } from "../rules/start"

@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { bodyOfEvent } from "@/lib/core/directory/queries/bodies"
-import { checkTerm } from "@/lib/core/directory/store/check-term"
+import { placeCopyInTerm } from "@/lib/core/directory/store/term-sessions"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { isCopyShared } from "@/lib/core/events/store/create"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
@@ -166,9 +166,8 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
       await tx.event.update({ where: { id: event.id }, data: { shared: true } })
     const source = planned?.source
     const body = source && (await bodyOfEvent(source.id, tx))
-    const inTerm = await checkTerm(tx, body?.id ?? null, event.startsOn)
-    if (!inTerm.ok) return inTerm
-    if (body) await tx.event.update({ where: { id: event.id }, data: { bodyId: body.id } })
+    const titled = body ? await placeCopyInTerm(tx, event.id, body) : accept(event.title)
+    if (!titled.ok) return titled
     if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
     const opened = await openMeetings(tx, actor, event.id)
     if (!opened.ok) return opened
@@ -184,7 +183,7 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
       if (!written.ok) return written
     }
     const after = {
-      title: event.title,
+      title: titled.value,
       startsOn: event.startsOn,
       people: tables.Participation.length,
       meetings: tables.Meeting.length,
@@ -193,7 +192,7 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: source ? "event.copy" : "event.import",
-      subject: { kind: "event", id: event.id, title: event.title },
+      subject: { kind: "event", id: event.id, title: titled.value },
       after: { ...after, ...(source && { copiedFrom: source.title }) },
     })
     return accept({ ...after, eventId: event.id, renamed, reseated: reseated.value })

@@ -1,4 +1,4 @@
-import { withOrdinal } from "@/lib/workflows/small-meetings/rules/series"
+import { withOrdinal } from "@/lib/core/events/rules/series"
 
 export type InSeries = {
   readonly kind: string

@@ -36,7 +36,7 @@ export async function dueToErase(now: Date): Promise<Due> {
         WHERE NOT EXISTS (SELECT 1 FROM "Participation" WHERE "personId" = person.id)
       UNION ALL SELECT "personId", ("endsAt" AT TIME ZONE ${zone})::date FROM "BookingPerson" JOIN "Booking" ON id = "bookingId"
       UNION ALL SELECT "subjectId", ("to" AT TIME ZONE ${zone})::date FROM "Occupancy" WHERE "subjectKind" = 'PERSON'
-      UNION ALL SELECT "personId", coalesce("untilDay"::date, (coalesce("archivedAt", ${now}) AT TIME ZONE ${zone})::date)
+      UNION ALL SELECT "personId", coalesce(least("untilDay", "lastDay")::date, (coalesce("archivedAt", ${now}) AT TIME ZONE ${zone})::date)
         FROM "BodyMember" JOIN "Body" body ON body.id = "bodyId"
       UNION ALL SELECT "personId", greatest(
           (SELECT max("endsAt" AT TIME ZONE ${zone})::date FROM "DutyShift" WHERE "holderId" = place.id),

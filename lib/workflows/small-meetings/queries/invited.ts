@@ -1,4 +1,4 @@
-import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
+import { bodyFor, holdsOn, membersOn, sittingOn } from "@/lib/core/directory/queries/bodies"
 import { isLedByOffice } from "@/lib/core/directory/rules/ranked-members"
 import type { BodyHead, BodyMemberRow } from "@/lib/core/directory/schema/body"
 import { visibleEvents } from "@/lib/core/events/queries/list"
@@ -59,10 +59,10 @@ async function membersOf(actor: Actor, body: BodyHead, day: string, tx: Tx): Pro
 }
 
 /** Ranks by person, all from the one body or session that ranks most of them: ranks of two lists say nothing of each other. */
-async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Map<string, number | null>> {
+async function knownRanks(actor: Actor, personIds: string[], day: string, tx: Tx): Promise<Map<string, number | null>> {
   const ranked = { personId: { in: personIds }, rank: { not: null } }
   const members = await tx.bodyMember.findMany({
-    where: { ...ranked, untilDay: null, body: { ...keptBodies(actor), archivedAt: null } },
+    where: { ...ranked, ...holdsOn(day), body: { ...keptBodies(actor), ...sittingOn(day) } },
     select: { bodyId: true, personId: true, rank: true },
     orderBy: { bodyId: "desc" },
   })
@@ -197,6 +197,7 @@ export async function invitedBy(
     : await knownRanks(
         actor,
         others.flatMap(({ personId }) => personId ?? []),
+        day,
         tx,
       )
   others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))

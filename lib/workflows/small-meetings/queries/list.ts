@@ -1,4 +1,4 @@
-import { shownBodies } from "@/lib/core/directory/queries/bodies"
+import { sittingBodies } from "@/lib/core/directory/queries/bodies"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
@@ -107,11 +107,7 @@ export type Series = {
 /** The bodies that meet, with their meetings so far. A congress meets in sessions, which are events. */
 export async function seriesOf(actor: UserActor): Promise<Series[]> {
   const today = await officeDay(clock.now())
-  // A term that ends on a coming day is archived already, and still meets.
-  const sitting = await db().body.findMany({ where: { lastDay: { gte: today } }, select: { id: true } })
-  const bodies = (await shownBodies(actor, db(), true)).filter(
-    ({ id, kind, archived }) => kind !== "congress" && (!archived || sitting.some((body) => body.id === id)),
-  )
+  const bodies = (await sittingBodies(actor, today)).filter(({ kind }) => kind !== "congress")
   return Promise.all(
     bodies.map(async (body): Promise<Series> => {
       const { id: bodyId, settings } = body

@@ -1,6 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { checkTerm } from "@/lib/core/events/store/check-term"
 import { restrictEventIn } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
@@ -46,7 +46,9 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
     if (!opened.ok) return opened
     const { event, meeting: before, bodyId } = opened.value
     if (before.cancelledAt) return refuse({ code: "meeting_called_off" })
-    const inTerm = input.day === event.startsOn ? accept(null) : await checkTerm(tx, bodyId, input.day)
+    const endDay = input.endDay || input.day
+    const hasNewDays = input.day !== event.startsOn || endDay > event.endsOn
+    const inTerm = hasNewDays ? await checkTerm(tx, bodyId, input.day, endDay) : accept(null)
     if (!inTerm.ok) return inTerm
     keepNoSteps(tx)
     const eventId = event.id

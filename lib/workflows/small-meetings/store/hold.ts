@@ -2,11 +2,12 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { withBodyRules } from "@/lib/core/directory/rules/event-settings"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
-import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
 import { assemblyOf, initialSettings } from "@/lib/core/events/rules/assembly"
+import { withOrdinal } from "@/lib/core/events/rules/series"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
+import { checkTerm } from "@/lib/core/events/store/check-term"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { officeSettingsOf, officeShares } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
@@ -22,7 +23,6 @@ import { handOverBooking } from "@/lib/schedule/bookings/store/hand-over"
 import { mayHoldMeetings } from "../policy"
 import { checkerFor, smallMeetingFor } from "../queries/meeting"
 import { startOfBooking } from "../queries/start"
-import { withOrdinal } from "../rules/series"
 import { type HoldInput, holdInput } from "../schema"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
 import { makeWayFor } from "./renumber"
@@ -101,7 +101,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
     const twin = await justMade(tx, actor, input, zone)
     if (twin) return accept(twin)
     keepNoSteps(tx)
-    const inTerm = await checkTerm(tx, input.bodyId, input.day)
+    const inTerm = await checkTerm(tx, input.bodyId, input.day, input.endDay || input.day)
     if (!inTerm.ok) return inTerm
     const earlier = input.after === "" ? null : await smallMeetingFor(actor, input.after, tx)
     if (input.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })

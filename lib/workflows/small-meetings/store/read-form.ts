@@ -1,9 +1,9 @@
+import { ordinalOf, yearOf } from "@/lib/core/events/rules/series"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { invitedBy } from "../queries/invited"
 import { heldBy, nextNumberOf } from "../queries/start"
-import { ordinalOf, yearOf } from "../rules/series"
 import type { MeetingForm } from "../schema"
 import type { Invitee, NameQuestion } from "../schema/people"
 

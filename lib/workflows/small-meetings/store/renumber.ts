@@ -1,6 +1,7 @@
 // The one rule for the numbers of a series: a meeting that nobody has been told of takes the number that its day gives it.
 
 import { writeAudit } from "@/lib/core/audit/store"
+import { ordinalOf, withOrdinal, yearOf } from "@/lib/core/events/rules/series"
 import { rewriteHolds } from "@/lib/core/meetings/store/holds"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -8,7 +9,6 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { hasGoneOut, smallMeetingFor } from "../queries/meeting"
 import { heldBy, nextNumberOf } from "../queries/start"
-import { ordinalOf, withOrdinal, yearOf } from "../rules/series"
 import { lockSeries, titleColumns } from "./read-form"
 
 type InSeries = { readonly tx: Tx; readonly actor: UserActor; readonly bodyId: string; readonly now: Date }

@@ -1,4 +1,4 @@
-import { TERM_IN_TITLE } from "@/lib/core/directory/rules/terms"
+import { TERM_IN_TITLE } from "@/lib/core/events/rules/terms"
 import type { Locale } from "@/lib/kernel/locale"
 import { isCongressOffice, officeLocale } from "@/lib/kernel/office-profile"
 import type { ListedBody } from "../schema"

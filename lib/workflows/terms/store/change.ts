@@ -1,12 +1,13 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { membersOn } from "@/lib/core/directory/queries/bodies"
 import type { DirectoryWrite } from "@/lib/core/directory/rules/import-plan"
-import { retitle } from "@/lib/core/directory/rules/terms"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { bodySubject, insertBody, lockBody } from "@/lib/core/directory/store/bodies"
 import { writeImportedPersons } from "@/lib/core/directory/store/import-persons"
 import { insertMembers } from "@/lib/core/directory/store/members"
 import { DIRECTORY_STEPS } from "@/lib/core/directory/store/open"
+import { offerNewList } from "@/lib/core/directory/store/term-sessions"
+import { withOrdinal } from "@/lib/core/events/rules/series"
+import { retitle } from "@/lib/core/events/rules/terms"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Counts } from "@/lib/core/imports/schema/preview"
@@ -17,13 +18,12 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAfter } from "@/lib/kernel/when/days"
 import type { Tx } from "@/lib/platform/db"
-import { withOrdinal } from "@/lib/workflows/small-meetings/rules/series"
 import { titleColumns } from "@/lib/workflows/small-meetings/store/read-form"
 import { lockPlans } from "@/lib/workflows/year/store/open"
 import { type NewTermFile, planNewTerm, type TermPlan } from "../queries"
 import { placeInTerm, renumber } from "../rules"
 import type { NewTerm } from "../schema"
-import { type Changing, correctMeetings, writeTaken } from "./meetings"
+import { type Changing, correctMeetings } from "./meetings"
 
 export const NEW_TERM = "directory.new_term"
 
@@ -77,7 +77,7 @@ async function writeMembers(
 
 async function passEvents(
   changing: Changing,
-  { old, next, day }: Terms,
+  { old, next }: Terms,
   { own, eventIds }: TermPlan,
 ): Promise<Outcome<unknown>> {
   const { tx, actor } = changing
@@ -103,11 +103,7 @@ async function passEvents(
       before: { title: event.title, term: old.term },
       after: { title, term: next.term },
     })
-    const taking = { eventId, bodyId: next.id }
-    if (kind === "meeting" || (await tx.eventBody.count({ where: taking })) > 0) continue
-    // A session whose list was copied or imported is offered the changes too.
-    const taken = await tx.eventBody.create({ data: taking })
-    await writeTaken(tx, taken.id, await membersOn(actor, old.id, dayAfter(day, -1), tx))
+    if (kind !== "meeting") await offerNewList(tx, event, old.id, next.id)
   }
   return correctMeetings(changing, eventIds, { fromId: old.id, toId: next.id })
 }

@@ -16,7 +16,7 @@ export type Changing = { readonly tx: Tx; readonly actor: UserActor; readonly no
 type Passing = { readonly fromId: string; readonly toId: string }
 
 /** Notes these as the members whom an event has taken. Whoever differs from them is offered to it. */
-export async function writeTaken(tx: Tx, eventBodyId: string, members: readonly BodyMemberRow[]): Promise<void> {
+async function writeTaken(tx: Tx, eventBodyId: string, members: readonly BodyMemberRow[]): Promise<void> {
   await tx.takenMember.deleteMany({ where: { eventBodyId } })
   const rows = members.map((member) => ({
     ...pick(member, ["personId", "role", "rank", "category", "delegation"]),

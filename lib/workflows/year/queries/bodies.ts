@@ -1,6 +1,6 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
-import { loadTerms } from "@/lib/core/directory/queries/terms"
-import { termsOfBody } from "@/lib/core/directory/rules/terms"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { termsOfBody } from "@/lib/core/events/rules/terms"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"

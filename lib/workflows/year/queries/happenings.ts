@@ -1,6 +1,6 @@
-import { loadTerms } from "@/lib/core/directory/queries/terms"
-import { latestTermId } from "@/lib/core/directory/rules/terms"
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { latestTermId } from "@/lib/core/events/rules/terms"
 import { mayChangeState } from "@/lib/core/meeting-state/policy"
 import { isSitting, phaseAt } from "@/lib/core/meeting-state/rules"
 import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"

@@ -1,4 +1,4 @@
-import { holdsOn } from "@/lib/core/directory/queries/bodies"
+import { holdsOn, sittingOn } from "@/lib/core/directory/queries/bodies"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
@@ -15,7 +15,7 @@ export type WarnedLine = StandingLine & { readonly warnings: readonly Warning[] 
 
 /** The members of the 主任会议, and whoever chairs another body. */
 async function leadersFor(actor: Actor, today: string): Promise<Leader[]> {
-  const member = { body: { archivedAt: null }, ...holdsOn(today) }
+  const member = { body: sittingOn(today), ...holdsOn(today) }
   const chairs = ["主任", "主席", "秘书长"].map((role) => ({ role: { contains: role } }))
   const leads = { AND: [member, { OR: [{ body: { kind: "chairpersons" } }, ...chairs] }] }
   const [rows, kept] = await Promise.all([

@@ -1,10 +1,10 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import { loadTerms } from "@/lib/core/directory/queries/terms"
-import { termIdOn } from "@/lib/core/directory/rules/terms"
-import { checkTerm } from "@/lib/core/directory/store/check-term"
 import { setEventBody } from "@/lib/core/directory/store/event-people"
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { termIdOn, termsOfBody } from "@/lib/core/events/rules/terms"
+import { checkTerm } from "@/lib/core/events/store/check-term"
 import { createEvent } from "@/lib/core/events/store/create"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
@@ -64,8 +64,9 @@ async function makeSession(
   const { title, bodyId, span } = line
   if (span !== "day") return refuse({ code: "line_needs_day" })
   const { from: startsOn, until: endsOn } = periodOfLine(line)
+  const termIds = termsOfBody(await loadTerms(tx), bodyId).map(({ id }) => id)
   const last = await tx.event.findFirst({
-    where: { ...visibleEvents(actor), kind: "event", bodyId, startsOn: { lt: startsOn } },
+    where: { ...visibleEvents(actor), kind: "event", bodyId: { in: termIds }, startsOn: { lt: startsOn } },
     orderBy: { startsOn: "desc" },
   })
   const made = last
@@ -118,7 +119,7 @@ export const makeLine = (
     if (line.kind === "work" || line.kind === "topic") return refuse({ code: "changed_meanwhile" })
     const day = line.span === "day" ? line.day : periodOfLine(line).until
     const bodyId = line.kind === "round" ? "" : termIdOn(await loadTerms(tx), line.bodyId, day)
-    const inTerm = await checkTerm(tx, bodyId, day)
+    const inTerm = await checkTerm(tx, bodyId, day, periodOfLine(line).until)
     if (!inTerm.ok) return inTerm
     const made =
       line.kind === "meeting"

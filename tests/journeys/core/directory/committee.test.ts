@@ -90,6 +90,20 @@ test("a committee is pasted, a member replaced, the change offered, two records 
     await page.goto(path)
     await lookInBoth(page, `directory-${name}`)
   }
+
+  await page.goto(members)
+  await follow(page, "换届")
+  await seeText(page, "请先填写届次和起始日期")
+  await lookInBoth(page, "directory-new-term")
+  await page.getByLabel("新一届的届次").fill("第二十届")
+  await pressButton(page, "粘贴内容")
+  await page.getByLabel("粘贴的内容").fill("姓名\t会内职务\t排名\n司徒静\t主任委员\t1\n端木青\t委员\t2")
+  await pressButton(page, /^读取$/)
+  await seeText(page, /离任.*崔毅/)
+  await lookAt(page, "directory-new-term-preview")
+  await pressButton(page, /^确认导入/)
+  await seeText(page, "已完成换届")
+  await lookInBoth(page, "directory-new-term-done")
 }, 300_000)
 
 test("a link is replaced on the page of links, and those that a disabled account knows with one press", async () => {

@@ -127,3 +127,26 @@ test("the server is killed in the middle of a meeting: another knows the step", 
   await page.goto(live)
   await onStep(page, "宣布开会")
 })
+
+test("a deputy returns from leave on the second day", async () => {
+  const eventId = await sample.eventId()
+  await rows(
+    `insert into "Presence" (id, "participationId", answer, reason, decision, "saidAt", "beginsAt", "saidById", "saidByName")
+    select 'ill', id, 'LEAVE', '发烧', 'APPROVED', '2027-01-12T06:00Z', '2027-01-12T06:00Z', '', '' from "Participation" p
+    where "eventId" = $1 and category = 'DEPUTY'
+      and not exists (select from "Presence" where "participationId" = p.id and (answer <> 'ATTEND' or coalesce("meetingId", "noticeId") is null))
+    order by id desc limit 1`,
+    [eventId],
+  )
+  const page = await signedIn("zuzhi", `/events/${eventId}/notices`)
+  await seeText(page, "请假和名单变动")
+  await lookInBoth(page, "leave-periods")
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: /请假：.*14:00至活动结束/ })
+    .getByRole("button", { name: /^销假/ })
+    .click()
+  await lookAt(page, "leave-return")
+  await sendDialog(page)
+  await expect.poll(() => rows(`select from "Presence" where id = 'ill' and "returnedAt" is not null`)).toHaveLength(1)
+})

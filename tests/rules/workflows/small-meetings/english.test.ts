@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
+import { ordinalOf, withOrdinal } from "@/lib/core/events/rules/series"
 import { agendaItems, agendaLine } from "@/lib/workflows/small-meetings/rules/agenda"
-import { ordinalOf, withOrdinal } from "@/lib/workflows/small-meetings/rules/series"
 import { LONDON, pretendProfile } from "@/tests/support/office-profile"
 
 test.each([

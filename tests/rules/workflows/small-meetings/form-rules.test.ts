@@ -1,10 +1,10 @@
 import { expect, it } from "vitest"
+import { ordinalOf, withOrdinal, withTerm } from "@/lib/core/events/rules/series"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
 import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 import { agendaItems } from "@/lib/workflows/small-meetings/rules/agenda"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
-import { ordinalOf, withOrdinal, withTerm } from "@/lib/workflows/small-meetings/rules/series"
 import { settleName } from "@/lib/workflows/small-meetings/rules/settle-name"
 
 it.each([

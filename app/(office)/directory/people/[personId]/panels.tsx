@@ -4,7 +4,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { PersonPage } from "@/lib/core/directory/queries/person"
-import { timeOfMember } from "@/lib/core/directory/rules/words"
+import { bodyTitle, timeOfMember } from "@/lib/core/directory/rules/words"
 import { usualEventType } from "@/lib/core/events/rules/assembly"
 import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -43,7 +43,7 @@ export function MembershipsPanel({ person }: { person: PersonPage }) {
           key: member.id,
           cells: [
             <NameLink key="body" href={`/directory/bodies/${member.bodyId}`}>
-              {member.body.name}
+              {bodyTitle(member.body)}
             </NameLink>,
             [member.delegation, member.role].filter(Boolean).join(" "),
             member.rank,

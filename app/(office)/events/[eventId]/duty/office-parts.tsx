@@ -7,18 +7,21 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { PageFilters } from "@/components/ui/list/filters"
 import { Callout } from "@/components/ui/panel"
-import { shownBodies } from "@/lib/core/directory/queries/bodies"
+import { sittingBodies } from "@/lib/core/directory/queries/bodies"
+import { officeDay } from "@/lib/core/directory/queries/today"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { hindranceOf } from "@/lib/day/duty/rules/fit"
 import { monthAround } from "@/lib/day/duty/rules/places"
 import { shiftTime } from "@/lib/day/duty/rules/slots"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { officePeopleAction } from "./actions"
 
 /** Takes people of the directory into the office's duty. `withRole`: they also take turns in a role. */
 export async function AddOfficePeople({ withRole }: { withRole: boolean }) {
-  const [t, bodies] = await Promise.all([getTranslations("duty"), shownBodies(await requireActor())])
+  const today = await officeDay(clock.now())
+  const [t, bodies] = await Promise.all([getTranslations("duty"), sittingBodies(await requireActor(), today)])
   return (
     <FormDialog
       size={withRole ? "sm" : undefined}

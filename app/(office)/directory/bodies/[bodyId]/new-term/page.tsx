@@ -3,10 +3,11 @@ import { getTranslations } from "next-intl/server"
 import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
-import { loadTerms } from "@/lib/core/directory/queries/terms"
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { latestTermId } from "@/lib/core/directory/rules/terms"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
+import { loadTerms } from "@/lib/core/events/queries/terms"
+import { latestTermId } from "@/lib/core/events/rules/terms"
+import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { nextTermName } from "@/lib/workflows/terms/rules"
@@ -22,7 +23,10 @@ export default async function NewTermPage({ params }: { params: BodyParams }) {
   const body = await bodyFor(actor, (await params).bodyId)
   if (!body || !mayRunDirectory(actor)) notFound()
   const latestId = latestTermId(await loadTerms(), body.id)
-  const proposed = { term: nextTermName(body.term), day: await officeDay(clock.now()) }
+  const t = await getTranslations("directory")
+  const day = await officeDay(clock.now())
+  const ofYear = isCongressOffice() ? "" : t("newTerm.ofYear", { year: day.slice(0, 4) })
+  const proposed = { term: nextTermName(body.term) || ofYear, day }
   // Undo stands on this page, because it deletes that of the new term.
   return (
     <TermImport

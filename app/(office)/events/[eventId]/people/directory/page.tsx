@@ -7,7 +7,7 @@ import { SelectField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { bodyOfEvent, shownBodies } from "@/lib/core/directory/queries/bodies"
+import { bodyOfEvent, sittingBodies } from "@/lib/core/directory/queries/bodies"
 import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
 import { offersFor } from "@/lib/core/directory/queries/offers"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
@@ -34,7 +34,7 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
   if (!access || !mayEditArea(actor, access.membership, "people")) notFound()
   const mayRun = mayRunEvent(actor, access.membership)
   const [kept, own, offers, keepers] = await Promise.all([
-    shownBodies(actor),
+    sittingBodies(actor, access.event.startsOn),
     bodyOfEvent(eventId),
     offersFor(actor, eventId, clock.now()),
     keeperChoices(actor, null),

@@ -8,6 +8,8 @@ export type Term = {
   readonly previousId: string | null
 }
 
+export type TermRefusal = { readonly code: "term_ended" | "term_not_begun"; readonly day: string }
+
 /** A term within a title: 第十七届, 17届. */
 export const TERM_IN_TITLE = /第?[一二三四五六七八九十\d]{1,3}届/u
 
@@ -22,6 +24,10 @@ export function retitle(title: string, from: string, to: string): string {
 const bareName = ({ name, term }: Term): string => name.replace(TERM_IN_TITLE, "").replace(term, "").trim()
 
 export const hasEnded = ({ lastDay }: Term, day: string): boolean => lastDay !== null && lastDay < day
+
+/** The last day of a membership: its own, or that of its term if that is earlier. */
+export const untilInTerm = (untilDay: string | null, lastDay: string | null): string | null =>
+  lastDay !== null && (untilDay === null || lastDay < untilDay) ? lastDay : untilDay
 
 /**
  * The term that follows. A body that was archived by hand is followed by the next one of its name, or by the only newer congress or
