@@ -1,5 +1,5 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
-import type { EventPart } from "@/lib/core/findings/rules/details"
+import type { EventPart, NowPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { needsFrom } from "@/lib/core/people/rules/needs"
 import type { peopleTables } from "@/lib/core/people/tables"
@@ -40,7 +40,7 @@ export type SeatingFacts = {
 
 function facts(
   rows: Read,
-  { event: { settings }, plan, presence }: EventPart & PlanPart & PresenceFacts,
+  { event: { settings }, plan, presence, now }: EventPart & NowPart & PlanPart & PresenceFacts,
 ): SeatingFacts {
   const { participants } = plan
   const meetings = byId(plan.meetings)
@@ -86,7 +86,7 @@ function facts(
     rows.Participation.filter(({ diet }) => diet !== "" && needsFrom(diet).diet === "halal").map(({ id }) => id),
   )
   return {
-    seating: seatedMeetings(states, alarmsOf(situations, releases)),
+    seating: seatedMeetings(states, alarmsOf(situations, releases, now)),
     stages: stagesOf(
       situations,
       rows.RostrumConfirmation.map((row) => dated(row, "at")),

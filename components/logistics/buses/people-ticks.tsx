@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { partyName } from "@/lib/logistics/buses/rules/words"
 
@@ -9,6 +10,10 @@ type Props = { people: readonly Participant[]; labelOf: (id: string) => string; 
 export function PeopleTicks({ people, labelOf, given }: Props) {
   const t = useTranslations("buses")
   const words = useTranslations("people")
-  const things = people.map((person) => ({ id: person.id, name: labelOf(person.id), group: partyName(person, words) }))
+  const things = stillListed(people).map((person) => ({
+    id: person.id,
+    name: labelOf(person.id),
+    group: partyName(person, words),
+  }))
   return <TickGroups name="participationIds" legend={t("party")} things={things} given={given} least={170} />
 }

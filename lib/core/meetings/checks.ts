@@ -6,6 +6,7 @@ import {
   type EventPart,
   hitForAll,
 } from "@/lib/core/findings/rules/details"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -227,7 +228,7 @@ const ofEvent: DetailChecks<PlanPart & EventPart> = {
       const left = participants.filter(
         ({ category, standsForId }, number) => !somewhere[number] && category !== "STAFF" && !standsForId,
       )
-      return meetings.length > 0 ? hitForAll(left.map(({ name }) => name)) : []
+      return meetings.length > 0 ? hitForAll(stillListed(left).map(({ name }) => name)) : []
     },
   },
   without_contact: {

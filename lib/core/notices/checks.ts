@@ -9,6 +9,7 @@ import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginningWithin, scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { lastDayOfNotice } from "@/lib/core/office/rules/deadline"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { judgeLeave } from "@/lib/core/presence/rules/leave-rules"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -40,7 +41,9 @@ const people =
     if (notices[list].length === 0 || scheduledOf(plan.meetings).every(({ from }) => from <= now)) return []
     const near = beginningWithin(1, plan.meetings, now, event.zone).length > 0
     const ids = new Set(notices[list])
-    const found = plan.participants.filter(({ id }) => ids.has(id)).sort((a, b) => (a.rank ?? 1e6) - (b.rank ?? 1e6))
+    const found = stillListed(plan.participants)
+      .filter(({ id }) => ids.has(id))
+      .sort((a, b) => (a.rank ?? 1e6) - (b.rank ?? 1e6))
     return near || earlier
       ? hitForAll(
           found.map(({ name }) => name),

@@ -3,7 +3,7 @@ import { type DetailChecks, detailChecks, type EventPart, hitForAll } from "@/li
 import { lookAlikeNames } from "@/lib/core/names/rules/look-alike"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { whileSame } from "@/lib/kernel/recent"
-import { isPlaceholder } from "./rules/entry-kind"
+import { isPlaceholder, stillListed } from "./rules/entry-kind"
 import type { Participant } from "./schema"
 
 /** What the checks need of people beyond the plan, by participation id. It holds no numbers or addresses. */
@@ -32,7 +32,7 @@ const lookAlikesAmong = whileSame(
   (together) => lookAlikeNames(namesOf(together)),
 )
 const namedIn = ({ participants }: Part["plan"]): Participant[] =>
-  participants.filter((person) => !isPlaceholder(person))
+  stillListed(participants).filter((person) => !isPlaceholder(person))
 
 const ofList = { area: "people", mendedAt: "list" } as const
 
@@ -96,7 +96,9 @@ const ofPersons: DetailChecks<Part> = {
     area: "cards",
     severity: "blocksGate",
     find: ({ plan, list }) =>
-      hitForAll(namesOf(plan.participants).filter((name) => list.unprintable.some((sign) => name.includes(sign)))),
+      hitForAll(
+        namesOf(stillListed(plan.participants)).filter((name) => list.unprintable.some((sign) => name.includes(sign))),
+      ),
   },
   unreachable: {
     ...ofList,
@@ -115,7 +117,7 @@ const ofGroups: DetailChecks<Part> = {
     severity: "warning",
     find: ({ plan }) =>
       hitForAll(
-        [...groupedBy(plan.participants, ({ groupName }) => groupName)].flatMap(([name, own]) =>
+        [...groupedBy(stillListed(plan.participants), ({ groupName }) => groupName)].flatMap(([name, own]) =>
           name !== "" && headsAmong(own).length === 0 ? name : [],
         ),
       ),
@@ -125,7 +127,7 @@ const ofGroups: DetailChecks<Part> = {
     severity: "warning",
     // A delegation may have several 组长 of its small groups.
     find: ({ plan }) =>
-      sharing(headsAmong(plan.participants), ({ category, duty, groupName }) =>
+      sharing(headsAmong(stillListed(plan.participants)), ({ category, duty, groupName }) =>
         category !== "STAFF" && duty === "组长" ? "" : groupName,
       ).flatMap((own) => hitForAll(namesOf(own), { values: { group: own[0]?.groupName ?? "" } })),
   },
@@ -146,14 +148,15 @@ const ofGroups: DetailChecks<Part> = {
     mendedAt: "people",
     severity: "blocksGate",
     find: ({ plan }) =>
-      sharing(plan.participants, ({ rank, standsForId }) => (standsForId ? "" : String(rank ?? ""))).flatMap((own) =>
-        hitForAll(namesOf(own), { values: { rank: own[0]?.rank ?? 0 } }),
-      ),
+      sharing(stillListed(plan.participants), ({ rank, standsForId }) =>
+        standsForId ? "" : String(rank ?? ""),
+      ).flatMap((own) => hitForAll(namesOf(own), { values: { rank: own[0]?.rank ?? 0 } })),
   },
   too_many_staff: {
     ...ofList,
     severity: "warning",
-    find({ plan: { participants }, event }) {
+    find({ plan, event }) {
+      const participants = stillListed(plan.participants)
       const most = event.settings.limits.staffPercent
       const count = participants.filter(({ category }) => category === "STAFF").length
       // A small meeting needs a few hands, whatever its size.
@@ -165,7 +168,8 @@ const ofGroups: DetailChecks<Part> = {
   too_many_people: {
     ...ofList,
     severity: "warning",
-    find({ plan: { participants }, event }) {
+    find({ plan, event }) {
+      const participants = stillListed(plan.participants)
       const most = event.settings.limits.mostPeople
       return most > 0 && participants.length > most ? [{ values: { count: participants.length, most } }] : []
     },

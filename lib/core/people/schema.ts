@@ -43,7 +43,7 @@ export const groupKindOf = (category: Category): GroupKind => (category === "STA
 export type GroupRow = { id: string; kind: GroupKind; name: string; shortName: string; position: number }
 
 /** A person on the event's list. */
-export type ListedPerson = PersonValues & { id: string; personId: string }
+export type ListedPerson = PersonValues & Pick<Participant, "id" | "personId" | "entryKind">
 
 type OwnField = (typeof PERSON_FIELDS)[number] | (typeof PARTICIPATION_FIELDS)[number]
 const ownInputs = Object.fromEntries(

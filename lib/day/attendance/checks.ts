@@ -4,7 +4,7 @@ import type { PlanPart } from "@/lib/core/meetings/checks"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { ListFacts } from "@/lib/core/people/checks"
-import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { isPlaceholder, stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SaidPart } from "@/lib/core/presence/checks"
 import { awayFrom, exclusionAt } from "@/lib/core/presence/rules/at-meeting"
@@ -69,7 +69,7 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
           const out = outOfOffice(day.mandates, fromMinutes(meeting.from))
           const suspended = suspendedAt(day.mandates, fromMinutes(meeting.from))
           const occasion = heldOf(meeting)
-          const onList = deputies.filter((id) => exclusionAt(presence, id, occasion) !== "unlisted")
+          const onList = deputies.filter((id) => out.has(id) || exclusionAt(presence, id, occasion) !== "unlisted")
           const members = onList.filter((id) => !out.has(id) && !suspended.has(id))
           const count = members.filter((id) => isHere(presence, id, occasion)).length
           const needed = quorumOf(deputiesInOffice(settings.deputiesInOffice, onList.length, out), settings)
@@ -89,7 +89,7 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
       if (!last || last.from <= now) return []
       const barred = barredOnList(mandates, fromMinutes(last.from))
       const presence = presenceOfPlain(plan.said ?? [])
-      return plan.participants
+      return stillListed(plan.participants)
         .filter(({ id }) => barred.has(id) && !awayFrom(presence, id, heldOf(last)))
         .map(({ id, name }) => ({ subject: name, values: { name }, also: id }))
     },

@@ -3,6 +3,8 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import type { Actor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { type RostrumAlarm, rostrumAlarmOf } from "../rules/release/difference"
 import { freezeSeating } from "../rules/release/freeze"
@@ -121,5 +123,5 @@ export async function rostrumAlarms(
     distinct: ["planId"],
     orderBy: [{ planId: "asc" }, { number: "desc" }],
   })
-  return alarmsOf(situations, approved)
+  return alarmsOf(situations, approved, toMinutes(clock.now()))
 }

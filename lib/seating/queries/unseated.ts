@@ -6,6 +6,7 @@ import { isSignedUp } from "@/lib/core/meetings/rules/sign-ups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { isStandingLayout } from "@/lib/core/venues/rules/usual-hall"
 import { overlaps } from "@/lib/kernel/interval"
@@ -39,7 +40,7 @@ const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[])
 
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
-  const participants = await participantsOf(eventId)
+  const participants = stillListed(await participantsOf(eventId))
   const rooms = await plainRooms()
   const plans = await db().seatingPlan.findMany({ where: { eventId }, select: { meetingId: true } })
   const planned = new Set(plans.map(({ meetingId }) => meetingId))

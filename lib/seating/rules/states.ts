@@ -66,14 +66,16 @@ export function statesOf(
 export function alarmsOf(
   situations: readonly SeatingSituation[],
   approved: readonly { planId: string; number: number; snapshot: unknown }[],
+  now: number,
 ): Map<string, RostrumAlarm> {
   const last = new Map(approved.map((release) => [release.planId, release]))
   return new Map(
     situations.flatMap(({ meeting, plan, hall, participants }) => {
       const release = plan && last.get(plan.id)
       if (!release || !hall) return []
-      const now = { people: participants, seats: namedSeats(hall.geometry, plan.seats) }
-      const alarm = rostrumAlarmOf(release.number, releaseFormat.open(release.snapshot), now)
+      const isOver = meeting.closed || (meeting.to !== null && meeting.to <= now)
+      const seated = { people: participants, seats: namedSeats(hall.geometry, plan.seats) }
+      const alarm = rostrumAlarmOf(release.number, releaseFormat.open(release.snapshot), seated, isOver)
       return alarm ? [[meeting.id, alarm] as const] : []
     }),
   )

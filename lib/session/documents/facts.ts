@@ -1,4 +1,7 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { ClosedPart, NowPart } from "@/lib/core/findings/rules/details"
+import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
+import type { PlanPart } from "@/lib/core/meetings/checks"
 import { oncePer } from "@/lib/kernel/recent"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
@@ -40,7 +43,7 @@ const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.op
 /** `plans`: those of `comparedVersions` by their numbers. A server keeps them in memory, because each may weigh megabytes. */
 function facts(
   rows: PrintRows,
-  { releases, stages, documentWords }: SeatingFacts & WordsPart,
+  { releases, stages, documentWords, plan, closedIds, now }: SeatingFacts & WordsPart & PlanPart & ClosedPart & NowPart,
   plans?: ReadonlyMap<number, PlanSnapshot | null>,
 ): { prints: readonly StalePrints[]; papers: PaperFacts } {
   const records = newestFirst(rows).map((row) => ({
@@ -63,7 +66,9 @@ function facts(
     return rostrum.filter(({ id }) => !ids.has(id)).map(({ id }) => ({ meetingId, id }))
   })
   return {
-    prints: staleAmong(records, published, releases, documentWords).map(countedStale),
+    prints: staleAmong(records, published, releases, documentWords, endedMeetingIds({ plan, closedIds, now })).map(
+      countedStale,
+    ),
     papers: {
       withCards: [...new Set(cards)],
       withoutCard,

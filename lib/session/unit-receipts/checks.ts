@@ -2,6 +2,7 @@ import { detailChecks, hitForAll } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { NoticeFacts } from "@/lib/core/notices/checks"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { unitsOfPerson } from "./rules/replies"
 import type { UnitMember } from "./schema"
 /** `members`: those of whom a unit has said something. `callsDue`: titles of notices whose silent recipients are to be telephoned now. */
@@ -26,7 +27,9 @@ export const unitChecks = detailChecks<Part>("units", ["plan", "units", "notices
       const uncoveredUnits =
         withLiaison.length === 0
           ? []
-          : plan.participants.map(unitsOfPerson).filter((own) => own.every((unit) => !withLiaison.includes(unit)))
+          : stillListed(plan.participants)
+              .map(unitsOfPerson)
+              .filter((own) => own.every((unit) => !withLiaison.includes(unit)))
       return hitForAll([...new Set(uncoveredUnits.flatMap((own) => own[0] ?? []))])
     },
   },

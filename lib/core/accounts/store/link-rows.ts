@@ -34,7 +34,13 @@ const lockLinks = (tx: Tx, eventId: string) =>
   tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`links:${eventId}`}))`
 
 /** Locks and reads these people with their valid links, if the actor may issue links in this event. */
-export async function lockLinkHolders(tx: Tx, actor: Actor, eventId: string, participationIds: readonly string[]) {
+export async function lockLinkHolders(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  participationIds: readonly string[],
+  only?: { listedUntil: null },
+) {
   const event = await tx.event.findUnique({
     where: { id: eventId },
     select: { members: { where: { userId: actor.kind === "user" ? actor.id : "" }, select: { areas: true } } },
@@ -45,7 +51,7 @@ export async function lockLinkHolders(tx: Tx, actor: Actor, eventId: string, par
   await lockLinks(tx, eventId)
   const wanted = [...new Set(participationIds)]
   const people: LinkHolder[] = await tx.participation.findMany({
-    where: { eventId, id: { in: wanted } },
+    where: { eventId, id: { in: wanted }, ...only },
     select: HOLDER,
   })
   return people.length === wanted.length ? accept(people) : refuse({ code: "no_such_person" })

@@ -36,7 +36,7 @@ export function linkTokensFor(
   participationIds: readonly string[],
 ): Promise<Outcome<IssuedLink[], LinkRefusal>> {
   return inTransaction(async (tx) => {
-    const holders = await lockLinkHolders(tx, actor, eventId, participationIds)
+    const holders = await lockLinkHolders(tx, actor, eventId, participationIds, { listedUntil: null })
     if (!holders.ok) return holders
     const known = new Map(holders.value.map((holder) => [holder.id, printableLink(holder)]))
     const without = holders.value.filter((holder) => !known.get(holder.id))

@@ -1,6 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { isHead } from "@/lib/core/people/rules/heads"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { judgeLeave } from "@/lib/core/presence/rules/leave-rules"
@@ -85,7 +86,7 @@ export async function awaitingHeads({ id: eventId, settings }: EventHead, tx: Tx
     participantsOf(eventId, tx),
     tx.unitAgent.findMany({ where: { eventId, role: "approver" } }),
   ])
-  const heads = people.filter(isHead)
+  const heads = stillListed(people).filter(isHead)
   return rows.flatMap((row) => {
     const person = listedAs(people, row.participationId)
     const head = person?.groupId && heads.find(({ groupId }) => groupId === person.groupId)

@@ -1,3 +1,4 @@
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -88,10 +89,11 @@ export function assumedAttendees(
   return assumed
 }
 
-const signedUpIn = (scopes: readonly ScopeItem[]): string =>
+const signedUpIn = (scopes: readonly ScopeItem[], formerIds: ReadonlySet<string>): string =>
   scopes
     .filter(isSignedUp)
     .map(({ participationId }) => participationId)
+    .filter((id) => !formerIds.has(id ?? ""))
     .sort()
     .join()
 
@@ -102,6 +104,7 @@ export function signUpChanges(meetings: readonly MeetingPlan[], roster: ScopeRos
   const changes: SignUpChanges = { updated: [], unclear: [] }
   if (!roster.signUps) return changes
   const current = meetings.filter(({ cancelled }) => !cancelled)
+  const formerIds = new Set(roster.participants.filter(hasLeftList).map(({ id }) => id))
   const used = new Set(current.flatMap(({ scopes }) => scopes.filter(isSignedUp).map(({ ref }) => ref)))
   const texts = signUpTexts(current, { ...roster, signUps: roster.signUps.filter(({ label }) => !used.has(label)) })
   for (const meeting of current.filter(({ closed }) => !closed)) {
@@ -109,7 +112,7 @@ export function signUpChanges(meetings: readonly MeetingPlan[], roster: ScopeRos
       awaitsAttendees(meeting, roster.signUps) || meeting.scopeText === everybodyText() ? texts.get(meeting) : undefined
     if (text === null) changes.unclear.push(meeting.title)
     const next = withAttendees(meeting, text ?? meeting.scopeText, roster)
-    if (text || signedUpIn(next.scopes) !== signedUpIn(meeting.scopes)) changes.updated.push(next)
+    if (text || signedUpIn(next.scopes, formerIds) !== signedUpIn(meeting.scopes, formerIds)) changes.updated.push(next)
   }
   return changes
 }

@@ -1,5 +1,6 @@
 import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
 import { saysAway, usualOrder, withoutPost } from "@/lib/core/names/rules/behind"
+import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
@@ -9,7 +10,7 @@ import { type SignUp, signUpNamed } from "./sign-ups"
 /** The people and groups that the words of a scope can name. */
 export type ScopeRoster = {
   groups: readonly { name: string; shortName: string; kind?: string }[]
-  participants: readonly { id: string; name: string; category?: string }[]
+  participants: readonly { id: string; name: string; category?: string; entryKind?: Participant["entryKind"] }[]
   /** Only in events that have open sessions. */
   signUps?: readonly SignUp[]
   assembly?: Assembly

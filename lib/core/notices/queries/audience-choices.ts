@@ -3,6 +3,7 @@ import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { groupsOf, participantsOf } from "@/lib/core/people/queries/participants"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { CATEGORIES, type Category } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -23,7 +24,7 @@ export async function audienceChoices(actor: Actor, eventId: string, locale: Loc
   const access = await eventFor(actor, eventId)
   if (!access || !maySendNotices(actor, access.membership)) return null
   const { id, title, zone } = access.event
-  const people = await participantsOf(eventId)
+  const people = stillListed(await participantsOf(eventId))
   const groups = await groupsOf(eventId)
   const meetings = await meetingPlansOf(eventId)
   const countWhere = (fits: (person: (typeof people)[number]) => boolean): number => people.filter(fits).length

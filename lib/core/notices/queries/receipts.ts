@@ -1,12 +1,11 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
-import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { barredFrom } from "@/lib/core/presence/queries/barred-from"
 import { impliedAnswers } from "@/lib/core/presence/queries/implied-answers"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isOpen, mayBeRepresented, receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
-import { partOf, scopeCovers } from "@/lib/core/presence/rules/scope"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -173,15 +172,7 @@ export async function receiptRows(
 
 type Answered = { participationId: string; answer: AnswerState; decision: DecisionState }
 
-/** The ids of those who are out of the event, or of this meeting, because they may not attend. No receipt lists or counts them. */
-async function barredFrom(tx: Tx, eventId: string, meetingId: string | null): Promise<string[]> {
-  const absences = [...(await barredAbsences({ eventIds: [eventId] }, tx)).values()]
-  const meeting = absences.length > 0 && meetingId ? await tx.meeting.findUnique({ where: { id: meetingId } }) : null
-  return absences
-    .filter(({ scope }) => (meeting ? scopeCovers(scope, { ...meeting, meetingId: meeting.id }) : !partOf(scope)))
-    .map(({ participationId }) => participationId)
-}
-
+/** No receipt lists or counts those who are `barredFrom` what it asks about. */
 async function stillAsked(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => boolean> {
   const barred = await barredFrom(tx, eventId, meetingId)
   return ({ participationId }) => !barred.includes(participationId)

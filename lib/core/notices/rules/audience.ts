@@ -1,6 +1,7 @@
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { ScopeItem } from "@/lib/core/meetings/schema"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Audience } from "../schema"
 
 /**
@@ -18,7 +19,7 @@ export function resolveAudience(
   const chosenMeetings = new Set(audience.meetingIds)
   for (const meeting of meetings)
     if (chosenMeetings.has(meeting.id)) for (const id of resolveScope(meeting.scopes, roster)) wanted.add(id)
-  return roster.people
+  return stillListed(roster.people)
     .filter(
       (person) =>
         audience.everybody ||

@@ -6,6 +6,7 @@ import { isHan } from "@/lib/core/names/rules/han"
 import { strokesOf } from "@/lib/core/names/rules/strokes"
 import type { Actor } from "@/lib/kernel/actor"
 import { listedNames } from "../rules/display-names"
+import { stillListed } from "../rules/entry-kind"
 import { nameOrder, spellingOf, unknownOf, withoutListNumber } from "../rules/name-order"
 import type { Category, GroupRow, Participant } from "../schema"
 import { groupsOf, participantsOf } from "./participants"
@@ -56,7 +57,7 @@ export async function nameOrderFor(actor: Actor, eventId: string): Promise<NameO
   if (!access) return null
   const { event, membership } = access
   const { settings } = event
-  const [participants, groups] = await Promise.all([participantsOf(eventId), groupsOf(eventId)])
+  const [participants, groups] = await Promise.all([participantsOf(eventId).then(stillListed), groupsOf(eventId)])
   const later = new Set(withoutListNumber(participants, settings).map(({ id }) => id))
   const names = listedNames(participants, { assembly: assemblyOf(event) })
   const people = nameOrder(participants, settings).map((person): OrderedPerson => {

@@ -7,7 +7,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { displayNames } from "../rules/display-names"
-import { hasLeftList } from "../rules/entry-kind"
+import { stillListed } from "../rules/entry-kind"
 import { maskedPhone } from "../rules/masked-phone"
 import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
@@ -39,7 +39,7 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
   const { event, membership } = access
   const maySeePersonal = maySeePersonalData(actor, membership)
   const [groups, all] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
-  const { people } = await withoutTakenOff(event, { people: all.filter((person) => !hasLeftList(person)) })
+  const { people } = await withoutTakenOff(event, { people: stillListed(all) })
   const shown = new Set([alsoId, ...people.map(({ id }) => id)])
   const listed = all.filter(({ id }) => shown.has(id))
   const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null

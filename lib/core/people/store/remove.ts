@@ -9,7 +9,7 @@ import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { placesWithPast } from "../queries/listing"
 import { groupedPeople } from "../queries/participants"
-import { hasLeftList } from "../rules/entry-kind"
+import { stillListed } from "../rules/entry-kind"
 import type { EditRefusal } from "./edit"
 import { endListing } from "./end-listing"
 import { inParts } from "./in-parts"
@@ -33,7 +33,7 @@ export async function removeParticipants(
 ): Promise<Outcome<{ removed: number }, EditRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const people = (await groupedPeople(input.eventId, tx, input.ids)).filter((person) => !hasLeftList(person))
+  const people = stillListed(await groupedPeople(input.eventId, tx, input.ids))
   if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
   const now = clock.now()
   const withPast = await placesWithPast(tx, input.eventId, input.ids, now)

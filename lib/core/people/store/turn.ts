@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
-import { hasLeftList } from "../rules/entry-kind"
+import { stillListed } from "../rules/entry-kind"
 import { participantPatch } from "../schema"
 import { type PersonChange, peopleStep, type SentValues } from "../schema/step"
 import { bringBack } from "./bring-back"
@@ -45,7 +45,7 @@ async function turnPeople(
     after: redo ? after : before,
   }))
   const ids = changes.map(({ id }) => id)
-  const listed = (await groupedPeople(eventId, tx, ids)).filter((person) => !hasLeftList(person))
+  const listed = stillListed(await groupedPeople(eventId, tx, ids))
   const people = new Map(listed.map((person) => [person.id, person]))
   for (const change of changes) {
     const stray = strayed(change, people.get(change.id))

@@ -2,7 +2,9 @@ import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { ON_LIST } from "../queries/listing"
 import type { EventWrites, PlaceWrite } from "../rules/import/event-plan"
+import { returningIn } from "../rules/import/event-plan"
 import type { PersonWrite } from "../rules/import/plan"
 import { groupKindOf, type PersonValues } from "../schema"
 import { inParts } from "./in-parts"
@@ -173,4 +175,6 @@ export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: E
   )
   await writeUpdates(tx, actor, eventId, onList, groups)
   await writeSaid(tx, onList)
+  const returning = returningIn(onList).map(({ id }) => id)
+  if (returning.length > 0) await tx.participation.updateMany({ where: { id: { in: returning } }, data: ON_LIST })
 }

@@ -4,8 +4,9 @@ import { leaveApprovers } from "@/lib/core/leave/queries/marks"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
-import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { isPlaceholder, stillListed } from "@/lib/core/people/rules/entry-kind"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -34,7 +35,7 @@ export async function registersFor(actor: Actor, eventId: string) {
 export async function namedPeople(eventId: string, tx: Tx = db()) {
   const people = (await groupedPeople(eventId, tx)).filter((person) => !isPlaceholder(person))
   const names = displayNames(people)
-  return people.map(({ id, personId, name, unit, category, groupName, duty, presidiumDuty }) => {
+  return people.map(({ id, personId, name, unit, category, groupName, duty, presidiumDuty, entryKind }) => {
     return {
       id,
       personId,
@@ -45,6 +46,7 @@ export async function namedPeople(eventId: string, tx: Tx = db()) {
       groupName,
       duty,
       presidiumDuty,
+      ...(entryKind && { entryKind }),
     }
   })
 }
@@ -68,7 +70,7 @@ export async function devicesFor(actor: Actor, eventId: string, now: Date) {
     ...pick(row, ["id", "name", "door", "meetingIds", "seenAt"]),
     state: stateOf(row),
   }))
-  return { ...found, devices, people, cards }
+  return { ...found, devices, people: stillListed(people), cards }
 }
 
 /** What the page of rules shows. Null unless the actor runs the event. */
@@ -86,6 +88,7 @@ export async function attendanceRulesFor(actor: Actor, eventId: string) {
     ...access,
     deputies: people.filter((person) => person.category === "DEPUTY"),
     mandates,
+    presence: await presenceOf(eventId),
     approvers,
   }
 }

@@ -1,6 +1,7 @@
 import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { barsIn } from "@/lib/core/presence/queries/bars"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
@@ -29,7 +30,7 @@ async function outOfOfficeIn(event: CurrentEvent, { now, locale }: WaitingInput)
   const last = meetings.at(-1)
   if (!last) return []
   const people = await db().participation.findMany({
-    where: { id: { in: [...last.barred].filter((id) => !awayFrom(presence, id, last)) } },
+    where: { ...ON_LIST, id: { in: [...last.barred].filter((id) => !awayFrom(presence, id, last)) } },
     select: { id: true, person: { select: { name: true } } },
     orderBy: { id: "asc" },
   })

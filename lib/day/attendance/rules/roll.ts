@@ -2,7 +2,7 @@ import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { EventSettings } from "@/lib/core/events/schema"
 import { beginsTogether, isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
-import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { hasLeftList, isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
@@ -122,7 +122,9 @@ export function buildRoll(
     !calls.has(id) || (quorum?.body === "congress" && category === "DEPUTY")
   const members = new Set(
     membersOf(
-      plan.people.filter((person) => !isPlaceholder(person) && mayCount(person) && isListed(person.id)),
+      plan.people.filter(
+        (person) => !isPlaceholder(person) && mayCount(person) && (isListed(person.id) || out.has(person.id)),
+      ),
       called,
       quorum?.body,
     ).map(({ id }) => id),
@@ -134,6 +136,7 @@ export function buildRoll(
   const elsewhere = otherMeetings(plan, meeting)
   const people = new Map<string, RollPerson>()
   for (const { id, name, unit, post, groupName, duty, category, entryKind } of inRollOrder(plan.people, settings)) {
+    if (hasLeftList({ entryKind }) && !isListed(id)) continue
     const seat = seated?.seats.get(id)
     const expected = invited.has(id) && mayCome(id)
     const standing = absent.get(id)?.standing

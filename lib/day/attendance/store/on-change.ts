@@ -3,7 +3,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
-import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { hasLeftList, isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { barredAt, deputiesInOffice, outOfOffice } from "@/lib/core/presence/rules/mandates"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
@@ -31,7 +31,11 @@ const quorum: Responder = {
     const mandates = await mandatesOf(event.id, tx)
     const out = outOfOffice(mandates, now)
     const deputies = before.participants.filter(
-      (person) => person.category === "DEPUTY" && !person.standsForId && !isPlaceholder(person),
+      (person) =>
+        person.category === "DEPUTY" &&
+        !person.standsForId &&
+        !isPlaceholder(person) &&
+        (out.has(person.id) || !hasLeftList(person)),
     )
     const { deputiesInOffice: set } = event.settings
     const needed = quorumOf(deputiesInOffice(set, deputies.length, out), event.settings)

@@ -6,6 +6,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -31,7 +32,9 @@ async function printBadges(actor: UserActor, eventId: string, only: string, when
   if (!access) return refuse({ code: "no_such_event" })
   const { presence, meetings } = await stateOfEvent(eventId)
   const rest = occasionsOfEvent(access.event, meetings, when.now)
-  const people = (await groupedPeople(eventId)).filter(({ id }) => (only ? id === only : isHere(presence, id, rest)))
+  const people = stillListed(await groupedPeople(eventId)).filter(({ id }) =>
+    only ? id === only : isHere(presence, id, rest),
+  )
   if (people.length === 0) return refuse({ code: "nothing_to_print" })
   const ids = people.map(({ id }) => id)
   const links = await linkTokensFor(actor, eventId, ids)

@@ -3,6 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { type Actor, type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadMinutes } from "../policy"
@@ -30,7 +31,8 @@ export async function bulletinPageData(event: EventHead, tx: Tx = db()) {
     groupName,
     category,
   }))
-  const living = people.filter(({ id }) => !dead.has(id))
+  const listedIds = new Set(stillListed(listed).map(({ id }) => id))
+  const living = people.filter(({ id }) => listedIds.has(id) && !dead.has(id))
   const speakersOf = (groupId: string | null) =>
     people.map(({ id, name, groupId: own }) => ({ id, name, isNear: own === groupId }))
   return {

@@ -2,6 +2,7 @@ import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import type { HandbookInput, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { shortDay } from "@/lib/kernel/zoned"
@@ -23,7 +24,9 @@ export function handbookParts(
   const t = wordsFor(locale, "buses")
   const people = wordsFor(locale, "people")
   const names = displayNames(participants)
-  const loads = facts.buses.map((bus) => ({ bus, riders: usualRiders(facts, bus) }))
+  const listedIds = new Set(stillListed(participants).map(({ id }) => id))
+  const isListed = (id: string): boolean => listedIds.has(id)
+  const loads = facts.buses.map((bus) => ({ bus, riders: usualRiders(facts, bus).filter(isListed) }))
   const forStaff = readers === "STAFF"
   const someUnserved = facts.shuttles.some(({ ownWay, withoutBus }) => ownWay.length + withoutBus.length > 0)
   const partiesOn = partiesAboard(facts.shuttles, loads, participants, { t, people, locale })
@@ -79,15 +82,17 @@ export function handbookParts(
       rows: riders.map((id) => ({ key: id, cells: [names.get(id) ?? ""] })),
     }),
   )
-  const once = occasionalRiders(facts).map(
-    ({ meeting, bus, riders }): HandbookTable => ({
-      title: t("paper.onceOn", { bus: bus.name, meeting: meeting.title }),
-      columns: [["", 1]],
-      abreast: 5,
-      rowsAre: "rider",
-      rows: riders.map((id) => ({ key: `${meeting.id} ${id}`, cells: [names.get(id) ?? ""] })),
-    }),
-  )
+  const once = occasionalRiders(facts)
+    .filter(({ riders }) => riders.some(isListed))
+    .map(
+      ({ meeting, bus, riders }): HandbookTable => ({
+        title: t("paper.onceOn", { bus: bus.name, meeting: meeting.title }),
+        columns: [["", 1]],
+        abreast: 5,
+        rowsAre: "rider",
+        rows: riders.filter(isListed).map((id) => ({ key: `${meeting.id} ${id}`, cells: [names.get(id) ?? ""] })),
+      }),
+    )
   const others: HandbookTable = {
     title: "",
     columns: [["", 1]],

@@ -1,5 +1,6 @@
 import type { BusContext, BusPlan, BusSeat, LoadedRun, Shuttle } from "../schema"
 import { type Offer, offersFor } from "./offers"
+import { seatsToCome } from "./past-seats"
 import { partyOf, runsFrom } from "./propose"
 import { shuttlesOf, stillToCome, withSeats } from "./shuttles"
 
@@ -25,11 +26,8 @@ export function apartFromParty(id: string, plan: BusPlan, context: BusContext, n
   const coming = stillToCome(shuttlesOf(plan, context), now)
   const run = coming.map(ownRun).find(Boolean)
   if (!run) return null
-  const seats = plan.seats.filter(
-    ({ participationId, meetingId, busId }) =>
-      participationId === id &&
-      busId !== null &&
-      (meetingId === null || coming.some(({ meeting }) => meeting.id === meetingId)),
+  const seats = seatsToCome(plan, coming).filter(
+    ({ participationId, busId }) => participationId === id && busId !== null,
   )
   const without = withSeats(plan, [], seats)
   const offers = offersFor(id, without, stillToCome(shuttlesOf(without, context), now), context).filter(

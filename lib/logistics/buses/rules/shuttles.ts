@@ -20,6 +20,7 @@ import {
   type Ride,
   type Shuttle,
 } from "../schema"
+import { seatsToCome } from "./past-seats"
 import { staysFor } from "./staying-on"
 
 /** Those who serve at a meeting are there before the buses, so they ride only if they are given a bus. */
@@ -210,7 +211,9 @@ export const loadOf = (shuttles: readonly Shuttle[], busId: string): number =>
 /** Those who have a bus, and are away from every meeting to come that has buses. */
 export function absentRiders(plan: BusPlan, coming: readonly Shuttle[], presence: Presence): string[] {
   if (coming.length === 0) return []
-  const asked = plan.seats.filter(({ participationId, busId }) => busId !== null && presence.has(participationId))
+  const asked = seatsToCome(plan, coming).filter(
+    ({ participationId, busId }) => busId !== null && presence.has(participationId),
+  )
   return [...new Set(asked.map(({ participationId }) => participationId))].filter((id) =>
     coming.every(({ meeting }) => isAwayFrom(presence, id, meeting)),
   )

@@ -8,6 +8,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { BusPart } from "../facts"
 import { busesOf } from "../queries/buses"
 import { offersFor } from "../rules/offers"
+import { pastSeats, seatsToCome } from "../rules/past-seats"
 import { staysAway } from "../rules/pick-ups"
 import { absentRiders, lackingBus, stillToCome } from "../rules/shuttles"
 import { offerText } from "../rules/words"
@@ -91,8 +92,8 @@ export const coverage: readonly CoverageColumn[] = [
       const absent = absentRiders(buses, coming, context.presence).filter((id) => ids.includes(id))
       await writeSeats(
         writing,
-        [],
-        buses.seats.filter(({ participationId }) => absent.includes(participationId)),
+        pastSeats(buses, coming, absent),
+        seatsToCome(buses, coming).filter(({ participationId }) => absent.includes(participationId)),
       )
       return withdrawArrivals(
         writing,

@@ -11,9 +11,10 @@ import { busesOf } from "../queries/buses"
 import { leadersArrangements } from "../rules/leader-news"
 import { type Offer, offersFor } from "../rules/offers"
 import { type Apart, apartFromParty, wayOfParty } from "../rules/party"
+import { pastSeats, seatsToCome } from "../rules/past-seats"
 import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
 import { offerText } from "../rules/words"
-import type { BusSeat, Shuttle } from "../schema"
+import type { Shuttle } from "../schema"
 import { OWN_WAY } from "../schema/inputs"
 import { writeSeats } from "./write"
 
@@ -128,10 +129,11 @@ export const riders: Responder = {
     const before = stillToCome(shuttlesOf(buses, { ...context, ...change.before }), now)
     let after = stillToCome(buses.shuttles, now)
     const lines: AnswerLine[] = []
-    const put: BusSeat[] = []
     const absent = absence?.person.id ?? ""
     const staysAway = absentRiders(buses, after, context.presence).includes(absent)
-    const drop = staysAway ? buses.seats.filter(({ participationId }) => participationId === absent) : []
+    const isLeader = buses.buses.some(({ leaderId }) => leaderId === absent)
+    const put = staysAway || isLeader ? pastSeats(buses, after, [absent]) : []
+    const drop = staysAway ? seatsToCome(buses, after).filter(({ participationId }) => participationId === absent) : []
     const missed = before.filter(
       ({ meeting, runs }) => absence?.covers(meeting) && runs.some((run) => run.riders.includes(absent)),
     )

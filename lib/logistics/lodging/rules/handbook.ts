@@ -1,5 +1,6 @@
 import type { Translator } from "next-intl"
 import type { HandbookInput, HandbookTable } from "@/lib/core/contracts/handbook"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
@@ -19,7 +20,7 @@ export function lodgingTablesFor(
 ): HandbookTable[] {
   const lodged = lodgedOf(beds)
   if (readers === "PRESS" || readers === "AUDITOR" || lodged.size === 0) return []
-  const guests = people.flatMap((person) => {
+  const guests = stillListed(people).flatMap((person) => {
     const stay = lodged.get(person.id)
     return stay ? { person, stay } : []
   })

@@ -1,6 +1,7 @@
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
+import { isSame } from "@/lib/kernel/same"
 import type { SeatParts } from "../../schema"
 import type { ReleaseSeat, SeatDifference, SeatedList } from "../../schema/release"
 
@@ -65,10 +66,18 @@ export type RostrumAlarm = { number: number; people: number; names: string[] }
 
 /**
  * Checks whether the stage has changed since the plan was approved: somebody has another seat
- * there, joined or left, or has another card. Null when nothing has changed.
+ * there, joined or left, or has another card. Null when nothing has changed. Once the meeting is over, a new post is no change.
  */
-export function rostrumAlarmOf(number: number, approved: SeatedList, now: SeatedList): RostrumAlarm | null {
-  const changed = seatDifferences(approved, now).filter((difference) => difference.onStage)
+export function rostrumAlarmOf(
+  number: number,
+  approved: SeatedList,
+  now: SeatedList,
+  isOver = false,
+): RostrumAlarm | null {
+  const changed = seatDifferences(approved, now).filter(
+    ({ onStage: isOnStage, before, after, nameBefore }) =>
+      isOnStage && (!isOver || nameBefore !== null || !isSame(before, after)),
+  )
   return changed.length === 0
     ? null
     : { number, people: changed.length, names: changed.slice(0, 5).map((difference) => difference.name) }

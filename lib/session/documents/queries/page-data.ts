@@ -14,7 +14,7 @@ import type { StaleWhole } from "../rules/printed/outdated"
 import type { DocumentInput } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
 import { type StaleCatering, staleCateringLists } from "./catering"
-import { planToPrint } from "./plan"
+import { forMeeting, planToPrint } from "./plan"
 import { type PrintMeeting, type PrintSheet, printSheet } from "./print-sheet"
 import { printedRecords } from "./prints"
 import { stalePrints } from "./stale-prints"
@@ -78,7 +78,7 @@ export async function printPageData(
     versions,
     version: found.value.version,
     meetings,
-    sheet: chosen ? await printSheet(of, chosen, records, locale) : null,
+    sheet: chosen ? await printSheet(await forMeeting(of, chosen.id), chosen, records, locale) : null,
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
     offersCateringList: !followsCongressRules && maySeePersonalData(actor, access.membership),

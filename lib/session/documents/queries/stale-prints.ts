@@ -1,4 +1,6 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { pastMeetings } from "@/lib/core/people/queries/listing"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
@@ -29,5 +31,6 @@ export async function staleMeetings({ id: eventId }: Pick<EventHead, "id">, tx: 
   })
   const newest = published && { ...published, plan: await storedPlan(tx, published) }
   const releases = approved.map(({ plan, ...release }) => ({ ...release, meetingId: plan.meetingId }))
-  return staleAmong(records, newest, releases, wordsFor("zh-CN", "documents"))
+  const endedIds = (await pastMeetings(tx, eventId, clock.now())).map(({ id }) => id)
+  return staleAmong(records, newest, releases, wordsFor("zh-CN", "documents"), endedIds)
 }

@@ -1,4 +1,5 @@
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -95,12 +96,16 @@ export function withLateGuests(
   signedUp: ReadonlyMap<string, readonly string[]>,
 ): Paper["plan"] {
   const known = new Set(plan.people.map(({ id }) => id))
+  const formerIds = new Set(draft.people.filter(hasLeftList).map(({ id }) => id))
   const meetings = plan.meetings.map((meeting) => {
     const current = draft.meetings.find(({ id }) => id === meeting.id) ?? meeting
     const guests = seatedPeople(current)
+    const isGuest = (id: string): boolean => guests.has(id) || !formerIds.has(id)
     return {
       ...meeting,
-      attend: [...new Set([...meeting.attend, ...guests, ...(signedUp.get(meeting.id) ?? [])])],
+      attend: [...new Set([...meeting.attend, ...guests, ...(signedUp.get(meeting.id) ?? [])])].filter(isGuest),
+      chair: meeting.chair.filter(isGuest),
+      speak: meeting.speak.filter(isGuest),
       away: [
         ...(meeting.away ?? []).filter(({ participationId }) => !guests.has(participationId)),
         ...(current.away ?? []),

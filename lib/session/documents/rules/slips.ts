@@ -1,4 +1,4 @@
-import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
 import { strokeRanks } from "@/lib/seating/rules/name-order"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
@@ -55,7 +55,7 @@ export function changedSlips(before: PlanSnapshot, after: PlanSnapshot): Set<str
   const textsOf = (plan: PlanSnapshot): Map<string, string> => {
     const itineraries = itinerariesOf(plan)
     return new Map(
-      plan.people.map(({ id, name, groupName }) => {
+      stillListed(plan.people).map(({ id, name, groupName }) => {
         const entries = (itineraries.get(id) ?? []).filter((entry) => !entry.cancelled)
         return [
           id,
@@ -87,8 +87,7 @@ export function slipsDocument(
   const itineraries = itinerariesOf(plan)
   const contact = paper.contact?.phone ? t("slipContact", paper.contact) : ""
   const ranks = strokeRanks(plan.people, plan.event.settings)
-  const people = plan.people
-    .filter((person) => !hasLeftList(person))
+  const people = stillListed(plan.people)
     .filter((person) => (itineraries.get(person.id)?.length ?? 0) > 0 && (only?.has(person.id) ?? true))
     .sort(
       (a, b) =>

@@ -6,6 +6,7 @@ import { mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
+import { barredFrom } from "@/lib/core/presence/queries/barred-from"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -100,11 +101,13 @@ export async function prepare(
   if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
   const isPosted = asked.kind === "schedule-picture"
   if (isPosted && found.value.version === null) return refuse({ code: "not_published" })
-  const dead = await deadBefore(found.value.plan.people.map(({ id }) => id))
+  const ids = found.value.plan.people.map(({ id }) => id)
+  const dead = await deadBefore(ids, db(), asked.meeting)
   const barred = asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
+  const barredIds = barred.length > 0 ? await barredFrom(db(), eventId, asked.meeting ?? null) : []
   const paper = {
     ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
-    barred,
+    barred: barred.filter(({ participationId }) => barredIds.includes(participationId)),
     isRestricted: isPosted && (await isRestrictedMeeting(found.value.access.event)),
   }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
@@ -276,7 +279,7 @@ async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome
   // Without an address no link is issued, but slips still need the right to issue them.
   const wanted = address ? plan.people.map((person) => person.id) : []
   const still = await db().participation.findMany({
-    where: { eventId: plan.event.id, id: { in: wanted } },
+    where: { eventId: plan.event.id, id: { in: wanted }, listedUntil: null },
     select: { id: true },
   })
   const links = await linkTokensFor(

@@ -7,6 +7,7 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { roomInVenue } from "@/lib/core/venues/rules/room-title"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -207,7 +208,7 @@ export function letterRecipients({ categories, touched, meetingId }: LetterConte
   const meeting = plan.meetings.find(({ id }) => id === meetingId)
   const concerned =
     touched.length > 0 ? new Set(touched) : meetingId && resolveScope(meeting?.scopes ?? [], plan.participants)
-  return plan.participants
+  return stillListed(plan.participants)
     .filter(
       ({ id, category }) =>
         (!concerned || concerned.has(id)) && (categories.length === 0 || categories.includes(category)),

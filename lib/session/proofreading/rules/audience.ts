@@ -1,6 +1,7 @@
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { isAboutOther, sentencesOf } from "./announcements"
 import type { TextSlip } from "./names"
@@ -24,7 +25,7 @@ export function comparedHeadcounts(context: TextContext): TextSlip[] {
   const roster = indexRoster(plan.participants)
   const attending = meeting
     ? Array.from(resolveNumbers(meeting.scopes, roster, ["ATTEND"]), (number) => roster.people[number])
-    : plan.participants.filter(({ category }) => category === "DEPUTY")
+    : stillListed(plan.participants).filter(({ category }) => category === "DEPUTY")
   const members = attending.filter((person) => person?.category === "DEPUTY").length || attending.length
   if (members === 0) return []
   // Observers, one delegation and the presidium have figures of their own.

@@ -21,7 +21,7 @@ export async function loadOwnerChoices(actor: UserActor, eventId: string): Promi
   const access = await eventFor(actor, eventId)
   if (!access || !mayPlanTasks(actor, access.membership)) return null
   const [places, users, persons] = await Promise.all([
-    db().participation.findMany({ where: { eventId }, select: { id: true, personId: true } }),
+    db().participation.findMany({ where: { eventId, listedUntil: null }, select: { id: true, personId: true } }),
     db().user.findMany({
       where: WORKING_ACCOUNTS,
       select: { id: true, displayName: true, personId: true },

@@ -9,8 +9,9 @@ import { isForOldTime, saidAbout } from "@/lib/core/notices/queries/said-about"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { isHead } from "@/lib/core/people/rules/heads"
-import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { barredFrom } from "@/lib/core/presence/queries/barred-from"
 import { impliedAnswers } from "@/lib/core/presence/queries/implied-answers"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor, LinkActor } from "@/lib/kernel/actor"
@@ -35,14 +36,14 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
       FROM "Presence" said JOIN "Participation" place ON place.id = said."participationId"
       WHERE place."eventId" = ${eventId} AND ${only ? Prisma.sql`place.id = ANY(${only})` : Prisma.sql`true`}
         AND num_nonnulls(said."meetingId", said."from", said."to", said."noticeId", said."endedAt") = 0`,
-    barredAbsences({ eventIds: [eventId] }, tx),
+    barredFrom(tx, eventId, null),
     tx.participation.findMany({
       where: { eventId, OR: [TAKEN_OFF, { listedUntil: { not: null } }] },
       select: { id: true },
     }),
   ])
   const members = unitMembers(people, replies, answers).filter(
-    ({ id, presenceId }) => !barred.has(presenceId) && !takenOff.some((gone) => gone.id === id),
+    ({ id }) => !barred.includes(id) && !takenOff.some((gone) => gone.id === id),
   )
   if (members.every(({ presenceId }) => presenceId !== "")) return members
   const implied = await impliedAnswers(tx, eventId)
@@ -153,7 +154,7 @@ export async function headPageData({ eventId, participationId }: Pick<DelegateAc
   const led = me &&
     isHead(me) && {
       unit: me.groupName,
-      people: people.filter((person) => person !== me && person.groupId === me.groupId),
+      people: stillListed(people).filter((person) => person !== me && person.groupId === me.groupId),
       actingId: agents.find(({ unit, role }) => unit === me.groupName && role === "approver")?.participationId ?? "",
     }
   return { event, led, requests: waiting.filter(({ approvers }) => approvers.includes(participationId)) }

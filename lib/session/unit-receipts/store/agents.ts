@@ -10,6 +10,7 @@ import { maySendNotices } from "@/lib/core/notices/policy"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Actor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -36,7 +37,7 @@ const officeOrLink = <T>(
 export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.output<typeof unitAgentInput>, now: Date) =>
   officeOrLink(actor, place.eventId, place.role === "liaison" ? maySendNotices : mayRunEvent, async (tx, event) => {
     const { eventId, unit, role } = place
-    const people = await participantsOf(eventId, tx)
+    const people = stillListed(await participantsOf(eventId, tx))
     const agent = listedAs(people, participationId)
     if (participationId && !agent) return refuse({ code: "no_such_person" })
     if (actor.kind === "delegate") {

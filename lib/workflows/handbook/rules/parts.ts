@@ -8,6 +8,7 @@ import {
   sharedText,
 } from "@/lib/core/meetings/rules/group-slots"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { attachedAmong } from "@/lib/core/people/rules/listed-group"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
@@ -165,7 +166,7 @@ function presidium({ paper, t }: Ground, byName: readonly Participant[]): Handbo
 
 /** The parts that come from the plan, and the notes. */
 export function planParts(paper: Paper, t: Say<"handbook">, readers: Category, notes: string): HandbookPart[] {
-  const byName = nameOrder(getsLists(readers) ? paper.plan.people : [], paper.plan.event.settings)
+  const byName = nameOrder(getsLists(readers) ? stillListed(paper.plan.people) : [], paper.plan.event.settings)
   const place = ({ category, groupId, groupPosition }: Participant): number =>
     CATEGORIES.indexOf(category) * 1e6 + (groupId ? groupPosition : 1e5)
   const people = byName.toSorted((a, b) => place(a) - place(b))

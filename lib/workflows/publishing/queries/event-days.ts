@@ -2,6 +2,7 @@ import type { Told, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { daysBetween } from "@/lib/kernel/when/days"
 import type { Worded } from "@/lib/kernel/worded"
 import { shortIsoDay } from "@/lib/kernel/zoned"
@@ -34,7 +35,9 @@ export function concernedByDays(before: PlanSnapshot, after: PlanSnapshot, now: 
   const away = new Set(toCome.flatMap((meeting) => meeting.away ?? []).map(({ participationId }) => participationId))
   for (const meeting of toCome) for (const id of expectedAt(meeting)) away.delete(id)
   const known = new Set(before.people.map(({ id }) => id))
-  return after.people.map(({ id }) => id).filter((id) => known.has(id) && !away.has(id))
+  return stillListed(after.people)
+    .map(({ id }) => id)
+    .filter((id) => known.has(id) && !away.has(id))
 }
 
 /** The lines of a version that changes the event's days. A small meeting's day is in its invitation. Callers check permissions. */

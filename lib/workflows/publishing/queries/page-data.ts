@@ -1,6 +1,7 @@
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Consequences } from "@/lib/kernel/editing"
 import { clock } from "@/lib/platform/clock"
@@ -127,7 +128,7 @@ function compare(
   from: number | null,
   to: number | null,
 ): Comparison {
-  const listed = after.people.length
+  const listed = stillListed(after.people).length
   if (!before) return { from, to, people: [], listed }
   const known = new Map([...before.people, ...after.people].map((person) => [person.id, person]))
   const order = new Map([...after.people, ...before.people].reverse().map((person, index) => [person.id, -index]))

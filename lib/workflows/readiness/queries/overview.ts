@@ -5,6 +5,7 @@ import type { Cure } from "@/lib/core/findings/schema"
 import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { mostOpen, sumOf } from "@/lib/core/notices/rules/tally"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import type { Category } from "@/lib/core/people/schema"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { deputiesInOffice, outOfOffice } from "@/lib/core/presence/rules/mandates"
@@ -75,11 +76,10 @@ export async function overviewFor(
   >
   // A mandate that ends before the event begins is over for its quorum.
   const opens = instantOf(event.startsOn, "00:00", event.zone) ?? now
-  const deputies = deputiesInOffice(
-    event.settings.deputiesInOffice,
-    byCategory.DEPUTY ?? 0,
-    outOfOffice(await mandatesOf(eventId), opens > now ? opens : now),
-  )
+  const out = outOfOffice(await mandatesOf(eventId), opens > now ? opens : now)
+  // Somebody who has lost both their mandate and their place is subtracted once.
+  const removed = stream.snapshot.plan.participants.filter((person) => hasLeftList(person) && out.has(person.id))
+  const deputies = deputiesInOffice(event.settings.deputiesInOffice, (byCategory.DEPUTY ?? 0) + removed.length, out)
   const published = versions
     .filter((version) => version.status === "PUBLISHED")
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))[0]

@@ -3,6 +3,7 @@ import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/ev
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -54,7 +55,9 @@ export async function announce(
 ): Promise<Outcome<Announced>> {
   const snapshot = await draftPlan(tx, event)
   const last = await latestPublished(tx, event.id)
-  if (last ? !differsFrom(last.snapshot, snapshot) : meeting.cancelledAt) {
+  if (
+    last ? !differsFrom(await withPastDetails(last.snapshot, event.id, undefined, tx), snapshot) : meeting.cancelledAt
+  ) {
     await withdrawProposals(tx, event.id)
     return accept(NOBODY_TOLD)
   }

@@ -12,7 +12,7 @@ import { keptInEvent } from "@/lib/core/people/queries/kept-columns"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
-import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
+import { isPlaceholder, stillListed } from "@/lib/core/people/rules/entry-kind"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 import { replacementsIn } from "@/lib/core/presence/queries/replaced"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -81,7 +81,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   const blockers = findings.filter((finding) => blocksPublishing(finding) && !isUnowned(finding))
   const unseated = seatsByGivenRank(event.settings) ? await unseatedMeetings(eventId) : []
   const replacements = await replacementsIn(eventId)
-  const coming = participants.filter(({ id }) => !replacements.has(id))
+  const coming = stillListed(participants).filter(({ id }) => !replacements.has(id))
   const byCategory = groupedBy(coming, ({ category }) => category)
   const unranked = findings.filter(({ code }) => code === "rostrum_unranked")
   return {
@@ -96,7 +96,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
     rooms: { all: rooms.length, withHall: await db().hall.count() },
     delegations: delegationsOf(participants),
     ranks: {
-      given: participants.filter(({ rank }) => rank !== null).length,
+      given: stillListed(participants).filter(({ rank }) => rank !== null).length,
       missing: new Set(unranked.flatMap(({ members }) => members?.each ?? [])).size,
     },
     areas: KEY_TASK_KINDS.map((kind) => KEY_TASK_AREAS[kind]).map((area) => ({
@@ -129,7 +129,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
 
 async function proposedTopTable(eventId: string): Promise<string[]> {
   const kept = await keptInEvent(db(), eventId)
-  const people = (await groupedPeople(eventId, db()))
+  const people = stillListed(await groupedPeople(eventId, db()))
     .filter(({ category }) => category !== "STAFF")
     .sort((a, b) => (a.listNumber ?? 0) - (b.listNumber ?? 0))
   return proposeTopTable(people.map((person) => ({ ...person, kept: kept.get(person.personId) ?? [] }))).slice(
@@ -159,7 +159,7 @@ export async function rankListFor(
   })
   const listed = new Set(peopleToRank(participants, findings))
   const mayEdit = mayEditArea(actor, access.membership, "people")
-  const others = mayEdit ? participants.filter((person) => !listed.has(person)) : []
+  const others = mayEdit ? stillListed(participants).filter((person) => !listed.has(person)) : []
   const isProposing =
     mayEdit && seatsByGivenRank(access.event.settings) && participants.every(({ rank }) => rank === null)
   const proposed = isProposing ? await proposedTopTable(eventId) : []

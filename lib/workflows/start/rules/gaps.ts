@@ -1,6 +1,7 @@
 import type { Cure, Finding } from "@/lib/core/findings/schema"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -11,7 +12,7 @@ export type Delegation = { name: string; head: string | null; deputies: { id: st
 /** The delegations with their head. Only those without one list their deputies, of whom the head is chosen. */
 export function delegationsOf(participants: readonly Participant[]): Delegation[] {
   const names = displayNames(participants)
-  const members = participants.filter(({ category, groupId }) => category === "DEPUTY" && groupId !== null)
+  const members = stillListed(participants).filter(({ category, groupId }) => category === "DEPUTY" && groupId !== null)
   return [...groupedBy(members, ({ groupName }) => groupName)].map(([name, own]) => {
     const head = own.find(isHead)?.name ?? null
     const deputies = own.map((person) => ({ id: person.id, name: names.get(person.id) ?? person.name }))
@@ -24,7 +25,7 @@ export function peopleToRank(participants: readonly Participant[], findings: rea
   const onRostrum = new Set(
     findings.filter(({ code }) => code === "rostrum_unranked").flatMap(({ members }) => members?.each ?? []),
   )
-  return participants
+  return stillListed(participants)
     .filter(({ id, rank, presidiumDuty }) => rank !== null || presidiumDuty !== "" || onRostrum.has(id))
     .sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
 }

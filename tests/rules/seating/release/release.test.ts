@@ -96,6 +96,8 @@ describe("the difference between two states", () => {
   })
 
   it("alarms for the stage alone", () => {
+    const promoted = { ...before, people: before.people.map((person) => ({ ...person, post: "新任局长" })) }
+    expect([false, true].map((isOver) => rostrumAlarmOf(3, before, promoted, isOver) !== null)).toEqual([true, false])
     expect(rostrumAlarmOf(3, before, list({ a: "stage/0/0", b: "0/1/0", c: "0/0/1" }))).toBeNull()
     expect(rostrumAlarmOf(3, before, list({ b: "stage/0/0", a: "0/0/0", c: "0/0/1" }))).toEqual({
       number: 3,

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { sheetWithContext } from "@/lib/day/run-sheet/queries/sheets"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -19,11 +20,13 @@ import { followMeetings, followPeople } from "@/lib/logistics/buses/store/jobs"
 import { leaderView } from "@/lib/logistics/buses/store/leader"
 import { printBuses } from "@/lib/logistics/buses/store/paper"
 import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
+import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
-import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
@@ -93,6 +96,27 @@ test("whoever has a further meeting at the venue is not sent back, by their page
   const input = busPaperInput.parse({ eventId, paper: "lists", format: "pdf" })
   const { bytes } = accepted(await printBuses(organiser, input, { now, locale: "zh-CN" }))
   expect((await textInFile(Buffer.from(bytes))).replace(/\s/g, "")).toMatch(/不乘返程.*第一次全体会议李龚、王伟/)
+})
+
+test.each(["leave", "removal"])("%s at noon frees the afternoon's seat and keeps the morning's list", async (way) => {
+  const { eventId, event, organiser, debate, idOf, asked, runs, riders, desk } = await withBuses()
+  accepted(await runs({ meetingIds: [debate] }))
+  const morning = await riders()
+  const id = idOf("王伟")
+  const noon = at("2027-01-13", "12:00")
+  const spy = vi.spyOn(clock, "now").mockReturnValue(noon)
+  onTestFinished(() => spy.mockRestore())
+  if (way === "leave") {
+    const input = asked({ what: "leave", who: id, scope: "event", reason: "住院", approvedBy: "主任" })
+    const { shown } = (await changePageData(organiser, eventId, input, null, noon)).preview
+    accepted(await confirmChange(organiser, { ...input, shown, publish: false, ahead: "" }, noon))
+  } else {
+    accepted(await deleteParticipants(organiser, { eventId, ids: [id] }))
+    await inTransaction((tx) => coverage[0].release({ tx, actor: organiser, event, now: noon }, [id]))
+  }
+  expect(await db().busRider.count({ where: { participationId: id } })).toBe(0)
+  expect(await riders()).toEqual(morning)
+  expect((await desk()).shuttles[1].runs.flatMap((run) => run.riders)).not.toContain(id)
 })
 
 test("next year's copy gives a bus to whoever lost theirs by a leave", async () => {

@@ -1,20 +1,34 @@
 import { afterEach, expect, test, vi } from "vitest"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { correctLeavePeriod, correctListedPeriod, recordReturn } from "@/lib/core/leave/store/periods"
+import { receiptsFor } from "@/lib/core/notices/queries/receipts"
+import { previewImport } from "@/lib/core/people/queries/import-preview"
 import { rosterFor } from "@/lib/core/people/queries/roster"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
-import { createParticipant } from "@/lib/core/people/store/edit"
+import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
+import { importRosterFile } from "@/lib/core/people/store/import"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { answerFields } from "@/lib/core/presence/schema"
 import { recordAbsence } from "@/lib/core/presence/store/record"
+import { devicesFor } from "@/lib/day/attendance/queries/page-data"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { stalePrints } from "@/lib/session/documents/queries/stale-prints"
+import { signInDocument } from "@/lib/session/documents/rules/sign-in"
+import { documentInput } from "@/lib/session/documents/schema"
+import { prepare, printDocument } from "@/lib/session/documents/store/print"
+import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
+import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
+import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
-import { accepted, codeOf } from "../publishing/flow"
+import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { lateDesk } from "./desk"
 
@@ -97,4 +111,70 @@ test("a meeting that moves into an absence from the office finds the person on l
   expect(await attends(id)).toEqual([true, false, true])
   accepted(await removeAppointment(organiser, { holdId }))
   expect(await attends(id)).toEqual([true, true, true])
+})
+
+test("somebody who has left is not offered, found or linked, until an import puts them back", async () => {
+  const { eventId, organiser, idOf, attends } = await sessionAtNoon()
+  const id = idOf("王伟")
+  await db().participation.updateMany({ where: { id: { in: [id, idOf("赵四")] } }, data: { rank: 3 } })
+  const appearances = async (): Promise<boolean[]> => {
+    const { findings } = await findingStream((await eventFor(organiser, eventId)).event, db())
+    const pickers = [await loadOwnerChoices(organiser, eventId), (await devicesFor(organiser, eventId, NOON)).people]
+    return [
+      ...pickers.map((people) => people.some((person) => person.id === id)),
+      findings.some(({ code }) => code === "rank_twice"),
+      (await linkTokensFor(organiser, eventId, [id])).ok,
+    ]
+  }
+  accepted(await deleteParticipants(organiser, { eventId, ids: [id, idOf("张三")] }))
+  expect(await appearances()).toEqual([false, false, false, false])
+
+  const file = { name: "名单.csv", bytes: Buffer.from("姓名,代表团\n王伟,城关镇代表团\n李龚,城关镇代表团\n") }
+  const { notes } = accepted(await previewImport(organiser, { eventId, file, answers: {} }))
+  const named = (code: string) => notes.find((note) => note.code === code)?.data.names
+  expect(["people_returning", "people_missing"].map(named)).toEqual([{ list: ["王伟"] }, { list: ["赵四"] }])
+  accepted(await importRosterFile(organiser, eventId, file.bytes, file.name))
+  expect(await appearances()).toEqual([true, true, true, true])
+  expect(await attends(id)).toEqual([true, true, true])
+})
+
+test.each(["died", "resigned"])("a deputy who %s on the second day stays on the first day's sheet", async (cause) => {
+  const { eventId, organiser, opening, debate, idOf } = await sessionAtNoon()
+  const day = "2027-01-14"
+  const now = at(day, "08:00")
+  vi.spyOn(clock, "now").mockReturnValue(now)
+  await db().meeting.update({ where: { id: debate }, data: { startsAt: at(day, "09:00"), endsAt: at(day, "10:00") } })
+  const sheets = async (meeting: string) => {
+    const ask = documentInput.parse({ kind: "sign-in", meeting })
+    return signInDocument(accepted(await prepare(organiser, eventId, ask, { now, locale: "zh-CN" })).paper, meeting)
+      .sheets
+  }
+  const first = await sheets(opening)
+  const second = await sheets(debate)
+  const { id: participationId, personId } = await db().participation.findUniqueOrThrow({ where: { id: idOf("王伟") } })
+  if (cause === "died") await db().death.create({ data: { personId, day, ended: {} } })
+  else await db().mandateChange.create({ data: { participationId, cause, at: now, basis: "决定" } })
+  for (const list of [await receiptsFor(organiser, eventId, null), await unitMembersOf(eventId)])
+    expect(list.map(({ name }) => name).filter((name) => ["李龚", "王伟"].includes(name))).toEqual(["李龚"])
+  const fields = answerFields.parse({ answer: "LEAVE", reason: "其他" })
+  const leave = { eventId, participationId, scope: WHOLE_EVENT, fields, approvedBy: "主任", needsApprover: true }
+  accepted(await inTransaction((tx) => recordAbsence(tx, organiser, leave, now)))
+  expect(await sheets(opening)).toEqual(first)
+  expect(await sheets(debate)).not.toEqual(second)
+})
+
+test("a new post outdates a card only until its meeting is over", async () => {
+  const { session, idOf } = await lateDesk()
+  const { eventId, organiser, opening } = session
+  const ask = documentInput.parse({ kind: "name-cards", meeting: opening, posts: "all" })
+  accepted(await printDocument(organiser, eventId, ask, { now: NOW, locale: "zh-CN" }))
+  accepted(await updateParticipant(organiser, { eventId, id: idOf("李龚"), patch: { post: "局长" } }))
+  await published(session)
+  const { event } = await eventFor(organiser, eventId)
+  const outdatedAt = async (now: Date): Promise<number[]> => {
+    vi.spyOn(clock, "now").mockReturnValue(now)
+    return [(await stalePrints(event)).length, (await snapshotOf(event)).prints.length]
+  }
+  expect(await outdatedAt(NOW)).toEqual([1, 1])
+  expect(await outdatedAt(NOON)).toEqual([0, 0])
 })

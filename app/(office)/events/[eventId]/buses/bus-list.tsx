@@ -7,6 +7,7 @@ import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { List } from "@/components/ui/list/list"
 import { MoreFields } from "@/components/ui/more-fields"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { BusPageData, fleetChoices } from "@/lib/logistics/buses/queries/page-data"
 import { takenSeats } from "@/lib/logistics/buses/rules/propose"
 import { usualRiders } from "@/lib/logistics/buses/rules/shuttles"
@@ -23,7 +24,7 @@ const SHORT_LIST = 100
 function BusForm({ pageData, fleet, bus }: Props & { bus?: Bus }) {
   const t = useTranslations("buses")
   const people = useTranslations("people")
-  const { participants } = pageData.context
+  const participants = stillListed(pageData.context.participants)
   const riders = new Set(bus ? usualRiders(pageData, bus) : [])
   const staff = participants.filter(({ category }) => category === "STAFF")
   const others = participants.filter(

@@ -1,5 +1,6 @@
 import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 
 export type PersonChoice = { readonly id: string; readonly name: string; readonly group: string }
@@ -31,11 +32,13 @@ export function choicesOf(
         name: `${code} ${title}`.trim(),
         agenda: agenda.map((item) => item.title),
       })),
-    people: participants.map(({ id, name, groupName }) => ({
+    people: stillListed(participants).map(({ id, name, groupName }) => ({
       id,
       name: names.get(id) ?? name,
       group: groupName || noGroup,
     })),
-    staffIds: participants.filter(({ category }) => category === "STAFF").map(({ id }) => id),
+    staffIds: stillListed(participants)
+      .filter(({ category }) => category === "STAFF")
+      .map(({ id }) => id),
   }
 }

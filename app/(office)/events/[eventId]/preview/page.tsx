@@ -9,6 +9,7 @@ import { SelectField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState } from "@/components/ui/panel"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { loadParticipantPreview } from "@/lib/session/itineraries/queries/preview"
@@ -49,7 +50,7 @@ export default async function PreviewPage({ params, searchParams }: Props) {
         <div className="flex max-w-sm flex-col gap-4">
           <form method="get" className="flex items-end gap-2">
             <SelectField className="min-w-0 flex-1" label={t("preview.person")} name="person" defaultValue={person.id}>
-              {plan.people.map(({ id, name }) => (
+              {stillListed(plan.people).map(({ id, name }) => (
                 <option key={id} value={id}>
                   {names.get(id) ?? name}
                 </option>

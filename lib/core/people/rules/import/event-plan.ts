@@ -6,7 +6,8 @@ import { listed as listedText } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
-import type { PersonValues } from "../../schema"
+import type { ListedPerson, PersonValues } from "../../schema"
+import { hasLeftList } from "../entry-kind"
 import { type Imported, saidBy } from "./changes"
 import type { Entry } from "./entry"
 import type { NewGroup } from "./group-check"
@@ -47,6 +48,10 @@ function offsetOf(people: readonly PlannedPerson[], { existing, imported }: Impo
   return people.some(({ entry }) => taken.has(placeOf(entry.values))) ? last : 0
 }
 
+/** Those who had left the list, and whom the file puts back. */
+export const returningIn = (writes: readonly PersonWrite[]): ListedPerson[] =>
+  writes.flatMap(({ listed }) => (listed && hasLeftList(listed) ? [listed] : []))
+
 /** Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart. */
 export function planEventPeople(entries: readonly Entry[], situation: ImportSituation): Judged<EventWrites> {
   for (const { kept, furtherPhones } of entries)
@@ -65,11 +70,11 @@ export function planEventPeople(entries: readonly Entry[], situation: ImportSitu
   })
   const renumbered = writes.filter(
     ({ listed, listNumber, changes, keptColumns }) =>
-      listed && listNumber !== null && changes.length === 0 && !keptColumns,
+      listed && !hasLeftList(listed) && listNumber !== null && changes.length === 0 && !keptColumns,
   ).length
   return {
     writes: { people: writes, newGroups },
-    others: settleRows(people, ({ listed }) => listed === null) + renumbered,
+    others: settleRows(people, ({ listed }) => listed === null || hasLeftList(listed)) + renumbered,
     notes: [
       ...listing(
         "people_new_groups",
@@ -78,6 +83,10 @@ export function planEventPeople(entries: readonly Entry[], situation: ImportSitu
       ...listing(
         "people_missing",
         missing.map(({ name }) => name),
+      ),
+      ...listing(
+        "people_returning",
+        returningIn(writes).map(({ name }) => name),
       ),
       ...(isAppended ? [{ code: "people_appended", data: { offset } }] : []),
       ...(renumbered > 0 ? [{ code: "people_renumbered", data: { count: renumbered } }] : []),

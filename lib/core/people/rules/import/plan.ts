@@ -6,6 +6,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
+import { stillListed } from "../entry-kind"
 import { keepDuties, keepUnit, markUnlisted, showTaken, withoutPlaces } from "./beside"
 import { changesOf, type FieldChange, type Imported, shownValue, takesFromFile } from "./changes"
 import { BESIDE_NAME, type Entry } from "./entry"
@@ -187,7 +188,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   return {
     people,
     newGroups: newGroups.filter(({ name }) => used.has(name)),
-    missing: existing.filter(
+    missing: stillListed(existing).filter(
       (person) =>
         spoken.has(person.category) &&
         !inFile.has(person) &&

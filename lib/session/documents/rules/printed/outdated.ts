@@ -35,13 +35,15 @@ type Approved = {
 
 /**
  * The meetings with outdated prints, by their ids. `records`, newest first, are compared with
- * the newest published version or with the newest approved release of their meeting, whichever is later.
+ * the newest published version or with the newest approved release of their meeting, whichever is later. A new post outdates
+ * no card of a meeting that has ended.
  */
 export function staleAmong(
   records: readonly PrintedRecord[],
   published: Published | null,
   approved: readonly Approved[],
   t: DocumentWords,
+  endedIds: readonly string[],
 ): StaleMeeting[] {
   const meetingIds = [...new Set(records.flatMap(({ meetingId }) => meetingId ?? []))].sort()
   const ofMeeting = new Map(approved.map((release) => [release.meetingId, release]))
@@ -57,6 +59,11 @@ export function staleAmong(
     const meeting = plan?.meetings.find(({ id }) => id === meetingId)
     if (!plan || !meeting || meeting.cancelled) return []
     const found = staleOf(paperOf(plan, t), meetingId, printed)
+    if (endedIds.includes(meetingId))
+      found.cards = {
+        ...found.cards,
+        print: found.cards.print.filter(({ why }) => why.some((reason) => reason !== "post")),
+      }
     if (found.cards.print.length + found.cards.remove.length + found.sheets.length === 0) return []
     const version = newer ? { release: release.number } : "latest"
     return [{ ...found, meetingId, title: meeting.title, version, records: printed }]

@@ -10,6 +10,8 @@ import { DayField, TimeField } from "@/components/ui/when-field"
 import { eventTraits, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { SHARES } from "@/lib/core/events/schema/shares"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
+import { exclusionAt } from "@/lib/core/presence/rules/at-meeting"
 import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/core/presence/rules/mandates"
 import { attendanceRulesFor } from "@/lib/day/attendance/queries/page-data"
 import { BODIES, LEGAL_QUORUM } from "@/lib/day/attendance/rules/quorum"
@@ -23,12 +25,15 @@ import { AttendanceHead, attendanceTitle } from "../heads"
 export const generateMetadata = attendanceTitle("ownRules")
 type Found = NonNullable<Awaited<ReturnType<typeof attendanceRulesFor>>>
 
-function Mandates({ found: { event, deputies, mandates }, now }: { found: Found; now: Date }) {
+function Mandates({ found: { event, deputies, mandates, presence }, now }: { found: Found; now: Date }) {
   const t = useTranslations("attendance")
   const locale = useLocale()
   const { id: eventId, zone } = event
-  const inOffice = (at: Date) =>
-    deputiesInOffice(event.settings.deputiesInOffice, deputies.length, outOfOffice(mandates, at))
+  const inOffice = (at: Date): number => {
+    const out = outOfOffice(mandates, at)
+    const counted = deputies.filter(({ id }) => out.has(id) || exclusionAt(presence, id, at) !== "unlisted")
+    return deputiesInOffice(event.settings.deputiesInOffice, counted.length, out)
+  }
   const rows = mandates.map(({ id, participationId, at, cause, basis }) => {
     const name = deputies.find((deputy) => deputy.id === participationId)?.name
     const remove = id && (
@@ -65,7 +70,12 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
       fixed={{ eventId }}
     >
       <FieldGroup least={200}>
-        <Picker name="participationId" label={t("column.name")} required from={searchablePeople(deputies)} />
+        <Picker
+          name="participationId"
+          label={t("column.name")}
+          required
+          from={searchablePeople(stillListed(deputies))}
+        />
         <SelectField name="cause" label={t("mandate.cause")} defaultValue="resigned">
           {optionsFor(MANDATE_CAUSES, (cause) => t(`cause.${cause}`))}
         </SelectField>

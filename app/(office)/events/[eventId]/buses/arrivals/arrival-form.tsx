@@ -6,6 +6,7 @@ import { FieldGroup } from "@/components/ui/field-group"
 import { MoreFields } from "@/components/ui/more-fields"
 import { DayAndTimeField } from "@/components/ui/when-field"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
@@ -34,7 +35,7 @@ export function ArrivalForm({
   const people = useTranslations("people")
   const { event, nameOf } = pageData
   const entered = new Set(pageData.arrivals.map(({ participationId }) => participationId))
-  const choices = (given ? [] : pageData.context.participants)
+  const choices = (given ? [] : stillListed(pageData.context.participants))
     .filter(({ id }) => !entered.has(id))
     .map((person) => ({ id: person.id, name: nameOf(person.id), groupName: partyName(person, people) }))
   return (

@@ -6,6 +6,7 @@ import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { listed } from "@/lib/kernel/listed"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
 import { arrivalIn } from "@/lib/logistics/lodging/rules/arrival"
@@ -31,7 +32,7 @@ export default async function NeedsPage(props: LodgingPageProps) {
   const entered = new Set(lodging.wishes.entered.map(({ participationId }) => participationId))
   const receipts = new Map(lodging.wishes.receipts.map((receipt) => [receipt.participationId, receipt]))
   const whyNoBed = (id: string) => (entered.has(id) ? "entered" : receipts.get(id)?.nights === 0 && "receipt")
-  const people = lodging.participants.filter((person) =>
+  const people = stillListed(lodging.participants).filter((person) =>
     query === ""
       ? situation.lodgers.has(person.id) || whyNoBed(person.id)
       : person.name.includes(query) ||

@@ -5,6 +5,7 @@ import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
+import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import type { Participant } from "@/lib/core/people/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -34,7 +35,7 @@ export function GroupNeeds({ pageData: { event, lodging, situation, mayEdit } }:
   const locale = useLocale()
   const words = lodgingWords(t, locale)
   const groupOf = groupNamer(locale)
-  const people = lodging.participants
+  const people = stillListed(lodging.participants)
   const groups = [
     ...[...groupedBy(people, ({ groupId }) => groupId)].flatMap(([key, [first, ...rest]]) =>
       key && first ? { key, name: first.groupName, count: rest.length + 1 } : [],
