@@ -2,7 +2,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
 import type { EventHead } from "@/lib/core/events/schema"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
-import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
+import { type EndedPart, endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import { findAll } from "@/lib/core/findings/rules/find"
 import type { Finding } from "@/lib/core/findings/schema"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
@@ -107,25 +107,24 @@ export async function findingsForReview(event: EventHead, tx?: Tx): Promise<Judg
  * Callers check permissions.
  */
 export async function draftFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
-  return judged(event, await draftSnapshot(event, tx, read), tx)
+  return judged(event, withEnded(event, await draftSnapshot(event, tx, read)), tx)
 }
 
 /** The part of draftFindings that needs no seats, which take most of the time. Callers check permissions. */
 export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
-  return judged(event, await scheduleSnapshot(event, tx, read), tx)
+  return judged(event, withEnded(event, await scheduleSnapshot(event, tx, read)), tx)
+}
+
+/** Yesterday's seats cannot be fixed, so they do not hold up today's version. */
+function withEnded(event: EventHead, snapshot: Partial<EventSnapshot>): Partial<EventSnapshot> & EndedPart {
+  const { plan, closedIds } = snapshot
+  const now = clock.now()
+  if (!plan || !isEventUnderWay(event, now)) return snapshot
+  return { ...snapshot, endedIds: endedMeetingIds({ plan, closedIds, now: toMinutes(now) }) }
 }
 
 async function judged(event: EventHead, snapshot: Partial<EventSnapshot>, tx: Tx): Promise<JudgedFinding[]> {
-  const { plan, closedIds } = snapshot
-  const now = clock.now()
-  // Yesterday's seats cannot be mended, so they do not hold up today's version.
-  const endedIds =
-    plan && isEventUnderWay(event, now) ? endedMeetingIds({ plan, closedIds, now: toMinutes(now) }) : closedIds
-  const findings = findAll(
-    checksInUse(await areasOff(tx), assemblyOf(event)),
-    { ...snapshot, endedIds },
-    await severitiesOf(event, tx),
-  )
+  const findings = findAll(checksInUse(await areasOff(tx), assemblyOf(event)), snapshot, await severitiesOf(event, tx))
   return withWaivers(findings, await waiversInForce(event.id, tx))
 }
 
