@@ -24,6 +24,7 @@ import { ALL_MORNING, morningOf, rankedOffice } from "@/tests/support/cars/morni
 import { freshDatabase } from "@/tests/support/database"
 import { htmlIn } from "@/tests/support/html"
 import { pickerOf, randomOf } from "@/tests/support/random"
+import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
 
@@ -44,7 +45,7 @@ test("the same seat has the same warnings as a way out, by hand and by automatic
   const reached = { twice: 0, once: 0, reported: 0, place: 0, auto: 0 }
   for (let seed = 1; seed <= 20; seed++) {
     const random = randomOf(seed)
-    const shift = 5 * random(16) - 30
+    const shift = 10 * random(18) - 30
     const requests = stored.requests.map((asked) =>
       asked.id === key.requestId ? { ...asked, at: asked.at + shift } : asked,
     )
@@ -105,8 +106,9 @@ test("a payer whom nobody chose is settled when the trip is charged, and stays",
   const { dispatcher, leaderIds } = office
   const { ask, read } = morningOf(office, day)
   const now = at(day, "20:00")
+  const accountant = await makeUser("kuaiji", "ADMINISTRATOR")
   const grant = async (personIds: string[]) =>
-    accepted(await grantAllowances(dispatcher, { personIds, unit: "", year: 2027, fen: 900_000 }, now))
+    accepted(await grantAllowances(accountant, { personIds, unit: "", year: 2027, fen: 900_000 }, now))
   const price = async (validFrom: string, kmFen: string) =>
     accepted(await savePrice(dispatcher, priceInput.parse({ validFrom, kmFen }), now))
   for (const [nth, payer] of ["usual", "", "usual"].entries()) await ask(nth, "1号车", { payer })
