@@ -16,6 +16,9 @@ export type HandedOutCopy = {
   readonly people: number | null
 }
 
+/** Looking at a phone number is a disclosure, but leaves nothing to destroy. */
+export const leavesCopy = ({ action }: Pick<HandedOutCopy, "action">): boolean => action !== "people.reveal"
+
 export type ErasedPerson = {
   readonly pseudonym: string
   /** What left the product before, and has to be destroyed by hand. */

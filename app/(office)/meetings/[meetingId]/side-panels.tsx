@@ -58,7 +58,7 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
           title={t("seats")}
           actions={<PrintChartLink actor={actor} eventId={event.id} meetingId={meeting.id} />}
         >
-          <SeatMap geometry={chart.geometry} seats={chart.names} title={t("seats")} />
+          <SeatMap geometry={chart.geometry} seats={{ ...page.erasedSeats, ...chart.names }} title={t("seats")} />
         </Panel>
       ) : null}
       {agenda.length > 0 ? (

@@ -84,7 +84,10 @@ async function eventsPage(actor: Actor, personId: string, page: number, q: strin
   return { ...paging, rows }
 }
 
-/** Somebody on no list is erased in the directory, and anybody else from their latest place on a list. Null when one of those is closed to the actor. */
+/**
+ * Somebody on no list is erased in the directory, and anybody else from their latest place, if possible on a list that still shows
+ * them. Null when one of their events is closed to the actor.
+ */
 async function erasureOf(actor: Actor, personId: string): Promise<"here" | { id: string; eventId: string } | null> {
   const onLists = { personId, event: { kind: { not: "office" } } }
   const places = await db().participation.findMany({
@@ -93,7 +96,12 @@ async function erasureOf(actor: Actor, personId: string): Promise<"here" | { id:
     orderBy: { id: "desc" },
   })
   const open = await db().participation.count({ where: { ...onLists, AND: { event: visibleEvents(actor) } } })
-  return open < places.length ? null : (places[0] ?? "here")
+  const listed = await db().participation.findFirst({
+    where: { ...onLists, NOT: TAKEN_OFF, tasksOnly: false, listedUntil: null },
+    select: { id: true, eventId: true },
+    orderBy: { id: "desc" },
+  })
+  return open < places.length ? null : (listed ?? places[0] ?? "here")
 }
 
 /** A person across events and bodies, as far as the actor may see those. Null as for `personFor`. */

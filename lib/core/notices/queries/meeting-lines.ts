@@ -35,7 +35,8 @@ export async function meetingLines(
   if (silent.length === 0) {
     const coming = comingTo(meeting, plan.participants, presence, SEATED_ROLES)
     const notified = await reachedIn(db(), event.id)
-    const count = coming.filter((id) => !notified.has(id)).length
+    // A past meeting still counts erased people, whose receipts are gone.
+    const count = await db().participation.count({ where: { id: { in: coming.filter((id) => !notified.has(id)) } } })
     if (count > 0) return [{ ...line, text: t("partly", { count }), state: "attention", action: send }]
     const unseen = coming.filter((id) => notices.unseen.includes(id)).length
     const receipts = action(t("receipts"), "notices")

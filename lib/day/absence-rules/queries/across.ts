@@ -10,6 +10,7 @@ import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { AttendanceRecord } from "../schema/record"
+import { type ErasedPlace, loadErasedPlaces } from "./erased"
 import { readableRecords } from "./readable"
 import { attendanceOf } from "./records"
 
@@ -20,8 +21,15 @@ async function recordsOfYear(
   year: string,
   now: Date,
   bodyId?: string,
+  erased?: readonly ErasedPlace[],
 ): Promise<AttendanceRecord[]> {
-  const reader = { eventId: "", mayRead: await readableRecords(actor, personIds), bodyId, until: `${year}-12-31` }
+  const reader = {
+    eventId: "",
+    mayRead: await readableRecords(actor, personIds),
+    bodyId,
+    erased,
+    until: `${year}-12-31`,
+  }
   return (await attendanceOf(personIds, `${year}-01-01`, now, reader)).filter(({ summary }) => !summary)
 }
 
@@ -99,6 +107,10 @@ export async function bodyAttendance(
     personId: id,
     inBody: memberships[0]?.rank,
   })).map(({ id, name, memberships }) => ({ personId: id, name, groupName: memberships[0]?.delegation ?? "" }))
+  const erased = await loadErasedPlaces(bodyId, year)
+  const erasedPersons = new Map(erased.map((place) => [place.personId, place]))
+  for (const { personId, name, groupName } of erasedPersons.values())
+    people.push({ personId, name, groupName: body.kind === "congress" ? groupName : "" })
   const [records, leave, meetings, all] = await Promise.all([
     recordsOfYear(
       actor,
@@ -106,6 +118,7 @@ export async function bodyAttendance(
       year,
       now,
       bodyId,
+      erased,
     ),
     comingLeave(actor, bodyId, today),
     db().event.findMany({
@@ -115,5 +128,13 @@ export async function bodyAttendance(
     }),
     db().event.count({ where: ofYear }),
   ])
-  return { body, people, records, leave, meetings, withheld: all - meetings.length }
+  return {
+    body,
+    people,
+    erasedIds: new Set(erasedPersons.keys()),
+    records,
+    leave,
+    meetings,
+    withheld: all - meetings.length,
+  }
 }

@@ -8,10 +8,17 @@ import { db } from "@/lib/platform/db"
 import { recordsOfEvent } from "../rules/from-registers"
 import { originOf } from "../rules/series"
 import { ASSUMPTIONS, type AttendanceRecord, type Occasion, type RecordStanding } from "../schema/record"
+import type { ErasedPlace } from "./erased"
 import type { MayReadRecord } from "./readable"
 
-/** `bodyId`: of this body alone. `until`: an ISO day, the last one that counts. */
-type Reader = { eventId: string; mayRead: MayReadRecord; bodyId?: string; until?: string }
+/** `bodyId`: of this body alone. `until`: an ISO day, the last one that counts. `erased`: further places that count. */
+type Reader = {
+  eventId: string
+  mayRead: MayReadRecord
+  bodyId?: string
+  until?: string
+  erased?: readonly ErasedPlace[]
+}
 
 const BODY = { select: { id: true, name: true, kind: true } }
 
@@ -19,7 +26,7 @@ async function fromRegisters(
   personIds: readonly string[],
   from: string,
   now: Date,
-  { mayRead, bodyId, until }: Reader,
+  { mayRead, bodyId, until, erased = [] }: Reader,
 ): Promise<AttendanceRecord[]> {
   const theirs = { personId: { in: [...personIds] } }
   const closed = { endedAt: { not: null } }
@@ -29,7 +36,7 @@ async function fromRegisters(
       startsOn: { lte: until },
       endsOn: { gte: from },
       registers: { some: closed },
-      participations: { some: theirs },
+      OR: [{ participations: { some: theirs } }, { id: { in: erased.map(({ eventId }) => eventId) } }],
     },
     include: { body: BODY },
   })
@@ -40,6 +47,7 @@ async function fromRegisters(
       where: { eventId: event.id, ...theirs },
       select: { id: true, personId: true },
     })
+    places.push(...erased.filter(({ eventId }) => eventId === event.id))
     if (!places.every(({ personId }) => mayRead({ eventId: event.id, personId }))) continue
     const [rows, logs, presence] = await Promise.all([
       db().register.findMany({ where: { eventId: event.id, ...closed }, orderBy: { startsAt: "asc" } }),

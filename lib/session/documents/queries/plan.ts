@@ -6,7 +6,9 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, transaction } from "@/lib/platform/db"
 import { frozenRelease, releaseHeads } from "@/lib/seating/queries/release"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { loadErased } from "@/lib/session/itineraries/queries/erased"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { withErased } from "@/lib/session/itineraries/rules/erased"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planOfRelease } from "../rules/release-plan"
 import type { DocumentInput } from "../schema"
@@ -35,11 +37,14 @@ export async function planToPrint(
   return found.ok ? accept(await forMeeting(found.value, meetingId)) : found
 }
 
-/** The plan for the papers of one meeting, or else of the whole event. Those of the past have the posts of their time. */
-export const forMeeting = async (found: PlanToPrint, meetingId?: string): Promise<PlanToPrint> => ({
-  ...found,
-  plan: await withPastDetails(found.plan, found.access.event.id, meetingId),
-})
+/** The plan for the papers of one meeting, or else of the whole event. Those of the past have the posts of their time, and count erased people. */
+export async function forMeeting(found: PlanToPrint, meetingId?: string): Promise<PlanToPrint> {
+  const { event } = found.access
+  const erased = found.release ? null : await loadErased(event, meetingId)
+  const isLater = erased !== null && (found.version === null || found.version > erased.version)
+  const plan = isLater ? withErased(found.plan, erased) : found.plan
+  return { ...found, plan: await withPastDetails(plan, event.id, meetingId) }
+}
 
 async function versionToPrint(
   access: EventAccess,

@@ -19,7 +19,7 @@ const LISTS = [
   ["SERVE", "serve"],
 ] as const
 
-const scopesOf = (meeting: SnapshotMeeting): MeetingPlan["scopes"] =>
+export const scopesOf = (meeting: SnapshotMeeting): MeetingPlan["scopes"] =>
   LISTS.flatMap(([role, list]) =>
     meeting[list].map((participationId) => ({
       role,

@@ -3,7 +3,7 @@ import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 
 /** A meeting with those of its people who are in this plan: a record may have been erased or merged since. */
-function amongListed(meeting: SnapshotMeeting, listed: ReadonlySet<string>): SnapshotMeeting {
+export function amongListed(meeting: SnapshotMeeting, listed: ReadonlySet<string>): SnapshotMeeting {
   const kept = (ids: readonly string[]): string[] => ids.filter((id) => listed.has(id))
   const { attend, chair, speak, serve } = meeting
   return { ...meeting, attend: kept(attend), chair: kept(chair), speak: kept(speak), serve: kept(serve) }

@@ -11,7 +11,8 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { asHeld } from "@/lib/session/itineraries/queries/as-held"
+import { asHeld, scopesOf } from "@/lib/session/itineraries/queries/as-held"
+import { loadErased } from "@/lib/session/itineraries/queries/erased"
 import { ownerNameIn } from "@/lib/session/tasks/rules/owner-name"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { MEETING_LINES } from "@/lib/workflows/nouns/answers/meeting-lines"
@@ -62,13 +63,15 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
     meeting: { ...meeting, closed: isClosed },
     participants: snapshot.plan.participants,
   })
-  const facts =
-    phase === "closed" ? { ...snapshot, plan: { ...snapshot.plan, participants: atClose.participants } } : snapshot
+  const erased = phase === "closed" ? await loadErased(event, meetingId) : null
+  const participants = erased ? [...atClose.participants, ...erased.people] : atClose.participants
+  const scopes = [...atClose.meeting.scopes, ...(erased?.meetings.flatMap(scopesOf) ?? [])]
+  const facts = phase === "closed" ? { ...snapshot, plan: { ...snapshot.plan, participants } } : snapshot
   const barredIds = from === null || isClosed ? new Set<string>() : barredAt(snapshot.day.mandates, fromMinutes(from))
   const input = {
     ...access,
     actor,
-    meeting: atClose.meeting,
+    meeting: { ...atClose.meeting, scopes },
     phase,
     locale,
     barredIds,
@@ -107,6 +110,9 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
         others: others.length,
       },
     }))
-  return { ...access, meeting, phase, isClosed, lines }
+  const erasedSeats: Record<string, { text: string }> = {}
+  for (const { seatId, participationId } of erased?.seating[0]?.seats ?? [])
+    erasedSeats[seatId] = { text: erased?.people.find(({ id }) => id === participationId)?.name ?? "" }
+  return { ...access, meeting, phase, isClosed, lines, erasedSeats }
 }
 export type MeetingPage = NonNullable<Awaited<ReturnType<typeof meetingPageFor>>>

@@ -19,7 +19,7 @@ import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
 import { tracesOf } from "../queries/traces"
 import { withoutPerson } from "../rules/without-person"
-import type { ErasedPerson, PersonInput } from "../schema"
+import { type ErasedPerson, leavesCopy, type PersonInput } from "../schema"
 import { eraseFromAudit, eraseSubjectFromAudit, inEvents, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
 
@@ -93,7 +93,7 @@ async function erase(
   // Calling off may have put them on the office's own list.
   const person = { ...found, participations: [...found.participations, ...(await placesOf(tx, personId))] }
   const participationIds = person.participations.map(({ id }) => id)
-  const copies = await handOutsAbout([personId, ...participationIds], tx)
+  const copies = (await handOutsAbout([personId, ...participationIds], tx)).filter(leavesCopy)
   const byRule = actor === THE_PROGRAM
   const pseudonym = await nextPseudonym(tx)
   const { aliases, personIds, eventIds, details, otherHomes } = await tracesOf(tx, person, {

@@ -6,7 +6,6 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { knownEvents } from "@/lib/core/events/queries/list"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
 import { eventsWithUnreached } from "@/lib/core/notices/queries/unreached"
-import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -14,8 +13,8 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { differsFrom } from "../rules/unsent"
 import { heldBy, loadPattern, nextTitleOf } from "./start"
+import { differsFromSent } from "./unsent"
 
 const WITH_ROOM = { room: { select: { name: true, venue: { select: { name: true } } } } } as const
 
@@ -38,7 +37,7 @@ export type MeetingLine = {
 async function hasUnsentChange(eventId: string): Promise<boolean> {
   const [access, last] = await Promise.all([eventFor(THE_PROGRAM, eventId), latestPublished(db(), eventId)])
   if (!access || !last || last.draftRevision === access.event.draftRevision) return false
-  return differsFrom(await withPastDetails(last.snapshot, eventId), await draftPlan(db(), access.event))
+  return differsFromSent(db(), access.event, last.snapshot, await draftPlan(db(), access.event))
 }
 
 /** Without a `page`, all meetings are listed. `q` is a part of the title. */

@@ -3,7 +3,6 @@ import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
 import { authorsOf, mayCheckVersion, maySeePersonalData } from "@/lib/core/events/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { UserActor } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
@@ -25,6 +24,7 @@ import {
 } from "@/lib/workflows/publishing/rules/meeting-notice"
 import { differsFrom } from "../rules/unsent"
 import { checkerFor, roomObstacle, type SmallMeeting } from "./meeting"
+import { differsFromSent } from "./unsent"
 
 type NoticeText = { occasion: NoticeOccasion; title: string; body: string; names: string[] }
 /** Somebody whom no message reaches, with what there is to find them by. */
@@ -122,8 +122,8 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   const proposal = heads.find(({ status }) => status === "PROPOSED")
   const proposed = proposal && (await frozenPlan(db(), event.id, proposal.id))
   const isChecking = proposed && !differsFrom(proposed, current) && (checker !== null || proposal.authorId !== actor.id)
-  const sent = last && (await withPastDetails(last.snapshot, event.id))
-  const state = isChecking ? "checking" : !sent ? "unsent" : differsFrom(sent, current) ? "changed" : "sent"
+  const isChanged = last && (await differsFromSent(db(), event, last.snapshot, current))
+  const state = isChecking ? "checking" : !last ? "unsent" : isChanged ? "changed" : "sent"
   const step = await shownStep(small, heads, state === "sent" ? null : current)
   const { before, after, sentAt } = step ?? { before: null, after: current, sentAt: null }
   const reading = { tx: db(), event, now: sentAt ?? clock.now() }

@@ -3,7 +3,6 @@ import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/ev
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
-import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -14,6 +13,7 @@ import { checkLocked, returnVersion } from "@/lib/workflows/publishing/store/che
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { checkerFor, checkerOfEvent, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
+import { differsFromSent } from "../queries/unsent"
 import { differsFrom } from "../rules/unsent"
 import { finishNoticeTask } from "./key-tasks"
 
@@ -55,9 +55,7 @@ export async function announce(
 ): Promise<Outcome<Announced>> {
   const snapshot = await draftPlan(tx, event)
   const last = await latestPublished(tx, event.id)
-  if (
-    last ? !differsFrom(await withPastDetails(last.snapshot, event.id, undefined, tx), snapshot) : meeting.cancelledAt
-  ) {
+  if (last ? !(await differsFromSent(tx, event, last.snapshot, snapshot)) : meeting.cancelledAt) {
     await withdrawProposals(tx, event.id)
     return accept(NOBODY_TOLD)
   }

@@ -31,6 +31,19 @@ const texts = Object.entries(declared).flatMap(([table, options]) =>
     .filter(({ name, isLeft }) => !(isLeft && [table, name, `${table}.${name}`].some((key) => left.includes(key)))),
 )
 
+/** Sets each searched column of these types to an SQL expression, unless the database refuses it. */
+async function rewrite(types: readonly string[], expression: (column: string) => string): Promise<void> {
+  const stored = await asOwner(`SELECT table_name || '.' || column_name AS key FROM information_schema.columns
+    WHERE table_schema = 'public' AND udt_name IN ('${types.join("', '")}')`)
+  const updates = texts
+    .filter(({ table, name }) => stored.some(({ key }) => key === `${table}.${name}`))
+    .map(
+      ({ table, name }) => `BEGIN UPDATE "${table}" SET "${name}" = ${expression(`"${name}"`)};
+        EXCEPTION WHEN integrity_constraint_violation OR raise_exception THEN NULL; END;`,
+    )
+  await asOwner(`DO $$ BEGIN ${updates.join(" ")} END $$`)
+}
+
 it("every text column is searched, or is left for a reason", () => {
   expect(texts.filter(({ isLeft }) => isLeft).map(({ table, name }) => `${table}.${name}`)).toEqual([])
 })
@@ -38,15 +51,13 @@ it("every text column is searched, or is left for a reason", () => {
 it("a name that is typed into every text of a full office is erased from all of them", async () => {
   const { users } = await eventWithSecrets()
   const { id: personId } = await db().person.create({ data: { name: NAME } })
-  const stored = await asOwner(`SELECT table_name || '.' || column_name AS key FROM information_schema.columns
-    WHERE table_schema = 'public' AND udt_name IN ('text', '_text')`)
-  const updates = texts
-    .filter(({ table, name }) => stored.some(({ key }) => key === `${table}.${name}`))
-    .map(
-      ({ table, name }) => `BEGIN UPDATE "${table}" SET "${name}" = "${name}" || '${NAME}'::text;
-        EXCEPTION WHEN integrity_constraint_violation OR raise_exception THEN NULL; END;`,
-    )
-  await asOwner(`DO $$ BEGIN ${updates.join(" ")} END $$`)
+  // Only string values that end in Chinese get the name, so that keys, ids, codes and times stay readable.
+  await rewrite(
+    ["jsonb"],
+    (column) => `regexp_replace(${column}::text, '(?<=[一-龥。）])"(?!:)', '${NAME}"', 'g')::jsonb`,
+  )
+  expect(await tablesWith(NAME)).toContain("PlanVersion")
+  await rewrite(["text", "_text"], (column) => `${column} || '${NAME}'::text`)
   expect((await tablesWith(NAME)).length).toBeGreaterThan(30)
   accepted(await eraseUnlisted(users.administrator, { personId }))
   expect(await tablesWith(NAME)).toEqual([])

@@ -15,6 +15,7 @@ import { sendLetter } from "@/lib/session/letters/store/letters"
 import { callInput } from "@/lib/session/unit-receipts/schema"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
+import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { letterAsShown, signedLetter } from "@/tests/store/core/notices/signed-letter"
 import { tokenOfLink } from "@/tests/support/actions/world"
 import { asOwner, freshDatabase } from "@/tests/support/database"
@@ -41,6 +42,13 @@ it("beginning a call, which shows the number, is recorded once an hour", async (
   expect(await handOutsAbout([idOf("赵四")])).toMatchObject([{ action: "people.reveal", title: "赵四" }])
   accepted(await recordCall(session.organiser, input, new Date(Date.now() + 61 * 60_000)))
   expect(await actionsAbout("赵四")).toHaveLength(2)
+})
+
+it("a look at a number is not among the copies to destroy", async () => {
+  const input = callInput.parse({ eventId, recipientId: await copyOf("赵四"), result: "calling" })
+  accepted(await recordCall(session.organiser, input, new Date()))
+  expect(await actionsAbout("赵四")).toEqual(["people.reveal"])
+  expect(accepted(await erasePerson(session.organiser, { eventId, participationId: idOf("赵四") })).copies).toEqual([])
 })
 
 it("the list of receipts masks phones, and an answer saved from it keeps the substitute's", async () => {

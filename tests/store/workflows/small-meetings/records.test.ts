@@ -85,6 +85,10 @@ it("whoever is taken off a sent meeting is on none of its lists, and a member of
       .toContain("路思齐")
   expect.soft((await personPage(clerk, (await placeOf("路思齐")).personId, 1)).events.rows).toHaveLength(1)
   expect((await personPage(clerk, personId, 1)).events.rows).toEqual([])
+  expect((await personPage(clerk, personId, 1)).erasure).toEqual({ id, eventId })
+  const earlier = { id: "00000000-0000-7000-8000-000000000000", eventId: (await sent("2027-03-31", "童立人")).eventId }
+  await db().participation.create({ data: { ...earlier, personId, category: "DEPUTY" } })
+  expect((await personPage(clerk, personId, 1)).erasure).toEqual(earlier)
 })
 
 it("a past meeting of which nobody was told has no tick, and one that is closed or cancelled is not coming", async () => {

@@ -29,6 +29,7 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
+import { leavesCopy } from "@/lib/workflows/privacy/schema"
 import type { SearchParams } from "../../_components/frame"
 import { ErasePersonDialog } from "../../_components/going-dialogs"
 import { PersonFields } from "../../_components/person-fields"
@@ -64,7 +65,8 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   const people = await getTranslations("people")
   const absences = wordsFor(await currentLocale(), "absenceRules")
   const privacy = await getTranslations("privacy")
-  const copies = person.erasure === "here" ? await describeCopies(await handOutsAbout([personId])) : []
+  const handOuts = person.erasure === "here" ? await handOutsAbout([personId]) : []
+  const copies = await describeCopies(handOuts.filter(leavesCopy))
   const facts = PERSON_FIELDS.filter((field) => field !== "ethnicity" || isCongressOffice() || details.ethnicity).map(
     (field) => [people(`fields.${field}`), fieldText(field, details[field], people) || "—"] as const,
   )
@@ -120,9 +122,9 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
         <div className="flex min-w-0 flex-col gap-4">
           <MembershipsPanel person={person} />
           <EventsPanel person={person} />
-          {copies.length > 0 ? (
+          {handOuts.length > 0 ? (
             <Panel padded title={privacy("copies.title")}>
-              <Disclosures lines={copies} />
+              <Disclosures lines={await describeCopies(handOuts)} />
             </Panel>
           ) : null}
           {records ? (

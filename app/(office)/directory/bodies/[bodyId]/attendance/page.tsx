@@ -33,7 +33,7 @@ export default async function BodyAttendancePage({
   const now = clock.now()
   const today = await officeDay(now)
   const year = yearIn((await searchParams).year, today)
-  const { body, people, records, leave, meetings, withheld } =
+  const { body, people, erasedIds, records, leave, meetings, withheld } =
     (await bodyAttendance(actor, (await params).bodyId, { year, today }, now)) ?? notFound()
   const t = wordsFor(await currentLocale(), "absenceRules")
   const allSeries = seriesIn(records, year)
@@ -98,7 +98,9 @@ export default async function BodyAttendancePage({
                 <ReportPanel
                   key={key}
                   table={{ ...byPerson, title }}
-                  first={(name, row) => (rows[row] ? <PersonLink person={rows[row]} /> : name)}
+                  first={(name, row) =>
+                    rows[row] && !erasedIds.has(rows[row].personId) ? <PersonLink person={rows[row]} /> : name
+                  }
                 />
               )
             })}
