@@ -3,7 +3,7 @@ import { pastEndSql } from "@/lib/core/people/queries/past-details"
 import { LOCALES } from "@/lib/kernel/locale"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { type PlanPeople, partAbout } from "../rules/erased"
+import { type PlanExcerpt, partAbout } from "../rules/erased"
 import type { PlanSnapshot } from "../schema"
 import { storedPlan } from "./stored-plan"
 
@@ -21,7 +21,7 @@ export async function loadErased(
   event: Pick<EventHead, "id" | "kind">,
   meetingId?: string,
   tx: Tx = db(),
-): Promise<(PlanPeople & { version: number }) | null> {
+): Promise<(PlanExcerpt & { version: number }) | null> {
   const [row] = await tx.$queryRaw<{ id: string; snapshotStamp: string; number: number }[]>`
     SELECT v.id, v."snapshotStamp"::text, v.number FROM ${pastEndSql(event.id, meetingId)} past, "PlanVersion" v
     WHERE v."eventId" = ${event.id} AND v.status = 'PUBLISHED'

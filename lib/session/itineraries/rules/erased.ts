@@ -1,10 +1,10 @@
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 import { amongListed } from "./closed"
 
-export type PlanPeople = Pick<PlanSnapshot, "people" | "meetings" | "seating">
+export type PlanExcerpt = Pick<PlanSnapshot, "people" | "meetings" | "seating">
 
 /** The roles and seats that these people have in a plan's meetings. Those without a role are left out. */
-export function partAbout(plan: PlanPeople, people: PlanSnapshot["people"]): PlanPeople {
+export function partAbout(plan: PlanExcerpt, people: PlanSnapshot["people"]): PlanExcerpt {
   const wanted = new Set(people.map(({ id }) => id))
   const meetings = plan.meetings.map((meeting) => amongListed(meeting, wanted))
   const ids = new Set(meetings.flatMap(({ attend, chair, speak, serve }) => [...attend, ...chair, ...speak, ...serve]))
@@ -15,7 +15,7 @@ export function partAbout(plan: PlanPeople, people: PlanSnapshot["people"]): Pla
 }
 
 /** The plan with the erased people whom it has lost. It is for reading, and must not be published: their rows are gone. */
-export function withErased(plan: PlanSnapshot, erased: PlanPeople | null): PlanSnapshot {
+export function withErased(plan: PlanSnapshot, erased: PlanExcerpt | null): PlanSnapshot {
   if (!erased) return plan
   const listed = new Set(plan.people.map(({ id }) => id))
   const lost = partAbout(
