@@ -26,6 +26,8 @@ type Props<To> = ImportActions<To> & {
   chooser?: (take: (file: File) => void, busy: boolean) => ReactNode
   /** For what is no file: the sentence that counts it, and the label of the button that starts again. */
   wording?: { summary: (preview: Preview) => string; again: string }
+  /** Replaces the count of rows on the button that confirms. */
+  confirmLabel?: string
   /** The past imports. */
   children?: ReactNode
 }
@@ -39,6 +41,7 @@ export function Importer<To>({
   above,
   chooser,
   wording,
+  confirmLabel,
   children,
   ...actions
 }: Props<To>): ReactNode {
@@ -59,7 +62,7 @@ export function Importer<To>({
               <Button disabled={busy} onClick={() => run.take(null)}>
                 {wording?.again ?? shared("file.other")}
               </Button>
-              <ConfirmButton run={run} preview={preview} />
+              <ConfirmButton run={run} preview={preview} label={confirmLabel} />
             </>
           ) : (
             <LinkButton href={back.href} tone={done ? "primary" : "plain"}>

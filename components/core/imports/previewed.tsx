@@ -27,12 +27,20 @@ export function useCounted(): (counts: Counts) => string {
     })
 }
 
-export function ConfirmButton({ run, preview }: { run: ImportRun; preview: Preview }): ReactNode {
+export function ConfirmButton({
+  run,
+  preview,
+  label,
+}: {
+  run: ImportRun
+  preview: Preview
+  label?: string
+}): ReactNode {
   const t = useTranslations("importer")
   const shared = useTranslations("import")
   const open = openQuestions(preview).length
   const written = writtenBy(preview)
-  const words = written > 0 ? shared("confirm", { count: written }) : shared("nothing")
+  const words = written > 0 ? (label ?? shared("confirm", { count: written })) : shared("nothing")
   const isReady = open === 0 && written > 0
   return (
     <Button tone={isReady ? "primary" : "plain"} busy={run.busy} disabled={!isReady} onClick={run.confirm}>

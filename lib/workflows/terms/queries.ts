@@ -3,13 +3,15 @@ import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
 import { plannedMembers } from "@/lib/core/directory/queries/import-members"
 import type { DirectoryWrite } from "@/lib/core/directory/rules/import-plan"
 import type { BodyHead, BodyMemberRow } from "@/lib/core/directory/schema/body"
-import { mayRunEvent } from "@/lib/core/events/policy"
+import { mayRunEvent, maySeeEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { loadTerms } from "@/lib/core/events/queries/terms"
 import { latestTermId } from "@/lib/core/events/rules/terms"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { ImportInput, Planned } from "@/lib/core/imports/queries/plan"
 import type { Preview } from "@/lib/core/imports/schema/preview"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { STILL_OPEN } from "@/lib/follow-up/follow-up/schema/item"
 import type { UserActor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
@@ -18,8 +20,8 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { db, type Tx } from "@/lib/platform/db"
 import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
-import { placeInTerm, renumber } from "./rules"
-import type { NewTerm } from "./schema"
+import { hasPostIn, placeInTerm, renumber } from "./rules"
+import { NEW_TERM, type NewTerm } from "./schema"
 
 export type NewTermFile = NewTerm & ImportInput
 type ComingEvent = { id: string; kind: string; title: string; bodyId: string | null }
@@ -145,6 +147,10 @@ export async function planNewTerm(
       leavers.map(({ name }) => name),
     ),
     ...note(
+      "term_posts",
+      leavers.filter((member) => hasPostIn(body, member)).map((member) => `${member.name} · ${unitAndPost(member)}`),
+    ),
+    ...note(
       "term_meetings",
       own.filter(({ kind }) => kind === "meeting").map(({ title }) => title),
     ),
@@ -170,3 +176,19 @@ export async function previewNewTerm(actor: UserActor, input: NewTermFile, now: 
 /** previewNewTerm for the way to the browser. */
 export const encodedTermPreview = async (...input: Parameters<typeof previewNewTerm>) =>
   encodeOutcome(await previewNewTerm(...input))
+
+/** The id of the step that ended a term. Null if it is undone, no longer kept, or not the actor's to undo. */
+export async function termStepFor(actor: UserActor, bodyId: string): Promise<string | null> {
+  const step = await db().step.findFirst({
+    where: {
+      eventId: OFFICE_ID,
+      area: "directory",
+      undoneAt: null,
+      byId: maySeeEvent(actor, null) ? undefined : actor.id,
+      words: { path: ["action"], equals: NEW_TERM },
+      data: { path: ["subject", "id"], equals: bodyId },
+    },
+    select: { id: true },
+  })
+  return step && String(step.id)
+}

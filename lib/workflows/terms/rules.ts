@@ -1,8 +1,10 @@
 import type { DirectoryWrite } from "@/lib/core/directory/rules/import-plan"
 import { PLACE_FIELDS, placeOfValues } from "@/lib/core/directory/rules/member-values"
-import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
+import { isLedByOffice } from "@/lib/core/directory/rules/ranked-members"
+import type { BodyHead, BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
 import { withOrdinal, yearOf } from "@/lib/core/events/rules/series"
-import { retitle, TERM_IN_TITLE } from "@/lib/core/events/rules/terms"
+import { bareName, retitle, TERM_IN_TITLE } from "@/lib/core/events/rules/terms"
+import { placeOf, titleIn, unitPartOf } from "@/lib/core/rank/rules/titles"
 import { chineseNumber, numberOf } from "@/lib/kernel/chinese-number"
 import { pick } from "@/lib/kernel/pick"
 
@@ -47,4 +49,14 @@ export function chairInTerm(chair: string, before: readonly Member[], after: rea
   if (!former) return chair
   const holders = after.filter(({ role }) => role === former.role)
   return (holders.find(({ personId }) => personId === chair) ?? holders[0] ?? after[0])?.personId ?? ""
+}
+
+/** True if a member's own post names the body, is just their role in it, or makes them one of its leaders. */
+export function hasPostIn(body: BodyHead, { unit, post, role }: BodyMemberRow): boolean {
+  const name = bareName(body).toLowerCase()
+  const place = placeOf(body.name)
+  if (post === "") return false
+  if (name !== "" && (unit + post).toLowerCase().includes(name)) return true
+  if (unit === "" && post === role) return true
+  return isLedByOffice(body.kind) && titleIn(post, unitPartOf(unit, place, "other"), place) !== null
 }

@@ -72,8 +72,10 @@ export async function plannedMembers(
     isNewTerm: newTermOn !== undefined,
   }
   const isStaff = body.kind === "staff"
+  const category = isStaff ? "STAFF" : "DEPUTY"
+  const isStated = !terms.isNewTerm || members.existing.some((member) => member.category !== category)
   async function judge(rows: readonly PersonRow[]): Promise<Judged<DirectoryWrite[]>> {
-    const entries = entriesOf(rows, { category: isStaff ? "STAFF" : "DEPUTY", isStated: true })
+    const entries = entriesOf(rows, { category, isStated })
     if (!isStaff) takePostsAsRoles(entries)
     const judged = planMembers(entries, await directorySituation(tx, actor, entries, members), terms)
     const undated = judged.writes.filter(({ joins }) => joins && !joins.fromDay)

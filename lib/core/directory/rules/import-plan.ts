@@ -54,7 +54,7 @@ export function planMembers(
   // No role or rank outlasts its term.
   if (terms.isNewTerm) for (const { given } of entries) given.add("duty").add("rank")
   for (const { given } of entries) for (const field of given) if (!KEPT_FIELDS.has(field)) given.delete(field)
-  const { people, missing } = planPeople(entries, situation)
+  const { people, missing } = planPeople(entries, { ...situation, isNewTerm: terms.isNewTerm })
   const numbers = new Set(people.map(({ write }) => write.values.listNumber))
   const isNumbered = people.some(({ entry }) => entry.row.values.listNumber) && numbers.size === people.length
   const isWhole = terms.isNewTerm || people.filter(({ write }) => write.listed).length === situation.existing.length
@@ -64,7 +64,8 @@ export function planMembers(
     if (!isNumbered || !isWhole || !differs(write)) return write
     const { listed, values } = write
     const label = { word: `${situation.words}.listNumber` }
-    if (listed) person.shown.push({ label, from: String(listed.listNumber || ""), to: String(values.listNumber) })
+    if (listed && !terms.isNewTerm)
+      person.shown.push({ label, from: String(listed.listNumber || ""), to: String(values.listNumber) })
     return { ...write, listNumber: values.listNumber }
   })
   const joining = new Set(writes.filter(({ joins, listed }) => joins && !listed).map(({ values }) => values))

@@ -21,7 +21,9 @@ export function retitle(title: string, from: string, to: string): string {
   return from === "" ? title : title.replace(from, () => to)
 }
 
-const bareName = ({ name, term }: Term): string => name.replace(TERM_IN_TITLE, "").replace(term, "").trim()
+/** The name of a body without its term. */
+export const bareName = ({ name, term }: Pick<Term, "name" | "term">): string =>
+  name.replace(TERM_IN_TITLE, "").replace(term, "").trim()
 
 export const hasEnded = ({ lastDay }: Term, day: string): boolean => lastDay !== null && lastDay < day
 

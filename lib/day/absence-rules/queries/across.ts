@@ -1,5 +1,7 @@
-import { bodyFor } from "@/lib/core/directory/queries/bodies"
+import { bodyFor, holdsOn, memberRows } from "@/lib/core/directory/queries/bodies"
 import { personFor } from "@/lib/core/directory/queries/person"
+import { isLedByOffice } from "@/lib/core/directory/rules/ranked-members"
+import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
@@ -7,6 +9,8 @@ import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
+import { proposeLeaders } from "@/lib/core/rank/rules/propose"
+import { placeOf } from "@/lib/core/rank/rules/titles"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { AttendanceRecord } from "../schema/record"
@@ -81,6 +85,37 @@ async function comingLeave(actor: Actor, bodyId: string, today: string) {
     })
 }
 
+/** The leaders in their order. A term with a successor goes by its own roles and posts, because the office's order follows the new one. */
+async function leaderIdsOfTerm({ id, name, kind }: BodyHead, today: string): Promise<string[]> {
+  const { lastDay } = await db().body.findUniqueOrThrow({ where: { id }, select: { lastDay: true } })
+  if (lastDay === null) return leaderIdsOn(today)
+  const day = lastDay < today ? lastDay : today
+  if (!isLedByOffice(kind)) return leaderIdsOn(day)
+  const members = await memberRows(db(), { bodyId: id, category: "DEPUTY", ...holdsOn(day) })
+  const candidates = members.map((member, listNumber) => ({
+    ...member,
+    isGone: false,
+    stored: [],
+    memberships: [{ ...member, kind, listNumber, holds: true }],
+  }))
+  return proposeLeaders(candidates, placeOf(name)).map(({ personId }) => personId)
+}
+
+/** The day in whose year a body's attendance opens: today, or that of an ended term's last meeting. */
+export async function defaultAttendanceDay(actor: Actor, bodyId: string, today: string): Promise<string> {
+  const last = await db().event.findFirst({
+    where: {
+      bodyId,
+      body: { lastDay: { lt: today } },
+      meetings: { some: { cancelledAt: null } },
+      AND: visibleEvents(actor),
+    },
+    select: { startsOn: true },
+    orderBy: { startsOn: "desc" },
+  })
+  return last?.startsOn ?? today
+}
+
 /**
  * Attendance and leave across a body's meetings of one year, as far as the actor runs them. `withheld`: the number of its meetings
  * of that year that the actor does not run. Null for those who run no events, or do not keep the body.
@@ -103,7 +138,7 @@ export async function bodyAttendance(
     select: { id: true, name: true, memberships: { where: { bodyId }, orderBy: { fromDay: "desc" }, take: 1 } },
     orderBy: { name: "asc" },
   })
-  const people = inOrderOfRank(persons, await leaderIdsOn(today), ({ id, memberships }) => ({
+  const people = inOrderOfRank(persons, await leaderIdsOfTerm(body, today), ({ id, memberships }) => ({
     personId: id,
     inBody: memberships[0]?.rank,
   })).map(({ id, name, memberships }) => ({ personId: id, name, groupName: memberships[0]?.delegation ?? "" }))

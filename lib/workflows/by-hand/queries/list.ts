@@ -1,15 +1,50 @@
 import { countLapsed, handMessages, stillWaits, waitingRounds } from "@/lib/core/notices/queries/by-hand"
+import { noticeRound } from "@/lib/core/notices/rules/mail-key"
 import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { isWaiting, mattersOf, peopleIn } from "../rules/lines"
+import { isKnown, isWaiting, mattersOf, peopleIn } from "../rules/lines"
+import { messagesOf } from "../rules/settle"
 import type { HandLine, Matter } from "../schema"
 import { loadLines } from "./lines"
 import { isOfEvents, scopeOf } from "./scope"
 
 /** So many rounds are shown in the record. */
 const RECORDED_ROUNDS = 30
+
+/**
+ * A version of a small meeting has a round each for those who join, stay and leave. The people of a round that is all told still
+ * belong to the matter while another round waits.
+ */
+async function withToldRounds(tx: Tx, scope: Prisma.Sql, matters: Matter[], now: Date): Promise<Matter[]> {
+  const isOfPlan = ({ open }: Matter): boolean => open.some(({ news, subject }) => news && subject === "plan")
+  const rounds = [
+    ...new Set(
+      matters
+        .filter(isOfPlan)
+        .flatMap(messagesOf)
+        .map(({ round }) => round),
+    ),
+  ]
+  if (rounds.length === 0) return matters
+  const noticeIds = rounds.map((round) => round.split(":")[1] ?? "")
+  const others = await tx.$queryRaw<{ id: string }[]>`
+    SELECT other.id FROM "Notice" own JOIN "Notice" other USING ("eventId", "versionId")
+    WHERE own.id = ANY(${noticeIds}) AND other.id <> ALL(${noticeIds})`
+  if (others.length === 0) return matters
+  const which = Prisma.sql`m.round = ANY(${others.map(({ id }) => noticeRound(id))}) AND ${scope}`
+  const messages = await handMessages(tx, which, now)
+  const known = new Map(messages.filter(isKnown).map((message) => [message.participationId, message]))
+  return matters.map((matter) => {
+    if (!isOfPlan(matter)) return matter
+    const shown = new Set(messagesOf(matter).map(({ participationId }) => participationId))
+    const missing = [...known.values()].filter(
+      ({ eventId, participationId }) => eventId === matter.eventId && !shown.has(participationId),
+    )
+    return { ...matter, rest: [...matter.rest, ...missing] }
+  })
+}
 
 /** The matters of these rounds. All else that waits in their events is read too, because it may join or replace their lines. */
 async function mattersIn(tx: Tx, scope: Prisma.Sql, rounds: readonly string[], now: Date): Promise<Matter[]> {
@@ -22,13 +57,14 @@ async function mattersIn(tx: Tx, scope: Prisma.Sql, rounds: readonly string[], n
     now,
   )
   const isAsked = ({ round }: HandMessage): boolean => rounds.includes(round)
-  return mattersOf(messages, await loadLines(tx, messages.filter(isWaiting), now)).filter(
+  const matters = mattersOf(messages, await loadLines(tx, messages.filter(isWaiting), now)).filter(
     ({ open, rest }) =>
       rest.some(isAsked) ||
       open.some(
         (line) => isAsked(line) || (line.news && line.messages.some((own) => own.words.isDerived && isAsked(own))),
       ),
   )
+  return withToldRounds(tx, scope, matters, now)
 }
 
 /** 待通知: what the actor has to pass on, the most urgent first, and how many people that is. `eventId`: only of this event. */

@@ -39,8 +39,12 @@ async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): P
   return announced.ok ? announced : accept(NOBODY_TOLD)
 }
 
-/** 更正: saves the form of a small meeting again. Seats are touched only when people, chair or room have changed. */
-export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date): Promise<Outcome<Announced>> =>
+/** 更正: saves the form of a small meeting again. Seats are touched only when people, chair or room have changed, or with `reseats`. */
+export const correctMeeting = (
+  actor: UserActor,
+  input: CorrectInput & { reseats?: boolean },
+  now: Date,
+): Promise<Outcome<Announced>> =>
   ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
     const opened = await openMeeting(tx, actor, input.meetingId)
     if (!opened.ok) return opened
@@ -83,6 +87,7 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
       people: people.value,
       kind: before.kind,
       before: seen,
+      reseats: input.reseats,
       now,
     })
     const were = { from: before.startsAt && toMinutes(before.startsAt), to: before.endsAt && toMinutes(before.endsAt) }

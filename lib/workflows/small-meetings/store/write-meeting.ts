@@ -45,6 +45,8 @@ export type MeetingToWrite = {
   booking?: Booking
   /** The meeting whose way of seating is kept. */
   after?: string
+  /** Everybody is seated afresh. Only locked seats stay. */
+  reseats?: boolean
   now: Date
 }
 
@@ -146,7 +148,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   await drawUsualHall(tx, actor, room)
   const chairOf = async () =>
     (await tx.meetingScope.findFirst({ where: { meeting: { eventId }, role: "CHAIR" } }))?.participationId
-  const settled = before ? await loadSettledPlan(tx, eventId, before.id) : null
+  const settled = before && !wanted.reseats ? await loadSettledPlan(tx, eventId, before.id) : null
   const absentBefore = before ? await absentIds(tx, eventId) : []
   const chairBefore = await chairOf()
   const listed = await writePeople(tx, actor, eventId, wanted.people)
@@ -173,6 +175,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
     else await requestRoom(tx, actor, { eventId, meetingId }, now)
   }
   const seatsStay =
+    !wanted.reseats &&
     before?.roomId === room.id &&
     !listed.value.changed &&
     chairBefore === (await chairOf()) &&

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { memberRows } from "@/lib/core/directory/queries/bodies"
 import type { DirectoryWrite } from "@/lib/core/directory/rules/import-plan"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { bodySubject, insertBody, lockBody } from "@/lib/core/directory/store/bodies"
@@ -22,10 +23,8 @@ import { titleColumns } from "@/lib/workflows/small-meetings/store/read-form"
 import { lockPlans } from "@/lib/workflows/year/store/open"
 import { type NewTermFile, planNewTerm, type TermPlan } from "../queries"
 import { placeInTerm, renumber } from "../rules"
-import type { NewTerm } from "../schema"
+import { NEW_TERM, type NewTerm } from "../schema"
 import { type Changing, correctMeetings } from "./meetings"
-
-export const NEW_TERM = "directory.new_term"
 
 type Terms = { readonly old: BodyHead; readonly next: BodyHead; readonly day: string }
 
@@ -105,7 +104,7 @@ async function passEvents(
     })
     if (kind !== "meeting") await offerNewList(tx, event, old.id, next.id)
   }
-  return correctMeetings(changing, eventIds, { fromId: old.id, toId: next.id })
+  return correctMeetings(changing, eventIds, { former: await memberRows(tx, { bodyId: old.id }), toId: next.id })
 }
 
 /** The plan finds a line's term by its day, so only the titles change. */

@@ -12,8 +12,8 @@ import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { chairInTerm } from "../rules"
 
 export type Changing = { readonly tx: Tx; readonly actor: UserActor; readonly now: Date }
-/** Events pass from one term of a body to another. */
-type Passing = { readonly fromId: string; readonly toId: string }
+/** Events pass from one term of a body to another. `former`: the members of the term that they leave. */
+type Passing = { readonly former: readonly BodyMemberRow[]; readonly toId: string }
 
 /** Notes these as the members whom an event has taken. Whoever differs from them is offered to it. */
 async function writeTaken(tx: Tx, eventBodyId: string, members: readonly BodyMemberRow[]): Promise<void> {
@@ -28,12 +28,11 @@ async function writeTaken(tx: Tx, eventBodyId: string, members: readonly BodyMem
 async function correctForTerm(
   { tx, actor, now }: Changing,
   meetingId: string,
-  { fromId, toId }: Passing,
+  { former, toId }: Passing,
 ): Promise<Outcome<unknown>> {
   const small = await smallMeetingFor(actor, meetingId, tx)
   if (!small) return refuse({ code: "term_meetings_of_others" })
   const { id: eventId, title, startsOn } = small.event
-  const former = await memberRows(tx, { bodyId: fromId })
   const members = await memberRows(tx, { bodyId: toId, ...holdsOn(startsOn) })
   const memberIds = members.map(({ personId }) => personId)
   const form = await formOfMeeting(actor, { ...small, bodyId: null })
@@ -55,6 +54,7 @@ async function correctForTerm(
       title,
       bodyId: toId,
       asListed: false,
+      reseats: true,
       without: leaving.map(({ personId }) => personId),
       parts: Object.fromEntries(Object.entries(form.parts).filter(([id]) => !memberIds.includes(id))),
       chair: chairInTerm(form.chair, former, members),
@@ -66,7 +66,7 @@ async function correctForTerm(
 }
 
 /**
- * Gives the small meetings among these events the title, members and chair of the term to which they now belong. These are ordinary
+ * Gives the small meetings among these events the title, members, chair and seats of the term to which they now belong. These are ordinary
  * corrections and no rows of the step, so undo makes them again the other way.
  */
 export const correctMeetings = (

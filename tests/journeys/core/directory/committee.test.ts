@@ -101,9 +101,14 @@ test("a committee is pasted, a member replaced, the change offered, two records 
   await pressButton(page, /^读取$/)
   await seeText(page, /离任.*崔毅/)
   await lookAt(page, "directory-new-term-preview")
-  await pressButton(page, /^确认导入/)
+  await pressButton(page, "确认换届")
   await seeText(page, "已完成换届")
+  await seeText(page, "第二十届")
   await lookInBoth(page, "directory-new-term-done")
+  await follow(page, "查看名单")
+  await follow(page, "换届")
+  await follow(page, "撤销上次换届")
+  await page.getByRole("button", { name: /^撤销换届/ }).waitFor()
 }, 300_000)
 
 test("a link is replaced on the page of links, and those that a disabled account knows with one press", async () => {

@@ -50,7 +50,7 @@ export type Entry = {
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */
-type Usual = { readonly category: Category; readonly isStated?: true; readonly assembly?: Assembly }
+type Usual = { readonly category: Category; readonly isStated?: boolean; readonly assembly?: Assembly }
 
 /** Under this heading a record keeps what stands in brackets behind its name. */
 export const BESIDE_NAME = "姓名附注"

@@ -3,6 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { ListedPerson } from "../../schema"
 import { maskedPhone } from "../masked-phone"
 import { differs } from "../same-person"
+import { unitAndPost } from "../unit-and-post"
 import type { Imported } from "./changes"
 import type { Entry } from "./entry"
 import { askWho, isStatedSingly, NEW_PERSON } from "./who"
@@ -39,16 +40,25 @@ function renamed(sound: readonly Entry[], existing: readonly ListedPerson[]): [E
   })
 }
 
+/** True if both the number and the unit or post differ. A shorter wording is no difference. */
+function seemsAnother({ values }: Entry, person: ListedPerson): boolean {
+  const written = unitAndPost(values)
+  const stored = unitAndPost(person)
+  return differs(values.phone, person.phone) && !written.includes(stored) && !stored.includes(written)
+}
+
 /**
  * Matches rows to people on the list. A match is certain when phone and name are equal, or when name, category and group (or unit) are
  * equal for exactly one row and one person, as they are or as the last import had them before they were corrected by hand. If somebody
  * may match without proof, the row asks. People are never merged by guess. Only in a body (`isBody`) is the sole member of a name assumed, which is stated.
+ * In the list of a new term, a namesake with another number and another unit or post always asks.
  */
 export function matchListed(
   sound: readonly Entry[],
   existing: readonly ListedPerson[],
   imported: ReadonlyMap<string, Imported>,
   isBody: boolean,
+  isNewTerm = false,
 ): Map<Entry, ListedPerson> {
   const free = new Map(existing.map((person) => [person.id, person]))
   const matched = new Map<Entry, ListedPerson>()
@@ -66,6 +76,12 @@ export function matchListed(
     const [person, second] = byPhoneAndName.get(`${entry.values.phone}\n${entry.values.name}`) ?? []
     if (person && !second && free.has(person.id)) settle(entry, person)
   }
+
+  const former = groupedBy(free.values(), (p) => p.name)
+  const doubtful = new Set(
+    [...open].filter((entry) => isNewTerm && former.get(entry.values.name)?.some((p) => seemsAnother(entry, p))),
+  )
+  for (const entry of doubtful) open.delete(entry)
 
   // Must be unique among all people, not only among those not matched yet.
   const asked = groupedBy(sound, ({ values: v }) => identity(v.name, v.category, v.groupName, v.unit))
@@ -96,7 +112,7 @@ export function matchListed(
 
   const byName = groupedBy(free.values(), (p) => p.name)
   const byPhone = groupedBy(free.values(), (p) => p.phone)
-  for (const entry of [...open]) {
+  for (const entry of [...open, ...doubtful]) {
     const { row, values, given } = entry
     const { name, phone, groupName, unit, category } = values
     const sameName = byName.get(name) ?? []
@@ -105,7 +121,9 @@ export function matchListed(
       p.groupName === groupName
     // A bare name says nothing of the category either.
     const sameCategory = (p: ListedPerson): boolean => p.category === category || !given.has("category")
-    const namesakes = sameName.filter((p) => sameCategory(p) && (sameGroupOrUnit(p, groupName, unit) || sameNumber(p)))
+    const namesakes = doubtful.has(entry)
+      ? sameName
+      : sameName.filter((p) => sameCategory(p) && (sameGroupOrUnit(p, groupName, unit) || sameNumber(p)))
     const possible = [...new Set([...namesakes, ...(phone === "" ? [] : (byPhone.get(phone) ?? []))])]
     if (possible.length === 0) {
       if (sameName[0]) row.note("name", "namesake", "warning", { other: candidate(sameName[0]).label })

@@ -24,6 +24,8 @@ import { checkWithinFile } from "./within-file"
 export type ImportSituation = {
   /** Whose list it is. The directory's own has nobody `existing`, and no roles beside the posts. */
   readonly of: "event" | "body" | "directory"
+  /** The file lists a body's next term, and `existing` the one that ends. */
+  readonly isNewTerm?: boolean
   /** As the list declares them. */
   readonly words: string
   readonly existing: readonly ListedPerson[]
@@ -162,7 +164,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   checkWithinFile(entries)
   partKnownUnits(entries, [...existing, ...officePeople])
   const matched = new Map([
-    ...matchListed(named(), existing, imported, of === "body"),
+    ...matchListed(named(), existing, imported, of === "body", situation.isNewTerm),
     ...matchPlaceholders(sound(), existing, imported),
   ])
   const names = entries.map(({ values }) => values.name)

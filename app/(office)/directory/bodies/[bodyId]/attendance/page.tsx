@@ -5,7 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { List } from "@/components/ui/list/list"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { bodyAttendance } from "@/lib/day/absence-rules/queries/across"
+import { bodyAttendance, defaultAttendanceDay } from "@/lib/day/absence-rules/queries/across"
 import { meetingTable, seriesIn, seriesTable } from "@/lib/day/absence-rules/rules/series"
 import { attendanceStatistics } from "@/lib/day/absence-rules/rules/statistics"
 import { requireActor } from "@/lib/platform/auth"
@@ -32,9 +32,10 @@ export default async function BodyAttendancePage({
   const actor = await requireActor()
   const now = clock.now()
   const today = await officeDay(now)
-  const year = yearIn((await searchParams).year, today)
+  const { bodyId } = await params
+  const year = yearIn((await searchParams).year, await defaultAttendanceDay(actor, bodyId, today))
   const { body, people, erasedIds, records, leave, meetings, withheld } =
-    (await bodyAttendance(actor, (await params).bodyId, { year, today }, now)) ?? notFound()
+    (await bodyAttendance(actor, bodyId, { year, today }, now)) ?? notFound()
   const t = wordsFor(await currentLocale(), "absenceRules")
   const allSeries = seriesIn(records, year)
   const names = new Map(people.map(({ personId, name }) => [personId, name]))

@@ -64,7 +64,10 @@ export function TermImport({ bodyId, latestId, bodyName, proposed, undo }: Props
       chooser={term.trim() && day ? undefined : () => <p className="m-0 text-ink-2">{t("newTerm.fieldsFirst")}</p>}
       preview={previewTermAction}
       confirm={changeTermAction}
+      confirmLabel={t("newTerm.confirm")}
       to={{ bodyId, term, day }}
-    />
+    >
+      {undo}
+    </Importer>
   )
 }
