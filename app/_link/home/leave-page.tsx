@@ -1,6 +1,7 @@
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
@@ -48,6 +49,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
       <p className="m-0 text-ink-2">{notice && !chosen ? notice.title : title}</p>
       <LeaveForm
         {...{ words, link, zone, days, chosen, whole, only }}
+        isUnderWay={isEventUnderWay(part.event, now)}
         typed={refused?.typed ?? {}}
         version={part.version?.number ?? 0}
         rules={settings.attendance}

@@ -20,6 +20,7 @@ type Props = {
   /** The value of the choice that covers everything, and the person's meeting if they have only one. */
   whole: string
   only?: { startsAt: string; title: string }
+  isUnderWay: boolean
   /** What a refused form held. */
   typed: Readonly<Record<string, string>>
   rules: Pick<AttendanceSettings, "leaveDays" | "leaveReasons">
@@ -33,7 +34,7 @@ type Props = {
 }
 
 /** Radio buttons, because a list cuts off long titles in large type. Of several days one is unfolded. */
-function ScopeChoice({ words: { t, notices, locale }, zone, days, chosen, whole, only }: Props) {
+function ScopeChoice({ words: { t, notices, locale }, zone, days, chosen, whole, only, isUnderWay }: Props) {
   const tick = (value: string, label: string): ReactNode => (
     <Tick key={value} name="scope" value={value} isOneOf isTicked={value === chosen}>
       {label}
@@ -62,7 +63,12 @@ function ScopeChoice({ words: { t, notices, locale }, zone, days, chosen, whole,
               {ticksOf(each)}
             </Fold>
           ))}
-      {tick(whole, only ? `${dayAndTime(new Date(only.startsAt), zone, locale)} ${only.title}` : t("leave.event"))}
+      {tick(
+        whole,
+        only
+          ? `${dayAndTime(new Date(only.startsAt), zone, locale)} ${only.title}`
+          : t(isUnderWay ? "leave.fromNow" : "leave.event"),
+      )}
     </fieldset>
   )
 }

@@ -1,7 +1,7 @@
 import { Fold, Send } from "@/components/ui/link-fields"
 import type { Asked } from "@/lib/core/presence/queries/asked"
 import { isOpen, receiptStateOf } from "@/lib/core/presence/rules/answer"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf } from "@/lib/core/presence/rules/scope"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
 import type { OwnWords } from "./own-words"
@@ -11,10 +11,16 @@ import { StandingBadge } from "./receipt-forms"
 type Props = { words: OwnWords; link: string; leave: Asked; what: string }
 
 /** What a request is for, where it stands apart from its meeting or day. */
-export function askedFor({ t, notices, locale }: OwnWords, { scope }: Asked, { event, entries }: OwnPart): string {
+export function askedFor(
+  { t, notices, locale }: OwnWords,
+  { scope, beginsAt }: Asked,
+  { event, entries }: OwnPart,
+): string {
   const part = partOf(scope)
   const title = entries.find(({ meetingId }) => meetingId === scope.meetingId)?.title ?? ""
-  return part ? leaveWords(part, title, notices, event.zone, locale) : t("leave.event")
+  return part
+    ? leaveWords(part, title, notices, event.zone, locale)
+    : (sinceWords(beginsAt, notices, event.zone, locale) ?? t("leave.event"))
 }
 
 /** A request for leave beside what it is for: how it stands, why it was refused, and taking it back. */
@@ -31,9 +37,9 @@ export function LeaveLine({ words, link, leave, what }: Props) {
       {isOpen(standing) ? null : (
         <PostForm link={link} name="withdraw-leave" fields={{ presenceId: leave.id }} className="no-print">
           {leave.decision === "APPROVED" ? (
-            <Fold title={t("leave.withdraw")}>
-              <p className="mt-0 mb-2">{t("leave.withdrawApproved")}</p>
-              <Send>{t("leave.confirmWithdraw")}</Send>
+            <Fold title={t(leave.beginsAt ? "leave.return" : "leave.withdraw")}>
+              <p className="mt-0 mb-2">{t(leave.beginsAt ? "leave.returnLead" : "leave.withdrawApproved")}</p>
+              <Send>{t(leave.beginsAt ? "leave.confirmReturn" : "leave.confirmWithdraw")}</Send>
             </Fold>
           ) : (
             <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">

@@ -52,7 +52,7 @@ const leave = delegateForm("delegate.leave", leaveInput, async (delegate, { vers
 
 const withdraw = delegateForm("delegate.withdraw_leave", withdrawLeaveInput, async (delegate, input) => {
   const outcome = await withdrawLeave(delegate, input.presenceId, clock.now())
-  return outcome.ok ? accept("leaveWithdrawn") : outcome
+  return outcome.ok ? accept(outcome.value.isReturn ? "returned" : "leaveWithdrawn") : outcome
 })
 
 const checkIn = delegateForm("delegate.check_in", selfCheckInInput, async (delegate, { code }) => {

@@ -8,7 +8,7 @@ import { optionsFor } from "@/components/ui/field-group"
 import { Choice, Fold, Hidden, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { isOpen } from "@/lib/core/presence/rules/answer"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
@@ -237,7 +237,7 @@ export function HeadPart({
                       event.zone,
                       words.locale,
                     )
-                  : t("wholeEvent"),
+                  : (sinceWords(request.beginsAt, words.notices, event.zone, words.locale) ?? t("wholeEvent")),
                 request.reason,
               ].join(" · ")}
             >

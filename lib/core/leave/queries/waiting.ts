@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { isForOldTime } from "@/lib/core/notices/queries/said-about"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -26,6 +26,7 @@ type Request = {
   startsAt: Date | null
   from: Date | null
   to: Date | null
+  beginsAt: Date | null
 }
 
 /** Requests for leave or a substitute that this user can approve as they stand, and those that no user can: somebody has to enter who approved. */
@@ -34,7 +35,7 @@ export const waiting: Waiting = async (input) => {
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`
     SELECT said.id, pa."eventId", person.name, said.answer::text, said.reason, said."substituteName", said."saidById", said."meetingId",
-      m.title AS meeting, said."from", said."to", coalesce(m."startsAt", said."from", (
+      m.title AS meeting, said."from", said."to", said."beginsAt", coalesce(m."startsAt", said."from", (
         SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = pa."eventId" AND "cancelledAt" IS NULL AND "endsAt" > ${input.now})) AS "startsAt"
     FROM "Presence" said JOIN "Participation" pa ON pa.id = said."participationId" JOIN "Person" person ON person.id = pa."personId"
       LEFT JOIN "Meeting" m ON m.id = said."meetingId"
@@ -61,7 +62,9 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
     const isApprovable = mayApprove(actor.id, request)
     const { id, name, reason, substituteName: substitute } = request
     const scope = partOf(scopeOf(request))
-    const part = scope ? leaveWords(scope, request.meeting ?? "", t, event.zone, locale) : t("toDo.wholeEvent")
+    const part = scope
+      ? leaveWords(scope, request.meeting ?? "", t, event.zone, locale)
+      : (sinceWords(request.beginsAt, t, event.zone, locale) ?? t("toDo.wholeEvent"))
     const { late, unlisted } = marks.get(id) ?? {}
     return {
       code: "leave_to_decide",

@@ -65,7 +65,7 @@ async function scopeIn(
 export const withdrawLeave = (delegate: DelegateActor, presenceId: string, now: Date): Promise<Ended> =>
   inTransaction((tx) => endLeave(tx, delegate, delegate, presenceId, now))
 
-type Ended = Outcome<{ eventId: string }, { readonly code: "no_such_leave" | "settled_by_mandate" }>
+type Ended = Outcome<{ eventId: string; isReturn: boolean }, { readonly code: "no_such_leave" | "settled_by_mandate" }>
 
 /** Ends a person's request or leave. What has passed of it stays leave. Callers check permissions. */
 export async function endLeave(
@@ -82,5 +82,5 @@ export async function endLeave(
     return refuse({ code: "settled_by_mandate" })
   await endPresence(tx, actor, person, row, now, returnMoment(actor, person, row, now))
   await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
-  return accept({ eventId })
+  return accept({ eventId, isReturn: row.decision === "APPROVED" && row.beginsAt !== null })
 }

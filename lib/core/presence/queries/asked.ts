@@ -14,6 +14,8 @@ export type Asked = {
   reason: string
   decision: Exclude<DecisionState, null>
   decisionNote: string
+  /** Only if it began in the course of its scope. */
+  beginsAt: Date | null
 }
 /**
  * As the office sees it. `title`: of the meeting, or of the notice that asked for something else than coming to the event
@@ -45,9 +47,9 @@ type Row = Omit<Asked, "scope" | "answer" | "decision"> & {
 
 /** An absence, from its row. Null for a row that says that somebody comes. */
 function askedOf(row: Row): Asked | null {
-  const { id, answer, decision, reason, decisionNote } = row
+  const { id, answer, decision, reason, decisionNote, beginsAt } = row
   if (answer === "ATTEND" || decision === null) return null
-  return { id, scope: scopeOf(row), answer, reason, decision, decisionNote }
+  return { id, scope: scopeOf(row), answer, reason, decision, decisionNote, beginsAt }
 }
 
 /** The delegate's own requests, oldest first. */

@@ -13,16 +13,20 @@ const say = wordsOf("presence")
 /** The absent person is told that the office has entered their absence, and that it has taken it back. */
 const confirmation: Responder = {
   title: () => say((t) => t("onChange.title")),
-  async answer({ absence, before, event }) {
+  async answer({ absence, before, after, event }) {
     if (!absence) return { lines: [] }
     const { person, substitute, scope, bar, isRequested } = absence
     const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title ?? ""
     const leave = partOf(scope)
+    const whole = after.presence
+      .get(person.id)
+      ?.find((entry) => entry.decision === "APPROVED" && !entry.onlyAt && !partOf(entry.scope))
+    // These words are stored, so they name no time, which may be corrected later.
     const words = (key: "line" | "told") =>
       say((t, locale) => {
         const part = leave
           ? leaveWords(leave, title, wordsFor(locale, "notices"), event.zone, locale)
-          : t("onChange.whole")
+          : t(whole?.since ? "onChange.fromNow" : "onChange.whole")
         const values = { name: person.name, part, by: substitute?.name ?? "", assembly: assemblyOf(event) }
         if (bar) return t(`onChange.barred.${key}`, { ...values, bar: t(`bars.${bar}`) })
         const namesSubstitute = substitute && !eventTraits(event).followsCongressRules

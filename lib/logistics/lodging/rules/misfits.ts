@@ -67,7 +67,8 @@ export function misfitsOf({ lodgers, tonight }: Situation, event: Days, state: E
     })
   const missing = meetingsOf(dated, state, guests, ({ day }, lodger) => {
     const { arrivesOn, leavesOn } = nightsOf(lodger)
-    return day < arrivesOn || day > leavesOn
+    // A night that has passed cannot be added any more.
+    return day < arrivesOn || day > later(leavesOn, tonight)
   })
   // A receipt is the guest's own word that they come in the morning.
   const byOffice = guests.filter(

@@ -5,6 +5,7 @@ import type { HotelRoom, Lodging, Need, Nights, Stay } from "../schema"
 import type { Guest, GuestRoom } from "../schema/allocation"
 import type { Placement } from "../schema/inputs"
 import { NIGHT_ENDS } from "./arrival"
+import { later } from "./needs"
 import { nightCount, shareNight } from "./nights"
 
 /** The night that is under way, or else the next. */
@@ -66,10 +67,10 @@ export function countedNeeds({ needs, stays }: Pick<Lodging, "needs" | "stays">,
   }))
 }
 
-function lackOf(wanted: Guest, stays: readonly Stay[], room: GuestRoom | undefined): Lodger["lack"] {
+function lackOf(wanted: Guest, stays: readonly Stay[], room: GuestRoom | undefined, tonight: string): Lodger["lack"] {
   const [first, stay] = [stays[0], stays.at(-1)]
   if (!first || !stay || !room) return "no_bed"
-  if (wanted.arrivesOn < first.arrivesOn || wanted.leavesOn > stay.leavesOn) return "nights"
+  if (wanted.arrivesOn < first.arrivesOn || wanted.leavesOn > later(stay.leavesOn, tonight)) return "nights"
   if (room.taken?.some((nights) => shareNight(nights, wanted) && shareNight(nights, stay))) return "other_event"
   const sharesWrongly = stay.sharesAs !== null && (wanted.single || stay.sharesAs !== wanted.sex)
   return sharesWrongly || (wanted.stepFree && !room.stepFree) ? "room" : null
@@ -121,7 +122,7 @@ export function situationOf(lodging: Lodging, participants: readonly Participant
       (need
         ? guest(nights, person.sex, need.single || keepsAlone, fixed)
         : current && guest(nights, current.sex, current.single, fixed))
-    const lack = asked && lackOf(asked, stays, roomOf.get(stay?.roomId ?? ""))
+    const lack = asked && lackOf(asked, stays, roomOf.get(stay?.roomId ?? ""), tonight)
     const wanted: Guest | null = asked && lack ? { ...asked, hold: "changed" } : asked
     lodgers.set(person.id, {
       person,

@@ -183,6 +183,7 @@ const beds: Responder = {
     const restored = await writeBack(open, back)
     if (!restored.ok)
       return accept({ lines: [{ key: "back", tone: "warning", words: say((t) => t("change.notBack")) }] })
+    if (restored.value.length === 0) return accept({ lines: [] })
     return accept({ lines: [{ key: "back", words: say((t) => t("change.back")) }] })
   },
 }

@@ -1,3 +1,4 @@
+import type { EventPeriod } from "@/lib/core/events/rules/under-way"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
@@ -13,7 +14,7 @@ import { changesFormat, entriesFormat } from "../schema/itinerary"
 import { storedPlan } from "./stored-plan"
 
 export type OwnPart = {
-  event: { id: string; title: string; shortTitle: string; zone: string; settings: EventSettings; kind?: string }
+  event: EventPeriod & { id: string; title: string; shortTitle: string; settings: EventSettings }
   name: string
   category: string
   /** Whether they may send somebody else. */
@@ -28,6 +29,8 @@ export type OwnPart = {
 type Raw = {
   eventId: string
   kind: string
+  startsOn: string
+  endsOn: string
   bodyId: string | null
   title: string
   shortTitle: string
@@ -62,7 +65,7 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
   const [row] = await db().$queryRaw<Raw[]>`
     ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text,
       coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes,
-      v."snapshotStamp", v."draftRevision" <> e."draftRevision" AS "isBehind"
+      e."startsOn", e."endsOn", v."snapshotStamp", v."draftRevision" <> e."draftRevision" AS "isBehind"
     FROM "Participation" pa
     JOIN "Person" p ON p.id = pa."personId"
     JOIN "Event" e ON e.id = pa."eventId"
@@ -75,9 +78,18 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
     WHERE pa.id = ${participationId} AND e.id = ${delegate.eventId}`
   if (!row) return null
   const presence = (await presenceOfPeople([participationId]))(participationId)
-  const { eventId: id, title, shortTitle, zone, name, category, versionId, number, publishedAt } = row
+  const { eventId: id, title, shortTitle, zone, startsOn, endsOn, name, category, versionId, number, publishedAt } = row
   return {
-    event: { id, title, shortTitle, zone, settings: eventSettings.parse(row.settings), kind: row.kind },
+    event: {
+      id,
+      title,
+      shortTitle,
+      zone,
+      startsOn,
+      endsOn,
+      settings: eventSettings.parse(row.settings),
+      kind: row.kind,
+    },
     name,
     category,
     represented: mayBeRepresented(category, row),

@@ -31,7 +31,7 @@ export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
   /** The person may not attend then, which needs neither. */
   bar: Bar | null
   /** The request that the change approves. `needsApprover`: the user may not do that in their own name. */
-  request: (Pick<LeaveRequest, "scope" | "title" | "reason"> & { needsApprover: boolean }) | null
+  request: (Pick<LeaveRequest, "scope" | "title" | "reason" | "beginsAt"> & { needsApprover: boolean }) | null
 }
 
 /** What there is to choose from when a room, a seat or a time changes. `startsAt`: ISO instant. */
@@ -111,7 +111,7 @@ export async function changePageData(
         substitute: worked.substitute && pick(worked.substitute, ["name", "post"]),
         bar: worked.absence?.bar ?? null,
         request: worked.request && {
-          ...pick(worked.request, ["scope", "title", "reason"]),
+          ...pick(worked.request, ["scope", "title", "reason", "beginsAt"]),
           needsApprover: await needsOtherApprover(actor, event, worked.request),
         },
       },

@@ -25,6 +25,7 @@ export type LeaveRequest = {
   readonly scope: PresenceScope
   readonly title: string
   readonly reason: string
+  readonly beginsAt: Date | null
   readonly saidAt: Date
   readonly saidById: string
   readonly substitute: NamedSubstitute | null
@@ -43,7 +44,7 @@ export async function waitingRequest(
     include: { meeting: { select: { title: true } } },
   })
   if (!row) return null
-  const { reason, saidAt, saidById } = row
+  const { reason, beginsAt, saidAt, saidById } = row
   const substitute =
     what === "leave"
       ? null
@@ -53,7 +54,7 @@ export async function waitingRequest(
           post: row.substitutePost,
           hasEmail: row.substituteEmail !== "",
         }
-  return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, saidAt, saidById, substitute }
+  return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, beginsAt, saidAt, saidById, substitute }
 }
 
 /** Whether the rules let this user only enter the approval of somebody else. */

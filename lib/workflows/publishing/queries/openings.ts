@@ -61,16 +61,17 @@ export async function loadSessionOpenings(
     const { request, wanted } = requestTo(id, locale) ?? {}
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
+      const hasEarlier = next !== nextEntry(entriesOf(id), new Date(0))
       const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
       return {
-        essentials: [dates, ...(namesNext ? firstMeetingLines(next, event.zone, locale, t) : [])],
+        essentials: [dates, ...(namesNext ? firstMeetingLines(next, hasEarlier, event.zone, locale, t) : [])],
         lines: [...(firstLines?.linesOf(id, locale) ?? []), ...(request ? [request] : [])],
         short: next?.room
           ? {
               kind: "plan",
               at: new Date(next.startsAt),
               where: placeOf(next),
-              gist: request ?? t("published.begins", { title: next.title }),
+              gist: request ?? t(hasEarlier ? "published.next" : "published.begins", { title: next.title }),
             }
           : { kind: "notice", gist: request ?? dates },
       }

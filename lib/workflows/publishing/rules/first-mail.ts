@@ -55,12 +55,16 @@ export function datesLine({ startsOn, endsOn, zone }: EventHead, locale: Locale,
 /** When and where somebody has to be first, so that the mail can be acted on without their page. */
 export function firstMeetingLines(
   first: ItineraryEntry,
+  hasEarlier: boolean,
   zone: string,
   locale: Locale,
   t: Translator<"notices">,
 ): string[] {
   return [
-    t("published.firstMeeting", { title: first.title, time: dayAndTime(new Date(first.startsAt), zone, locale) }),
+    t(hasEarlier ? "published.nextMeeting" : "published.firstMeeting", {
+      title: first.title,
+      time: dayAndTime(new Date(first.startsAt), zone, locale),
+    }),
     t("published.place", { place: first.room ? placeOf(first) : t("meeting.placeOpen") }),
   ]
 }

@@ -92,6 +92,7 @@ export async function outlookFor(actor: Actor, eventId: string, now: Date) {
         standing,
         name: row.participation.person.name,
         at: row.endedAt ?? row.decidedAt ?? row.saidAt,
+        beginsAt: row.beginsAt,
         part: partOf(scopeOf(row)),
         title: row.meeting?.title ?? "",
         /** What was ordered for somebody who now stays away altogether. */

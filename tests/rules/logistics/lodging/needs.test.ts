@@ -165,3 +165,25 @@ test("nights that are held for a meeting are not offered to be given up while th
   expect(advice([])).toEqual({ add: 0, giveUp: 1 })
   expect(advice([meeting("opening", "开幕会", "PLENARY", NINE)])).toEqual({ add: 1, giveUp: 0 })
 })
+
+test.each([
+  ["group", "2027-01-15", null],
+  ["entered", "2027-01-15", null],
+  ["group", "2027-01-14", "nights"],
+  ["entered", "2027-01-14", "nights"],
+] as const)("a guest (%s) who is back on %s lacks only nights to come", (source, tonight, lack) => {
+  const guest = { participationId: "甲", arrivesOn: "2027-01-11" }
+  const lodging: Lodging = {
+    hotels: [],
+    rooms: [{ id: "r", hotelId: "h", floor: "3", number: "301", beds: 2, stepFree: false, priceFen: 0 }],
+    stays: [{ ...guest, leavesOn: "2027-01-13", roomId: "r", bed: 1, sharesAs: "MALE", pinned: false }],
+    needs: [{ ...guest, leavesOn: "2027-01-15", single: false, stepFree: false, source }],
+    wishes: none,
+    bill: [],
+    taken: [],
+  }
+  const situation = situationOf(lodging, [deputy], tonight)
+  const meetings = [meeting("closing", "闭幕会", "PLENARY", Date.parse("2027-01-15T09:00+08:00") / 60_000)]
+  const { missing } = misfitsOf(situation, event, { participants: [deputy], presence: new Map(), meetings }, 0)
+  expect([missing, situation.lodgers.get("甲")?.lack]).toEqual([[], lack])
+})

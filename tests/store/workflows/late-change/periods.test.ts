@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest"
+import { homeAnswer } from "@/app/_link/home/kept-page"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { correctLeavePeriod, correctListedPeriod, recordReturn } from "@/lib/core/leave/store/periods"
@@ -23,13 +24,20 @@ import { stalePrints } from "@/lib/session/documents/queries/stale-prints"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
 import { documentInput } from "@/lib/session/documents/schema"
 import { prepare, printDocument } from "@/lib/session/documents/store/print"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { loadSessionOpenings } from "@/lib/workflows/publishing/queries/openings"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
+import { lodged } from "../../logistics/lodging/hotel"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
+import { atForm } from "./busy-session"
 import { lateDesk } from "./desk"
 
 freshDatabase()
@@ -177,4 +185,53 @@ test("a new post outdates a card only until its meeting is over", async () => {
   }
   expect(await outdatedAt(NOW)).toEqual([1, 1])
   expect(await outdatedAt(NOON)).toEqual([0, 0])
+})
+
+test.each([
+  ["2027-01-14", ["12-13", "14-15"]],
+  ["2027-01-15", ["12-13"]],
+])("leave from the first evening and a return on %s leave the stays %j", async (day, expected) => {
+  const now = vi.spyOn(clock, "now").mockReturnValue(NOW)
+  const { eventId, organiser, debate, idOf, asked, usual, found, session } = await lodged(`宾馆${day.slice(8)}`)
+  const endsOn = "2027-01-15"
+  const participationId = idOf("王伟")
+  await db().event.update({ where: { id: eventId }, data: { endsOn } })
+  await db().groupBedNeed.updateMany({ where: { eventId }, data: { leavesOn: endsOn } })
+  await db().meeting.update({
+    where: { id: debate },
+    data: { startsAt: at(endsOn, "09:00"), endsAt: at(endsOn, "10:00") },
+  })
+  await usual()
+  await published(session)
+  const [{ path }] = accepted(await linkTokensFor(organiser, eventId, [participationId]))
+  const phone = async (): Promise<string> => (await homeAnswer(path, new Request(`http://localhost${path}`))).text()
+
+  now.mockReturnValue(EVENING)
+  const input = asked({ what: "leave", who: participationId, scope: "event", reason: "住院", approvedBy: "主任" })
+  const { shown } = (await changePageData(organiser, eventId, input, null, EVENING)).preview
+  accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, EVENING))
+  const away = await phone()
+  for (const text of ["自1月13日 19:00 起至活动结束", "您的请假已登记：自现在起至活动结束", "确认销假"])
+    expect(away).toContain(text)
+
+  now.mockReturnValue(at(day, "06:46"))
+  const { id } = await db().presence.findFirstOrThrow({ where: { participationId, answer: "LEAVE" } })
+  const dialog = await atForm(() => followingAbsences(recordReturn)(organiser, { eventId, id }, clock.now()))
+  await dialog.agree()
+  expect(dialog.asked.includes("房间安排已恢复")).toBe(expected.length > 1)
+  const stays = await db().stay.findMany({ where: { participationId }, orderBy: { arrivesOn: "asc" } })
+  expect(stays.map(({ arrivesOn, leavesOn }) => `${arrivesOn.slice(8)}-${leavesOn.slice(8)}`)).toEqual(expected)
+  expect(await found()).toEqual([])
+  expect(await phone()).not.toMatch(/请回执|您已请假|请假已登记/)
+})
+
+test.each([
+  ["您的首场会议", NOW],
+  ["您的下一场会议", NOON],
+])("a first notice that waits says %s", async (label, now) => {
+  const { eventId, organiser, idOf } = await sessionAtNoon()
+  const { event } = await eventFor(organiser, eventId)
+  const { snapshot: plan } = await latestPublished(db(), eventId)
+  const openingFor = await loadSessionOpenings({ tx: db(), event, plan, now }, [idOf("王伟")])
+  expect(openingFor(idOf("王伟"), true, "zh-CN").details().essentials.join()).toContain(label)
 })

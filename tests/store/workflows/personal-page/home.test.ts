@@ -163,7 +163,7 @@ test("the pages of its personal link lead back to it; a slip's link shows one ev
 test("one page asks for leave from a meeting, a whole day or the event, and a substitute is named in the same form", async () => {
   const link = linkIn(await htmlAt(home))
   const page = await htmlAt(`/p/${link}?leave=meeting:${busy.opening}`)
-  expect(page).toMatch(/>1月13日全天<.*checked=""[^>]*><span>08:30 第一次全体会议<.*整个会议期间/)
+  expect(page).toMatch(/>1月13日全天<.*checked=""[^>]*><span>08:30 第一次全体会议<.*自现在起至活动结束/)
   expect(page).not.toContain("substituteName")
   const copy = /leave=(copy[^"]*)/.exec(await htmlAt(home))[1]
   expect(await htmlAt(`/p/${link}?leave=${copy}`)).toContain('checked="" value="event"')
@@ -239,7 +239,7 @@ test("approved leave is withdrawn only after a question, and the bus is back alt
   await db().presence.updateMany({ where: { participationId: busy.id, answer: "LEAVE" }, data: { endedAt: MORNING } })
   expect(await textAt(schedule)).toContain("07:50 在云溪宾馆乘1号车")
   await db().presence.updateMany({ where: { participationId: busy.id, answer: "LEAVE" }, data: { endedAt: null } })
-  expect(await htmlAt(schedule)).toMatch(/<summary[^>]*>撤回请假申请<.*确认撤回/s)
+  expect(await htmlAt(schedule)).toMatch(/<summary[^>]*>销假<.*确认销假/s)
 })
 
 test("the deadline of a reply stays when a later version names none", async () => {

@@ -5,6 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
+import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
 import type { EventHead } from "@/lib/core/events/schema"
 import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { formTime } from "@/lib/kernel/clock-change"
@@ -75,7 +76,7 @@ async function scopesOf(event: EventHead): Promise<Choice[]> {
       label: t(part, { day: named }),
     }))
   })
-  return [{ value: "event", label: t("wholeEvent") }, ...days]
+  return [{ value: "event", label: t(isEventUnderWay(event, clock.now()) ? "fromNow" : "wholeEvent") }, ...days]
 }
 
 /** Days, meetings, rooms and halls as options. */

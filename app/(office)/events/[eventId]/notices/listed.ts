@@ -5,12 +5,18 @@ import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import { shownReach } from "@/lib/core/notices/rules/reach"
 import type { AskedBy } from "@/lib/core/presence/queries/asked"
 import { approvalWords } from "@/lib/core/presence/rules/approval"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf } from "@/lib/core/presence/rules/scope"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 
 type Words = { t: Translator<"notices">; zone: string; locale: Locale }
+
+/** The part of the event that a request is for, or "". */
+function partWords({ scope, title, beginsAt }: AskedBy, { t, zone, locale }: Words): string {
+  const part = scope && partOf(scope)
+  return part ? leaveWords(part, title, t, zone, locale) : (sinceWords(beginsAt, t, zone, locale) ?? "")
+}
 
 /**
  * A receipt for the list: formatted times, whether it came late or before a change, and the person's leave from parts of the event.
@@ -63,9 +69,8 @@ export function listed(
     late: answeredAt !== null && answerBy !== null && answeredAt > answerBy,
     outdated: isSmall ? beforeMove : oldVersion,
     leave: asked.flatMap((request) => {
-      const part = request.scope && partOf(request.scope)
-      if (request.participationId !== row.participationId || !part) return []
-      return [t("partOnLeave", { part: leaveWords(part, request.title, t, zone, locale), decision: request.decision })]
+      const part = request.participationId === row.participationId && partWords(request, { t, zone, locale })
+      return part ? [t("partOnLeave", { part, decision: request.decision })] : []
     }),
   }
 }
@@ -103,8 +108,7 @@ export const requestsIn = (
 /** "请假（1月13日 周三下午）：出差" */
 function requestText(asked: AskedBy, { t, zone, locale }: Words): string {
   const { answer, scope, title, reason, substituteName: name, substitutePost: post } = asked
-  const about = scope && partOf(scope)
-  const part = about ? leaveWords(about, title, t, zone, locale) : scope ? "" : title
+  const part = scope ? partWords(asked, { t, zone, locale }) : title
   if (answer === "LEAVE" && reason === "") return part === "" ? t("requestBare") : t("requestBarePart", { part })
   if (answer === "LEAVE") return part === "" ? t("requestLeave", { reason }) : t("requestPart", { part, reason })
   return part === ""

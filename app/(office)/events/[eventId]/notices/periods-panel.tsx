@@ -5,6 +5,7 @@ import { Panel } from "@/components/ui/panel"
 import { DayAndTimeField } from "@/components/ui/when-field"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { periodsFor } from "@/lib/core/leave/queries/periods"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
@@ -20,6 +21,7 @@ export async function PeriodsPanel({ actor, access, participationId, className }
   const t = await getTranslations("presence.periods")
   const locale = (await getLocale()) as Locale
   const { id: eventId, zone, startsOn } = access.event
+  const correctLead = t("correctLead", { hasLodging: String(await isAreaOn("logistics")) })
   const label = (at?: Date | null): string | undefined => (at ? dayAndTime(at, zone, locale) : undefined)
   return (
     <Panel title={t("title")} className={className}>
@@ -52,7 +54,7 @@ export async function PeriodsPanel({ actor, access, participationId, className }
               size="sm"
               label={t("correct")}
               about={name}
-              lead={t("correctLead")}
+              lead={correctLead}
               submit={t("correct")}
               done={t("corrected")}
               action={kind === "leave" ? correctLeavePeriodAction : correctListedPeriodAction}

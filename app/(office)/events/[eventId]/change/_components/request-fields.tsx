@@ -2,7 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { ApproverField } from "@/components/core/notices/approver-field"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf } from "@/lib/core/presence/rules/scope"
 import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
 import type { TypedWords } from "./happened-fields"
@@ -24,7 +24,9 @@ export function RequestFields({ eventId, zone, name, request, substitute, words,
   const locale = useLocale()
   const { title, reason, needsApprover } = request
   const scope = partOf(request.scope)
-  const part = scope ? leaveWords(scope, title, notices, zone, locale) : t("wholeEvent")
+  const part = scope
+    ? leaveWords(scope, title, notices, zone, locale)
+    : (sinceWords(request.beginsAt, notices, zone, locale) ?? t("wholeEvent"))
   return (
     <div className="grid gap-3 sm:grid-cols-2">
       <div className="break-words">

@@ -4,7 +4,7 @@ import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { TALLY_COLUMNS, tallyByGroup } from "@/lib/core/notices/rules/tally"
-import { leaveWords } from "@/lib/core/presence/rules/leave-words"
+import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -72,13 +72,15 @@ export default async function OutlookPage({ params }: NoticePageProps) {
           label={t("sinceYesterday")}
           empty={t("noChanges")}
           columns={[t("at"), t("fields.name"), t("part"), t("standing"), t("toDo"), t("ordered")]}
-          rows={pageData.changes.map(({ id, at, name, part, title, standing, seatsHeld, ordered }) => ({
+          rows={pageData.changes.map(({ id, at, name, part, beginsAt, title, standing, seatsHeld, ordered }) => ({
             key: id,
             values: [at.getTime()],
             cells: [
               dayAndTime(at, zone, locale),
               name,
-              part ? leaveWords(part, title, notices, zone, locale) : t("wholeEvent"),
+              part
+                ? leaveWords(part, title, notices, zone, locale)
+                : (sinceWords(beginsAt, notices, zone, locale) ?? t("wholeEvent")),
               standing === "withdrawn" ? t("withdrawn") : notices(`standing.${standing}`),
               seatsHeld > 0 && (
                 <Link key="seats" href={`/events/${eventId}/seating`} className="text-seal">
