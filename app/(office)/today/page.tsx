@@ -9,7 +9,7 @@ import { getsDriverReports } from "@/lib/cars/car-accounts/queries/reports"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { USUAL_AREAS } from "@/lib/core/office/schema/areas"
+import { proposedAreas } from "@/lib/core/office/schema/areas"
 import { isOfficer } from "@/lib/kernel/actor"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { dayLabel } from "@/lib/kernel/zoned"
@@ -60,6 +60,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const keepsDoors = actor.role === "DOOR"
   const [next] = events
   const asksForAreas = mayEditOffice(actor) && settings.asksForAreas
+  const upcoming = asksForAreas ? await loadUpcomingWork(actor, now) : []
   const lead = [
     ...found.phrases,
     ...(next ? [t("countdown", { event: next.shortTitle, days: Math.max(0, next.daysLeft) })] : []),
@@ -107,8 +108,8 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           {asksForAreas ? (
             <AreasForm
               isProposal
-              on={USUAL_AREAS}
-              upcoming={await loadUpcomingWork(actor, now)}
+              on={proposedAreas(upcoming.map(({ area }) => area))}
+              upcoming={upcoming}
               save={chooseAreasAction}
               className="xl:flex-[3]"
             />

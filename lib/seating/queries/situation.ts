@@ -26,7 +26,8 @@ export async function seatingSituations(
   people?: readonly string[],
 ): Promise<SeatingSituation[]> {
   const listed = { people: await participantsOf(eventId, tx, people) }
-  const { people: participants } = meetingId === null ? listed : await withPastDetails(listed, eventId, meetingId, tx)
+  const { people: participants } =
+    meetingId === null || people ? listed : await withPastDetails(listed, eventId, meetingId, tx)
   const meetings = await meetingPlansOf(eventId, tx, meetingId)
   const reasonsOf = meetingId === null ? [] : (people ?? "everybody")
   return situationsIn({ eventId, meetings, participants, reasonsOf }, meetingId, tx)

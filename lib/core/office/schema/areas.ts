@@ -45,7 +45,13 @@ export const AREA_NEEDS: Readonly<Partial<Record<OptionalArea, OptionalArea>>> =
 }
 
 /** What a new installation is offered as switched on. */
-export const USUAL_AREAS: readonly OptionalArea[] = ["follow-up", "duty"]
+const USUAL_AREAS: readonly OptionalArea[] = ["follow-up", "duty"]
+
+/** The usual areas, with those that are in use and what these need. */
+export function proposedAreas(inUse: readonly string[]): OptionalArea[] {
+  const wanted = OPTIONAL_AREAS.filter((area) => USUAL_AREAS.includes(area) || inUse.includes(area))
+  return OPTIONAL_AREAS.filter((area) => wanted.some((other) => other === area || AREA_NEEDS[other] === area))
+}
 
 /** These rest on Chinese law, on Chinese official papers or on amounts in yuan. */
 const CHINA_ONLY: readonly OptionalArea[] = ["follow-up", "deputies", "logistics", "cars", "veterans", "year"]
