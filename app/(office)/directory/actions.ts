@@ -41,6 +41,7 @@ import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { encodedTermPreview } from "@/lib/workflows/terms/queries"
 import { newTermInput } from "@/lib/workflows/terms/schema"
@@ -83,7 +84,8 @@ export const previewTermAction = timedAction("directory.term_preview", termUploa
 export const changeTermAction = timedAction(
   "directory.new_term",
   termUpload.extend({ digest: z.string().length(64) }),
-  (actor, input, now) => importUpload(input.file, (file) => changeTerm(actor, { ...input, file }, now)),
+  (actor, input, now) =>
+    importUpload(input.file, (file) => followingAbsences(changeTerm)(actor, { ...input, file }, now)),
 )
 
 export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)

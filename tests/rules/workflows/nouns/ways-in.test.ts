@@ -82,6 +82,8 @@ test("answers about coming are written, and people taken off a list, only by the
       .sort(),
   ).toEqual([
     "lib/core/leave/store/decide.ts",
+    // It only moves moments of the past.
+    "lib/core/leave/store/periods.ts",
     "lib/core/people/store/remove.ts",
     // A substitute goes with the end of the leave, which is reported.
     "lib/core/people/store/substitute.ts",
@@ -92,6 +94,8 @@ test("answers about coming are written, and people taken off a list, only by the
     "lib/core/presence/store/meeting-state.ts",
     "lib/core/presence/store/record.ts",
     "lib/core/presence/store/say.ts",
+    // It stores leave that events have read until then, and ends it through say.ts.
+    "lib/schedule/bookings/store/time-away.ts",
     // A delegation's word, which approves nothing.
     "lib/session/unit-receipts/store/agents.ts",
     "lib/workflows/late-change/store/write-people.ts",

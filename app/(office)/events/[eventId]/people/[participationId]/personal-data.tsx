@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
+import { Disclosures, describeCopies } from "@/app/(office)/_privacy/disclosures"
 import { buttonClass } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
-import { Disclosures, describeCopies } from "@/components/workflows/privacy/disclosures"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import type { WholePerson } from "@/lib/workflows/privacy/queries/person"
 import { leavesCopy, type PersonInput } from "@/lib/workflows/privacy/schema"

@@ -1,10 +1,10 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { List } from "@/components/ui/list/list"
+import type { DisclosureLine } from "@/components/workflows/privacy/copies-to-destroy"
 import { auditWords } from "@/lib/core/audit/queries/words"
 import { officeZone } from "@/lib/kernel/office-profile"
 import { stampOf } from "@/lib/kernel/zoned"
 import type { HandedOutCopy } from "@/lib/workflows/privacy/schema"
-import type { DisclosureLine } from "./copies-to-destroy"
 
 export async function describeCopies(copies: readonly HandedOutCopy[]): Promise<DisclosureLine[]> {
   const words = auditWords(await getLocale())
