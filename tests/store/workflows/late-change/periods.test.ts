@@ -31,6 +31,7 @@ import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { loadSessionOpenings } from "@/lib/workflows/publishing/queries/openings"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
@@ -209,7 +210,8 @@ test.each([
   now.mockReturnValue(EVENING)
   const input = asked({ what: "leave", who: participationId, scope: "event", reason: "住院", approvedBy: "主任" })
   const { shown } = (await changePageData(organiser, eventId, input, null, EVENING)).preview
-  accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, EVENING))
+  const { versionId } = accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, EVENING))
+  accepted(await confirmUrgent(session.checker, versionId, EVENING))
   const away = await phone()
   for (const text of ["自1月13日 19:00 起至活动结束", "您的请假已登记：自现在起至活动结束", "确认销假"])
     expect(away).toContain(text)
