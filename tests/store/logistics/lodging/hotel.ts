@@ -1,4 +1,5 @@
 import { expect } from "vitest"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
 import { lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
@@ -59,7 +60,9 @@ export async function lodged(name: string) {
   }
   const found = async () => {
     forgetFindings(eventId)
-    return (await findingStream(event, db())).findings.filter(({ noun }) => noun === "lodging").map(({ code }) => code)
+    return (await findingStream((await eventFor(late.session.organiser, eventId)).event, db())).findings
+      .filter(({ noun }) => noun === "lodging")
+      .map(({ code }) => code)
   }
   const usual = () => upload("guests", Buffer.from("房号,姓名\n301,李龚、王伟\n302,张三\n401,赵四"))
   return { ...late, ...late.session, event, hotelId, state, roomId, rooms, upload, found, usual }
