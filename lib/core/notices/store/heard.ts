@@ -1,4 +1,5 @@
 import { Prisma } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import { handMessages, stillWaits } from "../queries/by-hand"
 import { loadHeard } from "../queries/heard"
@@ -54,16 +55,28 @@ function unheardAmong(rows: readonly HeardRow[]): HeardRow[] {
 }
 
 /** What changed before a first notice was first copied or printed never becomes news. */
-const closeUnheard = (tx: Tx, people: ByPerson<HeardRow>): Promise<number> =>
+const closeUnheard = (tx: Tx, people: ByPerson<HeardRow>, among = unheardAmong): Promise<number> =>
   update(
     tx,
-    Array.from(people, ([id, rows]) => [id, unheardAmong(rows)] as const),
+    Array.from(people, ([id, rows]) => [id, among(rows)] as const),
     Prisma.sql`"toldAt" = "createdAt", how = 'joined'`,
+  )
+
+/** The values that stood only between two changes, neither of which was copied. */
+const passedUnseen = (rows: readonly HeardRow[]): HeardRow[] =>
+  [...groupedBy(rows, factId).values()].flatMap((own) =>
+    own.filter(
+      (row, nth) =>
+        row.part !== REMARK_PART &&
+        row.copiedFor.length === 0 &&
+        own[nth - 1]?.copiedFor.length === 0 &&
+        own.every((other) => other === row || other.round !== row.round),
+    ),
   )
 
 /** A text with these changes was copied, so their people may have heard of them. */
 export async function markCopied(tx: Tx, rows: ByPerson<HeardRow>, kind: TextKind | "unsure"): Promise<void> {
-  await closeUnheard(tx, rows)
+  await closeUnheard(tx, rows, (own) => [...unheardAmong(own), ...passedUnseen(own)])
   await update(tx, rows, Prisma.sql`"copiedFor" = array_append(array_remove("copiedFor", ${kind}), ${kind})`)
 }
 

@@ -68,7 +68,7 @@ async function loadDifferences(
     const asked = new Map<string, Map<string, Arrangement | null>>()
     for (const [id, own] of beliefs) {
       const open = [...own].filter(
-        ([key, values]) => nth < values.length && !found.get(id)?.some((news) => news.key === key),
+        ([key, values]) => nth < values.length && !found.get(id)?.some((news) => news.key === key && !news.forGroup),
       )
       if (open.length > 0)
         asked.set(
@@ -82,7 +82,10 @@ async function loadDifferences(
       const certain = own.map((news) =>
         beliefs.get(id)?.get(news.key)?.length === 1 ? news : { ...news, comparison: undefined },
       )
-      found.set(id, [...(found.get(id) ?? []), ...certain])
+      const earlier = found.get(id) ?? []
+      // A group's text has to correct every value that they may believe.
+      const kept = earlier.map((news) => certain.find(({ key, forGroup }) => key === news.key && !forGroup) ?? news)
+      found.set(id, [...kept, ...certain.filter(({ key }) => !earlier.some((news) => news.key === key))])
     }
   }
 }

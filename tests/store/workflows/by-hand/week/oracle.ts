@@ -1,6 +1,7 @@
 // Keeps what each person believes, from the texts that they were given, and holds the three rules against it.
 
 import {
+  DAYS,
   DEBATES,
   DEPUTIES,
   type Facts,
@@ -247,7 +248,8 @@ export class Oracle {
     const facts = truth.people[name]
     for (const key of new Set([...Object.keys(facts), ...beliefs.keys()])) {
       if (isUndecided(name, key, truth) || (isOfSession(key) && truth.onLeave.includes(name))) continue
-      const start = (facts[key] ?? truth.common[key.replace("seat at ", "")])?.from
+      const lastNight = key === "bed" ? Date.parse(`${DAYS.at(-1)}T00:00+08:00`) : undefined
+      const start = (facts[key] ?? truth.common[key.replace("seat at ", "")])?.from ?? lastNight
       const wrong = person.wrongBeliefs(key, facts).find((belief) => !((start ?? startOf(belief)) <= truth.now))
       const detail = `nothing waits for ${name}, who believes ${show(wrong)} of ${key}, which is ${show(facts[key])}`
       if (wrong) this.faults.push({ rule: "untold", detail })

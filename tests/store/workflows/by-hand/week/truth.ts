@@ -40,6 +40,9 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
       if (id === eventId && from > now)
         for (const who of [...meeting.attend, ...away])
           if (away.includes(who) !== onLeave.includes(names.get(who))) unpublished.add(names.get(who))
+      // A return that is never published leaves the ride home undecided too.
+      if (id === eventId && until + 60 * MINUTE > now)
+        for (const who of away) if (!onLeave.includes(names.get(who))) unpublished.add(names.get(who))
       const coming = [...meeting.attend, ...meeting.chair].filter((who) => !away.includes(who))
       for (const who of coming) factsOf(who)[title] = common[title]
       for (const seat of seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? [])
