@@ -34,13 +34,14 @@ async function pairedPhone(office: Page, { base, deputy }: Opening): Promise<Pag
   return phone
 }
 
-/** The first request of a reloaded page may start before the browser's offline mode applies, so the page's own fetch fails too. */
+/** The first request of a reloaded page may start before the browser's offline mode applies, so its calls to the API fail too. */
 async function setOffline(page: Page, isOffline: boolean): Promise<void> {
   await page.evaluate((value) => sessionStorage.setItem("offline", value), isOffline ? "yes" : "")
   if (isOffline)
     await page.addInitScript(`{
       const send = fetch
-      window.fetch = (...input) => sessionStorage.getItem("offline") ? Promise.reject(new TypeError("offline")) : send(...input)
+      const isCut = (url) => sessionStorage.getItem("offline") && String(url).startsWith("/api/")
+      window.fetch = (url, init) => (isCut(url) ? Promise.reject(new TypeError("offline")) : send(url, init))
     }`)
   await page.context().setOffline(isOffline)
 }
