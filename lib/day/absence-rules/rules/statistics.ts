@@ -5,7 +5,7 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { AttendanceRecord } from "../schema/record"
 
 /** Whether a record lies in "2027", or in its half "2027-1" or "2027-2". One that has only a year lies in neither half. */
-export const inPeriod = ({ date, assumed }: AttendanceRecord, period: string): boolean =>
+export const inPeriod = ({ date, assumed }: Pick<AttendanceRecord, "date" | "assumed">, period: string): boolean =>
   `${date.slice(0, 4)}-${assumed?.includes("yearOnly") ? "" : date.slice(5) < "07" ? 1 : 2}`.startsWith(period)
 
 export const RECORD_FIGURES = ["due", "came", "late", "early", "leave", "absent"] as const

@@ -3,10 +3,12 @@ import type { z } from "zod"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { unclosedMeetings } from "@/lib/day/attendance/queries/unclosed"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officialDay } from "@/lib/kernel/official/dates"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
 import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { wordsFor } from "@/lib/platform/messages"
 import { reportTable } from "@/lib/session/documents/rules/report"
@@ -14,6 +16,7 @@ import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/re
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { type AbsencePageData, absencesFor } from "../queries/page-data"
+import { occasionOf } from "../rules/from-registers"
 import { proposalTexts } from "../rules/notes"
 import { chosenSeries, seriesIn, seriesName } from "../rules/series"
 import { attendanceStatistics, inPeriod } from "../rules/statistics"
@@ -154,10 +157,14 @@ export async function printAbsences(
     assembly,
   )
   if (!series || people.length === 0) return refuse({ code: "nothing_to_print" })
+  const notes = (await unclosedMeetings([input.eventId]))
+    .filter(({ kind }) => occasionOf(kind) === series.category)
+    .filter(({ startsAt }) => inPeriod({ date: dayOf(startsAt, pageData.event.zone) }, period))
+    .map(({ title }): ReportBlock => ({ kind: "text", text: t("notClosed", { title }) }))
   const report = {
     title: t("paper.statistics", { period: periodText(period, t) }),
     subtitle: [(await officeSettingsOf()).name, seriesName(series, t)].filter(Boolean).join(" · "),
-    blocks: byGroup ? [byGroup, byPerson] : [byPerson],
+    blocks: byGroup ? [...notes, byGroup, byPerson] : [...notes, byPerson],
   }
   return handOutReport(
     actor,

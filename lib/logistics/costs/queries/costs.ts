@@ -4,6 +4,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { type EventHead, isVisit } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { readLog } from "@/lib/day/attendance/queries/log"
+import { unclosedMeetings } from "@/lib/day/attendance/queries/unclosed"
 import { replay } from "@/lib/day/attendance/rules/fold"
 import type { Actor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -12,30 +13,26 @@ import { mealsOf } from "@/lib/logistics/meals/queries/meals"
 import { db, type Tx } from "@/lib/platform/db"
 import { sourcesOf } from "../facts"
 import { mayKeepCosts, mayReadCosts, maySetQuotas } from "../policy"
-import type { KeptRegister, OpenRegister } from "../rules/days"
+import type { KeptRegister } from "../rules/days"
 import { plannedCosts, realCosts } from "../rules/figures"
 import { billDifference } from "../rules/sums"
 import { quotasOf } from "./quotas"
 import { costItemsOf, faresDifferBy, statementOf } from "./statements"
 
-async function registersOf(
-  { id: eventId, zone }: EventHead,
-  tx: Tx,
-): Promise<{ kept: KeptRegister[]; open: OpenRegister[] }> {
+async function registersOf({ id: eventId, zone }: EventHead, tx: Tx): Promise<KeptRegister[]> {
   const registers = await tx.register.findMany({ where: { eventId }, orderBy: { meetingId: "asc" } })
-  const meetings = await tx.meeting.findMany({ where: { eventId }, select: { id: true, title: true, startsAt: true } })
+  const meetings = await tx.meeting.findMany({ where: { eventId }, select: { id: true, startsAt: true } })
   const kept: KeptRegister[] = []
-  const open: OpenRegister[] = []
   for (const { meetingId, startsAt, endedAt, memberIds } of registers) {
+    if (!endedAt) continue
     const meeting = meetings.find(({ id }) => id === meetingId)
     const start = startsAt ?? meeting?.startsAt
     const { entries } = await readLog(meetingId, 0, tx)
-    const came = [...replay(entries, endedAt?.getTime() ?? null)].filter(([, { arrived }]) => arrived).map(([id]) => id)
+    const came = [...replay(entries, endedAt.getTime())].filter(([, { arrived }]) => arrived).map(([id]) => id)
     if (!start || came.length === 0) continue
-    if (endedAt) kept.push({ day: dayOf(start, zone), meetingId, startsAt: start, came, due: memberIds })
-    else if (meeting) open.push({ meetingId, title: meeting.title })
+    kept.push({ day: dayOf(start, zone), meetingId, startsAt: start, came, due: memberIds })
   }
-  return { kept, open }
+  return kept
 }
 
 /** The costs of a meeting as they stand and as they were signed. Null without an account. Callers check permissions. */
@@ -49,7 +46,7 @@ export async function costsOf(event: EventHead, tx: Tx = db()) {
   const meals = await mealsOf(event, tx)
   const earlier = { event, participants, presence, meetings, lodging, meals, now: meals.context.now }
   const sources = sourcesOf({ account, items, claims }, earlier, await quotasOf(tx))
-  const { kept: registers, open: openRegisters } = await registersOf(event, tx)
+  const registers = await registersOf(event, tx)
   const signed = {
     budget: await statementOf(event.id, "budget", tx),
     settlement: await statementOf(event.id, "settlement", tx),
@@ -66,7 +63,7 @@ export async function costsOf(event: EventHead, tx: Tx = db()) {
     participants,
     signed,
     present,
-    openRegisters,
+    openRegisters: await unclosedMeetings([event.id], tx),
     /** Somebody was checked in, or days were entered from a register on paper. */
     hasRegister: registers.length > 0 || account.personDays !== null || claims.some(({ days }) => days !== null),
     billDiffersFen: signed.settlement ? billDifference(signed.settlement.lines, present.settlement.lines) : 0,

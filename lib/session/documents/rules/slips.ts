@@ -5,7 +5,7 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { SlipsDocument } from "../schema"
 import { ems, fitSize, POINTS_PER_MM } from "./fit"
-import { groupToldApart, headOf, type Paper, seatWords } from "./paper"
+import { absencesOf, assemblyOn, groupToldApart, headOf, type Paper, seatWords } from "./paper"
 
 /**
  * The space on a slip in millimetres (templates/slips.typ): for the meetings, which begin higher where no code is
@@ -86,6 +86,7 @@ export function slipsDocument(
   const { zone } = plan.event
   const itineraries = itinerariesOf(plan)
   const contact = paper.contact?.phone ? t("slipContact", paper.contact) : ""
+  const barred = new Map(plan.meetings.map((meeting) => [meeting.id, absencesOf(paper, meeting).barredIds]))
   const ranks = strokeRanks(plan.people, plan.event.settings)
   const people = stillListed(plan.people)
     .filter((person) => (itineraries.get(person.id)?.length ?? 0) > 0 && (only?.has(person.id) ?? true))
@@ -99,11 +100,13 @@ export function slipsDocument(
     const entries = (itineraries.get(person.id) ?? []).filter((entry) => !entry.cancelled)
     const rows = entries.map((entry): Row => {
       const from = new Date(entry.startsAt)
+      const excused = entry.away && !barred.get(entry.meetingId)?.has(person.id)
+      const remark = excused ? t("signIn.onLeave", assemblyOn(paper)) : entry.open ? t("openToAll") : ""
       return {
         time: `${shortDay(from, zone, locale)} ${timeOf(from, zone)}`,
         title: entry.title,
         place: entry.room,
-        seat: entry.seat ? seatWords(paper, entry.seat) : entry.open ? t("openToAll") : "",
+        seat: entry.seat ? seatWords(paper, entry.seat) : remark,
       }
     })
     const { size, parts } = onSlips(rows, contact === "" ? 0 : CONTACT)

@@ -103,11 +103,13 @@ export async function prepare(
   if (isPosted && found.value.version === null) return refuse({ code: "not_published" })
   const ids = found.value.plan.people.map(({ id }) => id)
   const dead = await deadBefore(ids, db(), asked.meeting)
-  const barred = asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
+  const barred = ["sign-in", "slips"].includes(asked.kind)
+    ? [...(await barredAbsences({ eventIds: [eventId] })).values()]
+    : []
   const barredIds = barred.length > 0 ? await barredFrom(db(), eventId, asked.meeting ?? null) : []
   const paper = {
     ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
-    barred: barred.filter(({ participationId }) => barredIds.includes(participationId)),
+    barred: barred.filter(({ participationId }) => asked.kind === "slips" || barredIds.includes(participationId)),
     isRestricted: isPosted && (await isRestrictedMeeting(found.value.access.event)),
   }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }

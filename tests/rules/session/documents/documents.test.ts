@@ -9,7 +9,7 @@ import { indexDocument } from "@/lib/session/documents/rules/name-index"
 import type { Paper } from "@/lib/session/documents/rules/paper"
 import { scheduleDocument } from "@/lib/session/documents/rules/schedule"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
-import { slipsDocument } from "@/lib/session/documents/rules/slips"
+import { changedSlips, slipsDocument } from "@/lib/session/documents/rules/slips"
 import { buildSpreadsheet } from "@/lib/session/documents/rules/spreadsheet"
 import { documentInput } from "@/lib/session/documents/schema"
 import { PATTERNS } from "@/lib/session/documents/schema/chart"
@@ -232,6 +232,13 @@ describe("the sign-in sheet", () => {
 })
 
 describe("personal slips", () => {
+  it("mark leave without outdating a slip that had no seat", () => {
+    const away = [{ participationId: "a", standing: "onLeave", substituteId: null }] as const
+    const excused = { ...plan, seating: [], meetings: plan.meetings.map((each) => ({ ...each, away })) }
+    expect(slipsDocument(paperOf(excused), new Map(), new Set(["a"])).slips[0]?.rows[0]?.seat).toBe("请假")
+    expect(changedSlips({ ...plan, seating: [] }, excused).size).toBe(0)
+  })
+
   it("tell each person their meetings and seats, with a code where there is one", () => {
     const slips = slipsDocument(paperOf(plan), new Map([["a", "<svg/>"]])).slips
     expect(slips).toHaveLength(6)

@@ -8,7 +8,9 @@ import { decidePresence } from "@/lib/core/leave/store/decide"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { previewRecords } from "@/lib/day/absence-rules/queries/import"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
+import { absencePaperInput } from "@/lib/day/absence-rules/schema/inputs"
 import { importRecords } from "@/lib/day/absence-rules/store/import"
+import { printAbsences } from "@/lib/day/absence-rules/store/papers"
 import { bookFor, headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { checkInCode } from "@/lib/day/attendance/rules/codes"
@@ -28,6 +30,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { newLink } from "@/tests/support/new-link"
+import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
 import { APPROVAL, DEPUTIES, MORNING, type OpeningDay, onTheDay, openingDay, requestLeave } from "./day"
 
@@ -235,6 +238,21 @@ it("counts a closed meeting in people's records, with what arrives or is approve
     },
   ])
   expect(await absencesFor(day.checker, eventId, later)).toBeNull()
+})
+
+it("says in the circular that a meeting with check-ins is left out until it is closed", async () => {
+  const { eventId, organiser } = day
+  const when = { now: onTheDay("23:00"), locale: "zh-CN" } as const
+  const bytes = Buffer.from("姓名,日期,会议,类别,到会\n赵四,2027-01-10,第九次全体会议,全体会议,缺席")
+  const input = { eventId, file: { name: "a.csv", bytes }, answers: {}, locale: when.locale }
+  const { digest } = accepted(await previewRecords(organiser, input, when.now))
+  accepted(await importRecords(organiser, { ...input, digest }, when.now))
+  const paper = absencePaperInput.parse({ eventId, paper: "statistics", series: "", format: "pdf" })
+  const circular = async () => textInFile(Buffer.from(accepted(await printAbsences(organiser, paper, when)).bytes))
+  await day.enter(["李龚"])
+  expect(await circular()).toContain("尚未登记散会")
+  accepted(await changeMeetingState(organiser, { ...day.ask, to: "closed", time: "10:30" }, when.now))
+  expect(await circular()).not.toContain("尚未登记散会")
 })
 
 it("marks late leave and unlisted reasons, and keeps long leave for its approver", async () => {

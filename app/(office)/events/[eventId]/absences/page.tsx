@@ -22,6 +22,7 @@ import { attendanceStatistics } from "@/lib/day/absence-rules/rules/statistics"
 import { absenceRuleText, knownDate, periodText } from "@/lib/day/absence-rules/rules/words"
 import { periodInput, seriesInput } from "@/lib/day/absence-rules/schema/inputs"
 import type { NamedPerson } from "@/lib/day/attendance/queries/page-data"
+import { unclosedMeetings } from "@/lib/day/attendance/queries/unclosed"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -54,6 +55,8 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
     t,
     assemblyOf(pageData.event),
   )
+  const unclosed = await unclosedMeetings([eventId])
+  const withheld = pageData.withheld.length
   const keepsBody = pageData.body !== null && (await bodyFor(actor, pageData.body.id)) !== null
   const persons = new Map(pageData.people.map((person) => [person.personId, person]))
   const link = (person: NamedPerson | undefined) => (
@@ -97,11 +100,12 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
           </>
         }
       />
-      {pageData.withheld.length > 0 ? (
-        <div className="mb-4">
-          <Callout tone="amber" title={t("withheld", { count: pageData.withheld.length })} />
-        </div>
-      ) : null}
+      <div className="mb-4 flex flex-col gap-4 empty:hidden">
+        {withheld > 0 ? <Callout tone="amber" title={t("withheld", { count: withheld })} /> : null}
+        {unclosed.map(({ meetingId, title }) => (
+          <Callout key={meetingId} tone="amber" title={t("notClosed", { title })} />
+        ))}
+      </div>
       {years.length === 0 ? (
         <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
       ) : (

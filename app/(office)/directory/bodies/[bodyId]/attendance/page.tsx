@@ -8,6 +8,7 @@ import { officeDay } from "@/lib/core/directory/queries/today"
 import { bodyAttendance, defaultAttendanceDay } from "@/lib/day/absence-rules/queries/across"
 import { meetingTable, seriesIn, seriesTable } from "@/lib/day/absence-rules/rules/series"
 import { attendanceStatistics } from "@/lib/day/absence-rules/rules/statistics"
+import { unclosedMeetings } from "@/lib/day/attendance/queries/unclosed"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -37,6 +38,7 @@ export default async function BodyAttendancePage({
   const { body, people, erasedIds, records, leave, meetings, withheld } =
     (await bodyAttendance(actor, bodyId, { year, today }, now)) ?? notFound()
   const t = wordsFor(await currentLocale(), "absenceRules")
+  const unclosed = await unclosedMeetings(meetings.map(({ id }) => id))
   const allSeries = seriesIn(records, year)
   const names = new Map(people.map(({ personId, name }) => [personId, name]))
   const missed = records
@@ -80,6 +82,9 @@ export default async function BodyAttendancePage({
         ) : null}
         <YearForm year={year} />
         {withheld > 0 ? <Callout tone="amber" title={t("series.withheld", { count: withheld })} /> : null}
+        {unclosed.map(({ meetingId, title }) => (
+          <Callout key={meetingId} tone="amber" title={t("notClosed", { title })} />
+        ))}
         {records.length === 0 ? (
           <EmptyState title={t("none")}>{t("series.noneBody")}</EmptyState>
         ) : (
