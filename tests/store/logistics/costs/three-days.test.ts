@@ -20,7 +20,7 @@ import { at } from "../../workflows/publishing/session"
 freshDatabase()
 afterAll(() => void vi.restoreAllMocks())
 
-test("three days with illness, a return, a newcomer and unclosed meetings settle as worked out by hand", async () => {
+test("three days with illness, a return, a newcomer and unclosed meetings settle as worked out beforehand", async () => {
   const now = vi.spyOn(clock, "now").mockReturnValue(at("2027-01-08", "09:00"))
   const office = await makeOffice()
   const { admin, organiser, eventId, ids } = office
