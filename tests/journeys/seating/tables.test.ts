@@ -15,7 +15,9 @@ const dinner = async () => {
   return { meetingId, path: `/events/${eventId}/seating/${meetingId}/tables` }
 }
 const chairs = (page: Page) => page.locator("[data-seat]")
-const chairOf = (page: Page, name: string) => page.locator("[data-seat][data-person]").filter({ hasText: name }).first()
+/** By its label, because a chair shortens a long name. */
+const chairOf = (page: Page, name: string) =>
+  page.locator(`[data-seat][data-person][aria-label*="，${name}，"]`).first()
 const seatIdOf = (page: Page, name: string) => chairOf(page, name).getAttribute("data-seat")
 const undo = (page: Page) => page.getByRole("button", { name: "撤销" })
 
