@@ -5,8 +5,8 @@ import { MESSAGES_OF_AREA, NOUNS_OF_AREA, OPTIONAL_AREAS } from "@/lib/core/offi
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf } from "@/lib/kernel/zoned"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { UPCOMING_WORK } from "@/lib/workflows/nouns/answers/upcoming-work"
+import { untoldFor } from "./list"
 
 /** So many items of a kind are named. */
 const NAMED = 5
