@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { checkTerm } from "@/lib/core/events/store/check-term"
 import { openDraft } from "@/lib/core/events/store/draft"
-import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { namedOnList } from "@/lib/core/people/queries/listing"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -77,7 +77,7 @@ export const bodyFromEvent = (actor: Actor, { eventId, category, ...details }: z
     const opened = await openDraft(tx, actor, eventId, "run")
     if (!opened.ok) return opened
     const own = await tx.participation.findMany({
-      where: { eventId, person: { isPlaceholder: false }, ...ON_LIST, category, standsForId: null },
+      where: { ...(await namedOnList(tx, eventId)), category, standsForId: null },
       select: { id: true },
     })
     if (own.length === 0) return refuse({ code: "nobody_in_category" })

@@ -9,7 +9,7 @@ import { type EventHead, type EventSettings, type EventType, eventSettings, isSm
 export type Assembly = "congress" | "committee" | "meeting" | "ordinary"
 
 /** What differs between the kinds. Code asks for one of these traits instead of comparing kinds. */
-type AssemblyTraits = {
+export type AssemblyTraits = {
   /** It has deputies, delegations and a presidium. */
   readonly hasPresidium: boolean
   /** The law and customs of People's Congresses apply: quorums, notice periods, absence rules, mandates, titles and scripts. */

@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { Category } from "../schema"
-import { ON_LIST } from "./listing"
+import { namedOnList } from "./listing"
 import { listedPeopleToday } from "./participants"
 
 type CopyPerson = {
@@ -41,7 +41,7 @@ export async function copySources(actor: Actor, eventId: string, from: string | 
   const chosen = events.find(({ id }) => id === from)?.id ?? null
   if (chosen === null) return { events, from: null, people: [] }
   const existing = await db().participation.findMany({
-    where: { eventId, person: { isPlaceholder: false }, ...ON_LIST },
+    where: await namedOnList(db(), eventId),
     select: { personId: true },
   })
   const listed = new Set(existing.map(({ personId }) => personId))

@@ -1,4 +1,4 @@
-import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, type AssemblyTraits } from "@/lib/core/events/rules/assembly"
 import { eventSettings, isSmallMeeting } from "@/lib/core/events/schema"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { SubstituteValues } from "@/lib/core/people/schema/fields"
@@ -42,16 +42,14 @@ export type GivenReceipt = Receipt & { answer: GivenAnswer }
 /** What says whether those who attend an event hold a mandate. */
 type Gathering = { readonly kind: string; readonly bodyId: string | null; readonly settings: unknown }
 
-export const needsSubstitutePost = (event?: Pick<Gathering, "settings">): boolean =>
-  ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType].needsSubstitutePost
+const traitsOf = (event?: Pick<Gathering, "settings">): AssemblyTraits =>
+  ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType]
 
-const needsLeaveReason = (event?: Gathering): boolean =>
-  ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType].needsLeaveReason
+export const needsSubstitutePost = (event?: Pick<Gathering, "settings">): boolean => traitsOf(event).needsSubstitutePost
 
 const hasMandates = oncePer(
   (event: Gathering): boolean =>
-    !(isSmallMeeting(event) && event.bodyId === null) &&
-    ASSEMBLIES[eventSettings.parse(event.settings ?? {}).eventType].followsCongressRules,
+    !(isSmallMeeting(event) && event.bodyId === null) && traitsOf(event).followsCongressRules,
 )
 
 /**
@@ -72,7 +70,7 @@ export function decideAnswer(
   category: string,
   event?: Gathering,
 ): Outcome<{ receipt: GivenReceipt; changed: boolean }, FieldsRefusal> {
-  if (input.answer === "LEAVE" && input.reason === "" && needsLeaveReason(event))
+  if (input.answer === "LEAVE" && input.reason === "" && traitsOf(event).needsLeaveReason)
     return refuse({ code: "leave_needs_reason" })
   if (
     input.answer === "SUBSTITUTE" &&
@@ -95,7 +93,7 @@ export function decideAnswer(
     substitutePhone: stands ? phone : "",
     decision: attends ? null : "PENDING",
   }
-  if (stands && ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType].asksSubstituteDetails) {
+  if (stands && traitsOf(event).asksSubstituteDetails) {
     // Forms do not show stored details, so an empty field keeps what was given for the same substitute.
     const earlier = before.substituteName === input.substituteName ? before : NO_ANSWER
     for (const { name } of SUBSTITUTE_DETAILS) receipt[name] = input[name] || earlier[name] || ""

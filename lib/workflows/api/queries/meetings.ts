@@ -1,6 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
-import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { namedOnList } from "@/lib/core/people/queries/listing"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -79,7 +79,7 @@ export async function participantsOf(caller: Caller, eventId: string, paging: Pa
   const event = await readOne(events, caller, eventId)
   if (!event.ok) return event
   const rows = await db().participation.findMany({
-    where: { eventId, person: { isPlaceholder: false }, ...ON_LIST, NOT: TAKEN_OFF },
+    where: { ...(await namedOnList(db(), eventId)), NOT: TAKEN_OFF },
     select: {
       id: true,
       personId: true,
