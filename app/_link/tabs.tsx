@@ -55,7 +55,7 @@ export async function tabsBelow(address: string): Promise<Tabs | null> {
   const known = recent.get(home)
   if (known?.minute === now) return known.tabs
   const holder = await holderAt(home, clock.now())
-  if (!holder || (!holder.standing && holder.places.length === 0)) return null
+  if (!holder || holder.isPlaceholder || (!holder.standing && holder.places.length === 0)) return null
   const papers: string[] = []
   for (const place of holder.places) {
     const lines = await linesOfPerson({ ...place, now, meetings: [], stateOf: () => NO_STATE }, ["materials"])

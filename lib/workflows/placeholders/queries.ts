@@ -6,16 +6,20 @@ import { closedOf, isCalledOff } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { noticeRound } from "@/lib/core/notices/rules/mail-key"
-import { AWAITS_NAME } from "@/lib/core/people/queries/placeholders"
+import { AWAITS_NAME, loadNamedIds } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { type Occasion, occasionFor } from "@/lib/session/unit-receipts/queries/unit-page"
+import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
+import { meetingNoticeWords } from "@/lib/workflows/publishing/rules/meeting-notice"
 import { mayGiveNames } from "./policy"
 
 /** A place that is or was held for a unit. `name` is "" while it waits. */
@@ -25,12 +29,6 @@ export type UnitPlaceRow = {
   name: string
   post: string
   seat: ReturnType<typeof seatValues> | null
-}
-
-/** The ids of the places for which a name has been given. Callers check permissions. */
-export async function loadNamedIds(eventId: string, tx: Tx = db()): Promise<string[]> {
-  const entries = await tx.auditEntry.groupBy({ by: ["subjectId"], where: { eventId, action: NAME_GIVEN } })
-  return entries.map(({ subjectId }) => subjectId)
 }
 
 /** The ids of the places that are or were held for a unit. Callers check permissions. */
@@ -93,6 +91,18 @@ export async function loadNoticeRounds(
   return new Map(messages.map((message) => [message.participationId, message.round]))
 }
 
+/** `occasionFor` with a small meeting's notice as it would read now: a unit is not sent every change, such as another chair. */
+export async function loadCurrentOccasion(...asked: Parameters<typeof occasionFor>): Promise<Occasion> {
+  const occasion = await occasionFor(...asked)
+  const { event, notice } = occasion
+  if (notice?.kind !== "PUBLISHED" || !isSmallMeeting(event)) return occasion
+  const after = (await latestPublished(db(), event.id))?.snapshot
+  if (!after) return occasion
+  const wording = { locale: officeLocale(), t: wordsFor(officeLocale(), "notices") }
+  const words = meetingNoticeWords("invited", { before: null, after }, await noticeSenderOf(db(), event), wording)
+  return { ...occasion, notice: { ...notice, ...words } }
+}
+
 /** A seat at the current or next meeting. `meeting` is its title, or "" if the event has no other. */
 type NamedSeat = { name: string; seat: NonNullable<ItineraryEntry["seat"]>; meeting: string }
 type UnitReceipt = { unit: string; occasion: Occasion; names: string[]; seats: NamedSeat[]; waiting: number }
@@ -103,10 +113,15 @@ export async function loadUnitReceipt(token: string, now: Date): Promise<UnitRec
   const access = subject && (await eventFor(THE_PROGRAM, subject.eventId))
   if (!subject || !access) return null
   const { eventId, unit } = subject
+  // The directory may have the reported person under another name of the unit.
+  const reported = await db().auditEntry.findMany({
+    where: { eventId, action: NAME_GIVEN, before: { path: ["name"], equals: unit } },
+    select: { subjectId: true },
+  })
   const places = await db().participation.findMany({
     where: {
       eventId,
-      person: { unit },
+      AND: { OR: [{ person: { unit } }, { id: { in: reported.map(({ subjectId }) => subjectId) } }] },
       NOT: TAKEN_OFF,
       OR: [AWAITS_NAME, { id: { in: await loadNamedIds(eventId) } }],
     },
@@ -115,7 +130,7 @@ export async function loadUnitReceipt(token: string, now: Date): Promise<UnitRec
   })
   const names = places.flatMap(({ person }) => (person.isPlaceholder ? [] : person.name))
   // Written notices are now for the people themselves, and a larger event's notice only announces a version.
-  const found = await occasionFor(access.event, places, now, "PUBLISHED")
+  const found = await loadCurrentOccasion(access.event, { units: [unit], members: places }, now, "PUBLISHED")
   const occasion = isSmallMeeting(access.event) ? found : { ...found, notice: null }
   const plan = (await latestPublished(db(), eventId))?.snapshot
   const itineraries = plan && itinerariesOf(plan, new Set(places.map(({ id }) => id)))

@@ -30,7 +30,7 @@ export function NameQuestions({ questions, answers, onAnswer }: Props) {
         personId,
         [known !== name && known, unit, post].filter(Boolean).join(" ") || t("namesake", { number: index + 1 }),
       ]),
-      ...(mayBeNew ? [[AS_NEW, t("asNew")]] : []),
+      ...(mayBeNew ? [[AS_NEW, t(reason === "unit" ? "asNewUnit" : "asNew")]] : []),
       ...(reason === "account" ? [] : [[LEFT_OUT, t("leaveOut")]]),
     ]
     return (

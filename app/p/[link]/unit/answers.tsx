@@ -1,6 +1,7 @@
 import { answerForm, answerWithPage } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
+import { tabsBelow } from "@/app/_link/tabs"
 import { ownWords, resultIn } from "@/app/_link/words"
 import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { mayTakeFiles } from "@/lib/core/events/policy"
@@ -14,9 +15,10 @@ import { wordsFor } from "@/lib/platform/messages"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { previewUpload } from "@/lib/session/unit-receipts/queries/import"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
-import { awaitsConfirming, occasionFor, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
+import { awaitsConfirming, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
 import { answerableBy, headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
+import { loadCurrentOccasion } from "@/lib/workflows/placeholders/queries"
 import { NameForms } from "./name-forms"
 import { OccasionCard } from "./occasion-card"
 import { HeadPart, LinesForm, MemberForm, MemberList, NoticeReplyForm, type UnitPlace, UploadForm } from "./parts"
@@ -41,7 +43,8 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
     answerableBy(actor, eventId),
     actor.kind === "delegate" ? headPageData(actor) : null,
   ])
-  const frame = { home, ...resultIn(search, words) }
+  // A link without tabs has no other page to go back to.
+  const frame = { home, back: (await tabsBelow(home)) ? undefined : null, ...resultIn(search, words) }
   const headPart =
     head && (head.led || head.requests.length > 0 || !own) ? (
       <HeadPart link={home.slice("/p/".length)} words={words} pageData={head} />
@@ -50,7 +53,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
   const { event } = own
   const members = own.members.filter(({ awaitsName }) => !awaitsName)
   const places = own.members.filter(({ awaitsName }) => awaitsName)
-  const [occasion, marks] = await Promise.all([occasionFor(event, own.members, clock.now()), replyMarksOf(members)])
+  const [occasion, marks] = await Promise.all([loadCurrentOccasion(event, own, clock.now()), replyMarksOf(members)])
   const title = listed(own.units, words.locale)
   const seen = places.length > 0 ? <span hidden data-seen={`tab=unit&event=${eventId}`} /> : null
   if (occasion.isCalledOff)

@@ -10,8 +10,8 @@ type Props = { words: OwnWords; occasion: Occasion; hasMoved?: boolean }
 
 /** What the unit answers about. */
 export function OccasionCard({ words: { t, locale }, occasion, hasMoved }: Props) {
-  const { event, isCalledOff, isOver, hours, places, notice } = occasion
-  const warning = isCalledOff ? "calledOff" : isOver ? "over" : hasMoved ? "moved" : null
+  const { event, isCalledOff, isExcused, isOver, hours, places, notice } = occasion
+  const warning = isCalledOff ? "calledOff" : isExcused ? "excused" : isOver ? "over" : hasMoved ? "moved" : null
   const time = hours && periodLabel(hours.from, hours.to, event.zone, locale)
   return (
     <section className={CARD}>

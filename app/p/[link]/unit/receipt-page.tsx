@@ -32,7 +32,7 @@ export async function receiptPage(token: string): Promise<Response> {
       {seatLines.length > 0 && !occasion.isCalledOff ? (
         <p className="m-0 whitespace-pre-line">{seatLines.join("\n")}</p>
       ) : null}
-      {occasion.isCalledOff || occasion.isOver ? null : (
+      {occasion.isCalledOff || occasion.isOver || names.length + waiting === 0 ? null : (
         <p className="m-0">{waiting > 0 ? t("waiting", { count: waiting }) : t("thanks")}</p>
       )}
       {contact ? <p className="m-0">{wordsFor(words.locale, "notices")("meeting.contact", { contact })}</p> : null}

@@ -33,3 +33,49 @@ export function mayStandFor(name: string, unit: string): boolean {
   const forms = [other.core, other.core.replace(/(?<=委)员会$|(?<=办)公室$/u, "")]
   return isSamePlace && own.core.charAt(0) === other.core.charAt(0) && forms.some((form) => isShortFor(own.core, form))
 }
+
+/** 农业局 is short for 县农业农村局: its characters stand there in the same order. */
+export function isSpelledWithin(word: string, unit: string): boolean {
+  const signs = [...word]
+  let found = 0
+  for (const sign of unit) if (sign === signs[found]) found++
+  return signs.length > 2 && found === signs.length
+}
+
+/** The units that a word may mean. The 市 of 市监局 looks like a place, so a looser reading follows the strict one. */
+export function unitsMeant(word: string, units: readonly string[]): string[] {
+  if (units.includes(word)) return [word]
+  const strict = units.filter((unit) => mayStandFor(word, unit))
+  if (strict.length > 0 || /[\d一二三四五六七八九十]/u.test(word)) return strict
+  return units.filter((unit) => isSpelledWithin(word, unit) && unit.at(-1) === word.at(-1))
+}
+
+/** Towns are not abbreviated, and 公安局交通管理局 is a part of 公安局, not its full name. */
+const NEVER_ABBREVIATED = /(?:[镇乡村]|街道|社区)$|(?:[局厅院委]|政府|人大|政协)(?!员会$|办公室$)./u
+
+function isSurelyShortFor(name: string, unit: string): boolean {
+  const [own, other] = [coreOf(name), coreOf(unit)]
+  return (
+    mayStandFor(name, unit) &&
+    !/[（(]/u.test(name) &&
+    other.place.endsWith(own.place) &&
+    (own.core === other.core || !NEVER_ABBREVIATED.test(other.core))
+  )
+}
+
+/** The directory's units that a typed name may mean. Only a single `sure` one may be taken without asking. */
+export function matchUnit(typed: string, units: readonly string[]): { sure: string[]; possible: string[] } {
+  if (units.includes(typed)) return { sure: [typed], possible: [typed] }
+  if (!/\p{sc=Han}/u.test(typed)) return { sure: [], possible: [] }
+  const longer = unitsMeant(typed, units)
+  return {
+    sure: longer.filter((unit) => isSurelyShortFor(typed, unit)),
+    possible: longer.length > 0 ? longer : units.filter((unit) => isSurelyShortFor(unit, typed)),
+  }
+}
+
+/** The directory's name for a typed unit. A name that is in doubt stays as it is. */
+export function resolveUnit(typed: string, units: readonly string[]): string {
+  const [only, other] = matchUnit(typed, units).sure
+  return only && !other ? only : typed
+}

@@ -2,8 +2,9 @@ import { maySeePersonalData, maySeeShared } from "@/lib/core/events/policy"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
+import { NAME_GIVEN } from "../rules/entry-kind"
 import { readPlaceFields } from "../rules/import/placeholder-rows"
-import { joinablePersons } from "./joinable"
+import { joinablePersons, personsNamed } from "./joinable"
 import { TAKEN_OFF } from "./taken-off"
 import { hasOwnUnits } from "./unit-names"
 
@@ -47,3 +48,33 @@ export const readRequestedPlaces = (
   { name, unit, category }: { name: string; unit: string; category: string },
 ): ReturnType<typeof readPlaceFields> =>
   hasOwnUnits(event) && category !== "STAFF" ? readPlaceFields(name, unit) : null
+
+/** The ids of the places for which a name has been given. Callers check permissions. */
+export async function loadNamedIds(eventId: string, tx: Tx = db()): Promise<string[]> {
+  const entries = await tx.auditEntry.groupBy({ by: ["subjectId"], where: { eventId, action: NAME_GIVEN } })
+  return entries.map(({ subjectId }) => subjectId)
+}
+
+/** The persons of these names whom a unit has reported, or who stand in. They came in by name alone, and so may be duplicates. */
+export async function loadReportedPersons(
+  tx: Tx,
+  actor: Actor,
+  names: readonly string[],
+  exceptIds: readonly string[],
+): Promise<{ id: string; name: string; unit: string }[]> {
+  const ids = (await personsNamed(tx, actor, names)).map(({ id }) => id).filter((id) => !exceptIds.includes(id))
+  if (ids.length === 0) return []
+  const places = await tx.participation.findMany({
+    where: { personId: { in: ids } },
+    orderBy: { id: "asc" },
+    distinct: ["personId"],
+    select: { id: true, eventId: true, standsForId: true, person: { select: { id: true, name: true, unit: true } } },
+  })
+  const named = await tx.auditEntry.findMany({
+    where: { action: NAME_GIVEN, OR: places.map(({ id, eventId }) => ({ eventId, subjectId: id })) },
+    select: { subjectId: true },
+  })
+  return places
+    .filter(({ id, standsForId }) => standsForId || named.some(({ subjectId }) => subjectId === id))
+    .map(({ person }) => person)
+}

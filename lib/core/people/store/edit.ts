@@ -21,7 +21,7 @@ import { inParts } from "./in-parts"
 import { insertParticipation } from "./insert"
 import { keepListed, keepPatch } from "./keep"
 import { participationData, personData } from "./person-data"
-import { addRequestedPlaces } from "./placeholders"
+import { type AmbiguousUnit, addRequestedPlaces } from "./placeholders"
 import { askAboutVote, watchGroups } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
 import { updatePersons } from "./update-persons"
@@ -30,6 +30,7 @@ export type EditRefusal =
   | DraftRefusal
   | { readonly code: "person_in_register" }
   | ValueRefusal
+  | AmbiguousUnit
   | { readonly code: "no_such_person" }
   | { readonly code: "no_such_group" }
   | { readonly code: "units_unknown"; readonly name: string }
@@ -68,7 +69,9 @@ export async function addParticipant(
   if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
   const request = readRequestedPlaces(opened.value.event, { ...values, name: input.name })
   if (request) {
-    const ids = await addRequestedPlaces(tx, actor, request, values)
+    const places = await addRequestedPlaces(tx, actor, request, values)
+    if (!places.ok) return places
+    const ids = places.value
     if (!ids[0]) return refuse({ code: "units_unknown", name: request.unit })
     await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, ids), "people_added")
     return accept({ id: ids[0], kept: false, ...(ids.length > 1 && { furtherIds: ids.slice(1) }) })

@@ -1,9 +1,12 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { maySeeShared } from "@/lib/core/events/policy"
+import { matchUnit } from "@/lib/core/names/rules/unit-names"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
@@ -15,6 +18,7 @@ import type { ParticipantInput } from "../schema"
 import { insertParticipation } from "./insert"
 import { participationData } from "./person-data"
 
+export type AmbiguousUnit = { readonly code: "unit_ambiguous"; readonly name: string; readonly units: string }
 type Address = Pick<UnitContact, "phone" | "email">
 const NO_ADDRESS: Address = { phone: "", email: "" }
 
@@ -63,13 +67,17 @@ export async function addPlaceholder(
   return id
 }
 
-/** Adds the places that the form of one person asks for. Returns their ids: none if no unit fits 各乡镇. */
+/** Adds the places that the form of one person asks for. Returns their ids: none if no unit fits 各乡镇. Refuses a short name of several units. */
 export async function addRequestedPlaces(
   tx: Tx,
   actor: Actor,
   request: PlaceRequest,
   values: ParticipantInput & { eventId: string },
-): Promise<string[]> {
+): Promise<Outcome<string[], AmbiguousUnit>> {
+  const typed = await unitMeant(tx, request.unit)
+  const units = await loadUnitNames(tx, actor)
+  const { sure } = matchUnit(typed, units)
+  if (sure.length > 1) return refuse({ code: "unit_ambiguous", name: typed, units: listed(sure, "zh-CN") })
   const { eventId } = values
   const { name, phone, email } = request.contact
   const wanted = {
@@ -83,10 +91,10 @@ export async function addRequestedPlaces(
     remark: values.remark || request.remark,
   }
   const ids: string[] = []
-  for (const unit of expandUnit(await unitMeant(tx, request.unit), await loadUnitNames(tx, actor)))
+  for (const unit of expandUnit(sure[0] ?? typed, units))
     for (let at = 0; at < request.count; at++)
       ids.push(
         await addPlaceholder(tx, actor, { ...wanted, unit }, { ...place, rank: ids.length === 0 ? place.rank : null }),
       )
-  return ids
+  return accept(ids)
 }

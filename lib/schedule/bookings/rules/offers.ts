@@ -19,6 +19,7 @@ function officeDay(slot: Interval, zone: string, dayFrom: number, dayTo: number)
 /**
  * Alternatives for an occurrence in conflict: the nearest free times before and after it in its own room (in half
  * hours, within working hours), and up to two other rooms that are free at its time, in the given order.
+ * Another time leaves `gap` minutes to its neighbours, in which people arrive.
  */
 export function offersFor(
   world: SeriesWorld,
@@ -26,6 +27,7 @@ export function offersFor(
   room: RoomFacts,
   others: readonly RoomFacts[],
   day: { dayFrom: number; dayTo: number },
+  gap = 0,
 ): Offer[] {
   const free = (candidate: RoomFacts, at: Interval): boolean =>
     at.from >= world.now && isOpen(candidate, at, world.zone, world.ownDays) && holderIn(world, candidate, at) === null
@@ -35,7 +37,8 @@ export function offersFor(
     for (let shift = STEP; shift <= office.to - office.from; shift += STEP) {
       const from = slot.from + direction * shift
       const at = { from, to: from + length }
-      if (at.from >= office.from && at.to <= office.to && free(room, at)) return [at]
+      const hasGap = holderIn(world, room, { from: from - gap, to: at.to + gap }) === null
+      if (hasGap && at.from >= office.from && at.to <= office.to && free(room, at)) return [at]
     }
     return []
   }

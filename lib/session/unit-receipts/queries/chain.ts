@@ -1,4 +1,4 @@
-import { maySeePersonalData } from "@/lib/core/events/policy"
+import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Preview } from "@/lib/core/imports/schema/preview"
@@ -6,14 +6,16 @@ import { maySendNotices } from "@/lib/core/notices/policy"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { loadNamedIds } from "@/lib/core/people/queries/placeholders"
 import type { Actor } from "@/lib/kernel/actor"
 import { decoded } from "@/lib/kernel/decoded"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
 import { CHAIN, type ChainImportRow } from "../rules/chain/list"
+import type { ChainNotice, ChainWrite } from "../rules/chain/notice"
 import { chainNames } from "../rules/chain/people"
-import { type ChainNotice, type ChainWrite, planChain } from "../rules/chain/plan"
+import { planChain } from "../rules/chain/plan"
 import { CHAIN_LIMITS } from "../schema"
 
 /** `noticeId` null: the published plan. */
@@ -50,6 +52,7 @@ export async function chainNoticeFor(
   })
   const posts = new Map(places.map(({ id, person }) => [id, person.post]))
   const waiting = new Set(places.filter(({ person }) => person.isPlaceholder).map(({ id }) => id))
+  const namedIds = mayEditArea(actor, access.membership, "people") ? await loadNamedIds(eventId, tx) : []
   const people = rows.map(({ participationId: id, readAt, ...row }) => {
     const post = posts.get(id) ?? ""
     const belongs = [row.groupName, row.unit, post].filter((text) => text !== "")
@@ -61,6 +64,7 @@ export async function chainNoticeFor(
       belongs,
       label,
       awaitsName: waiting.has(id),
+      placeOf: namedIds.includes(id) && !waiting.has(id) ? row.unit : undefined,
       isAsked: askingIds.has(id),
       hasRead: readAt !== null,
     }
@@ -87,12 +91,14 @@ export async function plannedChain(
   const lines = text.split(/\r\n|[\n\r\u2028]/, CHAIN_LIMITS.lines + 1)
   if (text.length > CHAIN_LIMITS.characters || lines.length > CHAIN_LIMITS.lines)
     return refuse({ code: "chain_too_long", ...CHAIN_LIMITS })
-  const context = chainNames(notice.people)
-  const directory = await tx.person.findMany({
-    where: { unit: { in: [...(context.awaited ?? [])] }, death: null, AND: await joinablePersons(tx, actor) },
+  const units = notice.people.flatMap(({ awaitsName, name, placeOf }) => (awaitsName ? name : (placeOf ?? [])))
+  const persons = await tx.person.findMany({
+    where: { death: null, AND: await joinablePersons(tx, actor) },
     select: { id: true, name: true, unit: true, post: true },
     orderBy: { id: "asc" },
   })
+  const directory = persons.filter(({ name, unit }) => units.includes(unit) || text.includes(name))
+  const context = chainNames(notice.people, directory)
   const judge = (rows: readonly ChainImportRow[]): ReturnType<typeof planChain> =>
     planChain(rows, { ...notice, directory })
   const importer = { list: CHAIN, context, judge }

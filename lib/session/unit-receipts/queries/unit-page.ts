@@ -31,7 +31,7 @@ export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()
 /** What a unit answers about: the published hours and places of its people, and the latest notice that asks them. Callers check permissions. */
 export async function occasionFor(
   event: EventHead,
-  members: readonly Pick<UnitMember, "id">[],
+  { units, members }: { readonly units: readonly string[]; readonly members: readonly Pick<UnitMember, "id">[] },
   now: Date,
   kind?: "PUBLISHED",
 ) {
@@ -48,7 +48,7 @@ export async function occasionFor(
         asksAbout: "EVENT",
         recipients: { some: { participationId: { in: ids } } },
       },
-      select: { title: true, body: true },
+      select: { kind: true, title: true, body: true },
       orderBy: { id: "desc" },
     }),
     isCalledOff(eventId),
@@ -56,9 +56,12 @@ export async function occasionFor(
     db().hotel.count({ where: { eventId } }),
     db().sitting.count({ where: { eventId } }),
   ])
-  const { meetings = [], rooms = [] } = published?.snapshot ?? {}
+  const { meetings = [], rooms = [], people = [] } = published?.snapshot ?? {}
   const own = new Set(ids)
-  const theirs = meetings.filter(
+  const expected = new Set(meetings.flatMap(({ attend, chair, speak }) => [...attend, ...chair, ...speak]))
+  const isExcused =
+    Boolean(published) && ids.length === 0 && !people.some(({ id, unit }) => units.includes(unit) && expected.has(id))
+  const theirs = (isExcused ? [] : meetings).filter(
     ({ cancelled, attend, chair, speak }) =>
       isSmall || (!cancelled && [...attend, ...chair, ...speak].some((id) => own.has(id))),
   )
@@ -74,6 +77,7 @@ export async function occasionFor(
   return {
     event,
     isCalledOff: isOff,
+    isExcused,
     isOver,
     notice: isOff || isOver ? null : notice,
     hours: times.length > 0 ? { from: new Date(Math.min(...times)), to: new Date(Math.max(...times)) } : null,

@@ -86,7 +86,11 @@ async function ofContact({ linkId }: LinkActor, eventId: string, tx: Tx = db()):
     recipients.map(({ id }) => id),
   )
   const members = all.filter(({ units }) => !named.some(({ unit }) => units.includes(unit)))
-  return members.length > 0 ? { units: [link.unit.name], members } : null
+  // A unit whose people were all taken off is still shown that it need not come.
+  const where = { id: { in: recipients.map(({ id }) => id) }, AND: TAKEN_OFF }
+  return members.length > 0 || (await tx.participation.count({ where })) === recipients.length
+    ? { units: [link.unit.name], members }
+    : null
 }
 
 /** For whom a unit's link answers in one of its events (`eventsOfLink`). */

@@ -9,10 +9,14 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { type ChainFile, plannedChain } from "../queries/chain"
+import type { ChainWrite } from "../rules/chain/notice"
 import { RECEIPT_STEPS } from "./steps"
 
 /** Giving a name publishes, which this noun cannot do itself. */
-type NameWriter = (tx: Tx, names: { participationId: string; text: string }[]) => Promise<Outcome<unknown>>
+type NameWriter = (
+  tx: Tx,
+  names: ({ participationId: string } & NonNullable<ChainWrite["naming"]>)[],
+) => Promise<Outcome<unknown>>
 
 /** Enters the answers of a chain as its preview showed them, and notes that its writers know. Refuses as `plannedChain`, `confirmImport` and `enterAnswerIn`. */
 export const importChain = (
@@ -29,7 +33,7 @@ export const importChain = (
     await keepStep(tx, actor, RECEIPT_STEPS, eventId)
     return confirmImport(tx, actor, planned.value, input, async (all): Promise<Outcome<unknown>> => {
       const writes = all.filter(({ naming }) => !naming)
-      const names = all.flatMap(({ participationId, naming }) => (naming ? [{ participationId, text: naming }] : []))
+      const names = all.flatMap(({ participationId, naming }) => (naming ? [{ participationId, ...naming }] : []))
       for (const { participationId, fields } of writes) {
         const askingId = copies.get(participationId)?.askingId
         const entered = fields && askingId ? await enterAnswerIn(tx, actor, askingId, fields, now) : null

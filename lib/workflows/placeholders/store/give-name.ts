@@ -8,6 +8,7 @@ import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { NO_GUEST, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { loadNamedIds } from "@/lib/core/people/queries/placeholders"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { type GivenName, readGivenName } from "@/lib/core/people/rules/import/given-name"
@@ -24,7 +25,6 @@ import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
 import { readChainAnswer } from "@/lib/session/unit-receipts/rules/chain/answer"
 import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { mayGiveNames } from "../policy"
-import { loadNamedIds } from "../queries"
 import type { DoorNameInput, GiveNameInput } from "../schema"
 import { finishHandOver, vacate } from "./hand-over"
 import { NAME_STEPS } from "./steps"
@@ -82,7 +82,11 @@ async function writeNames(
     eventId,
     names,
     isFromChain = false,
-  }: { eventId: string; isFromChain?: boolean; names: readonly Omit<GiveNameInput, "eventId">[] },
+  }: {
+    eventId: string
+    isFromChain?: boolean
+    names: readonly (Omit<GiveNameInput, "eventId"> & { personUnit?: string })[]
+  },
   now: Date,
 ): Promise<Outcome<null>> {
   const opened = await openDraft(tx, THE_PROGRAM, eventId, "people")
@@ -92,7 +96,7 @@ async function writeNames(
   if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
   const formerIds: string[] = []
   const replies: NameReply[] = []
-  for (const { participationId: id, text, replaces = "" } of names) {
+  for (const { participationId: id, text, replaces = "", personUnit } of names) {
     const place = await tx.participation.findFirst({ where: { id, eventId, NOT: TAKEN_OFF }, select: { person: true } })
     if (!place) return refuse({ code: "no_such_person" })
     const { name, unit, post, isPlaceholder } = place.person
@@ -102,11 +106,11 @@ async function writeNames(
     const given = isPendingName(text) ? null : readGivenName(text, unit)
     if (!given && (isPlaceholder || !isPendingName(text))) return refuseName(actor, text, unit)
     const person = given
-      ? await findOrCreatePerson(writing, given, unit)
+      ? await findOrCreatePerson(writing, given, personUnit ?? unit)
       : accept((await tx.person.create({ data: { name: unit, unit, isPlaceholder: true } })).id)
     if (!person.ok) return person
-    // What the former holder has heard says nothing about a replacement.
-    const reply = isPlaceholder && (await loadNameReply(writing, { id, unit }, isFromChain))
+    // What the former holder has heard says nothing about a replacement, unless the chain itself names them.
+    const reply = (isPlaceholder || isFromChain) && (await loadNameReply(writing, { id, unit }, isFromChain))
     if (reply) replies.push(reply)
     const vacated = await vacate(writing, id)
     if (!vacated.ok) return vacated

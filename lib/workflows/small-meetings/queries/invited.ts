@@ -4,6 +4,7 @@ import type { BodyHead, BodyMemberRow } from "@/lib/core/directory/schema/body"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { resolveUnit } from "@/lib/core/names/rules/unit-names"
 import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
 import { ownPhoneFinder, personsNear } from "@/lib/core/people/queries/near-persons"
 import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
@@ -17,7 +18,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { readAgendaNames } from "../rules/pasted-names"
-import { isRemarkUnread, settleName } from "../rules/settle-name"
+import { isRemarkUnread, settleName, settleUnit } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion, PastedName } from "../schema/people"
 import { ownerQuestions } from "./owner-questions"
@@ -86,7 +87,7 @@ async function pastedPeople(
   listed: readonly Invitee[],
   tx: Tx,
 ): Promise<Invited> {
-  const unitNames = `${who.names}${who.agenda}`.includes("各") ? await loadUnitNames(tx, actor) : []
+  const unitNames = `${who.names}${who.agenda}` !== "" ? await loadUnitNames(tx, actor) : []
   const typed = await readPastedText(who.names, unitNames)
   const inAgenda = readAgendaNames(who.agenda, unitNames)
   const names = [...typed.names, ...inAgenda.names]
@@ -94,10 +95,15 @@ async function pastedPeople(
   const listedIds = listed.map(({ key }) => key)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
+  const knownUnits = [...new Set([...unitNames, ...listed.map(({ unit }) => unit)])]
   const ownPhoneOf = await ownPhoneFinder(tx, actor)
   const wanted = names
     .filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
-    .map((pasted) => ({ ...pasted, unit: units.get(pasted.unit) ?? pasted.unit, phone: ownPhoneOf(pasted) }))
+    .map((pasted) => ({
+      ...pasted,
+      unit: units.get(pasted.unit) ?? resolveUnit(pasted.unit, knownUnits),
+      phone: ownPhoneOf(pasted),
+    }))
   const persons = await personsNamed(
     tx,
     actor,
@@ -111,10 +117,17 @@ async function pastedPeople(
   const questions: NameQuestion[] = []
   const callsFor = ({ calls }: PastedName): Pick<Invitee, "calls"> => (calls ? { calls } : {})
   for (const pasted of wanted) {
+    // A unit that reads like a person's name is that person if the directory has them.
+    const isPlace = pasted.placeholder && !pasted.doubt && !byName.has(nameKey(pasted.name))
+    const settled = isPlace ? settleUnit(pasted.unit, knownUnits, who.answers) : null
+    const asked = settled?.question
+    if (asked && !questions.some(({ key }) => key === asked.key)) questions.push(asked)
     const isInAgenda = inAgenda.names.some(({ key }) => key === pasted.key)
     const earlier = isInAgenda ? people.filter(({ key }) => !inAgenda.names.some((other) => other.key === key)) : []
     const present = pasted.calls
-      ? [...listed, ...earlier].filter(({ name, key }) => name === pasted.name && !who.without.includes(key))
+      ? [...listed, ...earlier].filter(
+          ({ name, key }) => name === (settled?.unit ?? pasted.name) && !who.without.includes(key),
+        )
       : []
     // A call for somebody who is on the list already, or for a unit's places there, adds nobody.
     if (
@@ -124,10 +137,9 @@ async function pastedPeople(
       continue
     }
     if (isRemarkUnread(pasted, byName.get(nameKey(pasted.name)) ?? [])) unread.push(pasted.remark)
-    // A unit that reads like a person's name is that person if the directory has them.
-    if (pasted.placeholder && !pasted.doubt && !byName.has(nameKey(pasted.name))) {
+    if (settled) {
       const { doubt: _doubt, remark: _remark, ...place } = pasted
-      people.push({ ...place, name: pasted.unit, personId: null })
+      if (settled.unit) people.push({ ...place, name: settled.unit, unit: settled.unit, personId: null })
       continue
     }
     const { meant, question } = settleName(

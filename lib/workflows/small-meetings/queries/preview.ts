@@ -1,4 +1,4 @@
-import { calendarDay } from "@/lib/core/events/schema"
+import { calendarDay, eventSettings } from "@/lib/core/events/schema"
 import { WITHHELD } from "@/lib/core/holds/rules/room-taken"
 import { callText } from "@/lib/core/meetings/rules/call-text"
 import { callWindow } from "@/lib/core/meetings/rules/item-calls"
@@ -6,6 +6,7 @@ import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import type { CallRefusal } from "@/lib/core/meetings/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { loadReportedPersons } from "@/lib/core/people/queries/placeholders"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
@@ -61,9 +62,17 @@ const byNearness =
     Number(b.floor === chosen.floor) - Number(a.floor === chosen.floor) ||
     a.capacity - b.capacity
 
-type Wanted = { slot: Interval; count: number; roomId: string; without: string[]; settings: OfficeSettings; now: Date }
+type Wanted = {
+  slot: Interval
+  count: number
+  roomId: string
+  without: string[]
+  gap: number
+  settings: OfficeSettings
+  now: Date
+}
 
-async function roomsAt(actor: UserActor, { slot, count, roomId, without, settings, now }: Wanted) {
+async function roomsAt(actor: UserActor, { slot, count, roomId, without, gap, settings, now }: Wanted) {
   const rooms = await usableRooms(actor)
   const roomIds = rooms.map(({ id }) => id)
   const world = await seriesWorld({ roomIds, occurrences: [slot], without, settings, now: toMinutes(now) })
@@ -82,7 +91,7 @@ async function roomsAt(actor: UserActor, { slot, count, roomId, without, setting
     .filter(({ capacity }) => capacity >= count)
     .sort(byNearness(chosen))
     .flatMap(({ id }) => world.rooms.get(id) ?? [])
-  const offers = offersFor(world, slot, facts, others, settings)
+  const offers = offersFor(world, slot, facts, others, settings, gap)
   const times = chosen.capacity >= count ? offers.filter((offer) => offer.roomId === roomId) : []
   return { clashes, offers: [...offers.filter((offer) => offer.roomId !== roomId), ...times] }
 }
@@ -92,18 +101,30 @@ async function busyAt(
   { people }: Invited,
   windows: ReadonlyMap<string, Interval>,
   without: readonly string[],
-  { zone, locale }: { zone: Zone; locale: Locale },
+  { actor, zone, locale }: { actor: UserActor; zone: Zone; locale: Locale },
 ): Promise<Record<string, string[]>> {
-  const participants = people.flatMap(({ personId }) => (personId ? [{ personId }] : []))
+  const ids = people.flatMap(({ personId }) => personId ?? [])
+  const namesakes = await loadReportedPersons(
+    db(),
+    actor,
+    people.map(({ name }) => name),
+    ids,
+  )
+  const participants = [...ids, ...namesakes.map(({ id }) => id)].map((personId) => ({ personId }))
   const busy: Record<string, string[]> = {}
   const holds = await outsideHolds(db(), { eventId: "", within: slot, rooms: [], participants })
   for (const { subjectId, title, asOf, from, to } of holds.filter(({ causeId }) => !without.includes(causeId))) {
-    if (!overlaps({ from, to }, windows.get(subjectId) ?? slot)) continue
+    const namesake = namesakes.find(({ id }) => id === subjectId)
+    const key = namesake ? people.find(({ name }) => name === namesake.name)?.key : subjectId
+    if (!key || !overlaps({ from, to }, windows.get(key) ?? slot)) continue
     const what =
       asOf === undefined
         ? title || WITHHELD
         : sourceLabel({ source: title, asOf }, wordsFor(locale, "conflicts")("asOf"), zone, locale)
-    busy[subjectId] = [...(busy[subjectId] ?? []), what]
+    const line = namesake
+      ? wordsFor(locale, "placeholders")("namesakeBusy", { title: what, unit: namesake.unit || "none" })
+      : what
+    busy[key] = [...(busy[key] ?? []), line]
   }
   return busy
 }
@@ -146,9 +167,10 @@ export async function previewMeeting(
   if (!slot) return accept({ ...shown, slot, dayOff: false, clashes: {}, offers: [], busy: {} })
   const without = [own?.meeting.id ?? "", input.bookingId].filter((id) => id !== "")
   const count = invited.value.people.length
+  const gap = (own?.event.settings ?? eventSettings.parse({})).arriveEarlyMinutes
   const [rooms, busy] = await Promise.all([
-    roomsAt(actor, { slot, count, roomId: input.roomId, without, settings, now }),
-    busyAt(slot, invited.value, windows, without, { zone: settings.zone, locale }),
+    roomsAt(actor, { slot, count, roomId: input.roomId, without, gap, settings, now }),
+    busyAt(slot, invited.value, windows, without, { actor, zone, locale }),
   ])
   return accept({ ...shown, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
 }

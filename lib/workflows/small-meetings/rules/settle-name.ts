@@ -1,3 +1,4 @@
+import { matchUnit } from "@/lib/core/names/rules/unit-names"
 import { AS_NEW, LEFT_OUT } from "../schema"
 import type { NameQuestion, PastedName } from "../schema/people"
 
@@ -46,3 +47,19 @@ export const isRemarkUnread = (pasted: PastedName, namesakes: readonly Namesake[
   pasted.doubt === null &&
   !(pasted.remark === "列席" && pasted.part === "OBSERVER") &&
   ![pasted, ...namesakes].some(({ unit, post, phone }) => (unit + post + phone).includes(pasted.remark))
+
+/** The unit that holds a pasted place; null while it is unanswered or left out. A candidate's `personId` is the unit's name. */
+export function settleUnit(
+  typed: string,
+  units: readonly string[],
+  answers: Readonly<Record<string, string>>,
+): { unit: string | null; question: NameQuestion | null } {
+  const { possible } = matchUnit(typed, units)
+  if (possible.length === 0 || possible.includes(typed)) return { unit: typed, question: null }
+  const key = `unit ${typed}`
+  const given = answers[key] ?? ""
+  const unit = given === AS_NEW ? typed : possible.includes(given) ? given : null
+  const candidates = possible.map((name) => ({ personId: name, name, unit: "", post: "" }))
+  const answer = unit || given === LEFT_OUT ? given : ""
+  return { unit, question: { key, name: typed, reason: "unit", candidates, mayBeNew: true, answer } }
+}

@@ -26,7 +26,7 @@ export type PastedName = {
 export type NameQuestion = {
   key: string
   name: string
-  reason: NonNullable<PastedName["doubt"]> | "unknown" | "near" | "several" | "differs" | "account"
+  reason: NonNullable<PastedName["doubt"]> | "unknown" | "near" | "several" | "differs" | "account" | "unit"
   candidates: DirectoryPerson[]
   mayBeNew: boolean
   answer: string

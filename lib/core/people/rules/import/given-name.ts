@@ -1,3 +1,4 @@
+import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
 import { mayStandFor } from "@/lib/core/names/rules/unit-names"
 import type { PersonValues } from "../../schema/fields"
 import { readPasted } from "./pasted"
@@ -8,10 +9,14 @@ export type GivenName = Pick<PersonValues, "name" | "post" | "phone" | "email" |
 /** What a unit's longer name adds: 西园街道办, 城关镇人民政府. 办公室 and 办事员 belong to the post. */
 const UNIT_ENDING = /^(?:办事处|办(?![公事])|(?:人民)?政府(?!办))/u
 
-/** The text without the unit's name. */
+/** The text without the unit's name. Behind a lone surname it is a part of the person's: 蒋青山镇长. */
 export function withoutUnit(text: string, unit: string): string {
   const at = text.indexOf(unit)
-  return at < 0 ? text : `${text.slice(0, at)} ${text.slice(at + unit.length).replace(UNIT_ENDING, "")}`
+  if (at < 0) return text
+  const end = at + unit.length
+  const surname = /(?<!\p{sc=Han})\p{sc=Han}$/u.exec(text.slice(0, at))?.[0]
+  if (surname && beginsWithSurname(surname)) return text.slice(0, end) + withoutUnit(text.slice(end), unit)
+  return `${text.slice(0, at)} ${text.slice(end).replace(UNIT_ENDING, "")}`
 }
 
 /** Reads the one person whom a unit names: 张三 副局长 13800000001. Null unless all of the text is read. */

@@ -9,21 +9,22 @@ export type ChainAnswer =
   | { readonly is: "LEAVE"; readonly reason: string }
   | { readonly is: "SUBSTITUTE"; readonly substitute: Substitute }
 
-const COMING = "参加|参会|出席|列席|到会|与会"
+export const COMING = "参加|参会|出席|列席|到会|与会"
 const BEFORE_COMING =
   "不一定|不确定|不|无法|没法|未必|未|没|能够|能|可以|可|应该|估计|争取|尽量|[准按]时|确[认定]|本人|暂定|暂|[也都均已]"
-const RECEIVED = "已?收到|已?知悉|已阅|知道了|好的|谢谢"
+export const RECEIVED = "已?收到|已?知悉|已阅|知道了|好的|谢谢"
+export const AWAY_REASON = "[病事公休]假|因[病事公]|有事|生病|出差|外出|缺席"
 const PARTICLES = "[了啦哈啊呀哦]{0,3}(?!\\p{sc=Han})"
 /** These say no only where the clause ends with them: 赶不上火车 is a reason. */
 const SPOKEN_NO = `(?:(?:不能?|无法|没办?法)(?:到场|[过前]?[来去])|(?:${COMING}|[来去])不成|(?<![迟晚])到不了|赶不(?:[回过][来去]?|[上到])|[过回]不[来去]|请个假|请假一下)${PARTICLES}`
 
 /** Where the answer of an entry begins. */
 export const ANSWER_START = new RegExp(
-  `(?:${BEFORE_COMING}){0,4}(?:${COMING}|请假)|[病事公休]假|因[病事公]|有事|生病|出差|外出|缺席|${SPOKEN_NO}|[来去]不了|不[来去]|待定|委[托派]|改派|由|${RECEIVED}|[√✓✔✅❌]`,
+  `(?:${BEFORE_COMING}){0,4}(?:${COMING}|请假)|${AWAY_REASON}|${SPOKEN_NO}|[来去]不了|不[来去]|待定|委[托派]|改派|由|${RECEIVED}|[√✓✔✅❌]`,
   "u",
 )
 const COURTESY = new RegExp(`^(?:${RECEIVED}){1,3}`, "u")
-const STAYS_AWAY = new RegExp(
+export const STAYS_AWAY = new RegExp(
   `${SPOKEN_NO}|(?:请假|(?:不能?|无法|没办?法)(?:${COMING})|(?:${COMING}|[来去])不了)(?:${PARTICLES})?`,
   "u",
 )

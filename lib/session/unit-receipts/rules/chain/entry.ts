@@ -1,6 +1,7 @@
 import { withoutInvisible } from "@/lib/core/names/rules/characters"
 import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
 import { nameKey, normaliseDigits } from "@/lib/core/names/rules/normalise"
+import { isSpelledWithin } from "@/lib/core/names/rules/unit-names"
 import { kindOfWord, wordsInside } from "@/lib/core/people/rules/import/words"
 import { ANSWER_START } from "./answer"
 
@@ -19,14 +20,19 @@ export type ChainNames = {
   /** The units that owe a name. */
   readonly awaited?: readonly string[]
   /** The people on the list, by the key of their name. */
-  readonly bearers?: ReadonlyMap<string, readonly { readonly belongs: readonly string[] }[]>
+  readonly bearers?: ReadonlyMap<
+    string,
+    readonly { readonly belongs: readonly string[]; readonly substituteName?: string }[]
+  >
+  /** The keys of the names in the directory. */
+  readonly directory?: ReadonlySet<string>
 }
 
 /** The number before an entry. 8:30 and 1.5 are none. */
 export const ENTRY_NUMBER = /^(\d{1,4}) ?(?:[.．](?!\d{1,2}(?!\d))|[、)）]) ?/u
-const PHONE = /(?<!\d)1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\d)/u
+export const PHONE = /(?<!\d)1[3-9]\d[ -]?\d{4}[ -]?\d{4}(?!\d)/u
 /** Emoji, also as WeChat copies them: [玫瑰]. A tick and a cross are answers. */
-const ORNAMENT =
+export const ORNAMENT =
   /(?![✔✅❌])\p{Extended_Pictographic}|\p{Emoji_Modifier}|\u{fe0f}|\[(?:玫瑰|微笑|抱拳|握手|强|OK|太阳|合十|爱心)\]/gu
 /** 李明（王强代） */
 const STANDS_IN = /([ ，,（(])(?!由|委[托派]|改派)(\p{sc=Han}{2,20})[代替](?:会|为?参[加会]|为?出席)?[）)。]?$/u
@@ -49,29 +55,27 @@ function cutAtNames(text: string, { names }: ChainNames): string[] {
   return pieces
 }
 
+/** The text with a NUL for each character of a known name. */
+export const maskNames = (text: string, known: ChainNames): string =>
+  cutAtNames(text, known)
+    .map((piece, at) => (at % 2 === 1 ? "\0".repeat(piece.length) : piece))
+    .join("")
+
 /** 在省里开会 and 生病住院 only end as the name of a unit does. */
-const isUnitOrPost = (word: string, { belongs }: ChainNames): boolean =>
+export const isUnitOrPost = (word: string, { belongs }: ChainNames): boolean =>
   word.length > 1 &&
   (belongs.includes(word) ||
     (!TELLS_OF_DOING.test(word) &&
       (/[商协学]会$/u.test(word) || ["unit", "post", "groupName"].includes(kindOfWord(word)))))
 
-/** 农业局 is short for 县农业农村局: its characters stand there in the same order. */
-export function isShortFor(word: string, unit: string): boolean {
-  const signs = [...word]
-  let found = 0
-  for (const sign of unit) if (sign === signs[found]) found++
-  return signs.length > 2 && found === signs.length
-}
-
 /** Beside a name of the list, 农业局 is a unit, although 农 is also a surname. */
-const isUnitBesideName = (word: string, known: ChainNames): boolean =>
+export const isUnitBesideName = (word: string, known: ChainNames): boolean =>
   isUnitOrPost(word, known) ||
   (/..[局委办厅处科院校所站镇乡村]$/u.test(word) && !TELLS_OF_DOING.test(word)) ||
-  known.belongs.split("\n").some((unit) => isShortFor(word, unit))
+  known.belongs.split("\n").some((unit) => isSpelledWithin(word, unit))
 
 /** 商会钱淑芬 is two words. One character more may belong to the name, so 王明华 stays whole where only 王明 is on the list. */
-function wordsIn(word: string, known: ChainNames): string[] {
+export function wordsIn(word: string, known: ChainNames): string[] {
   if (known.names.has(nameKey(word))) return [nameKey(word)]
   const pieces = cutAtNames(word, known).filter((piece) => piece !== "" && piece !== "同志")
   const isCut = pieces.some((piece) => known.names.has(piece)) && pieces.every((piece) => piece.length > 1)
@@ -114,9 +118,7 @@ export function readEntry(line: string, known: ChainNames): ChainEntry[] {
     .trim()
     .replace(/^(\p{sc=Han}) (\p{sc=Han})(?!\p{sc=Han})/u, "$1$2")
     .replace(STANDS_IN, " 由$2代会")
-  const masked = cutAtNames(text, known)
-    .map((piece, at) => (at % 2 === 1 ? "\0".repeat(piece.length) : piece))
-    .join("")
+  const masked = maskNames(text, known)
   const start = ANSWER_START.exec(masked)?.index ?? text.length
   // 张三参加，李四请假
   const next = masked.slice(start).search(/[ ，,；;、]\0/u) + start

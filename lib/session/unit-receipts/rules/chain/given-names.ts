@@ -1,18 +1,11 @@
 import { beginsWithSurname } from "@/lib/core/names/rules/common-surnames"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import { mayStandFor } from "@/lib/core/names/rules/unit-names"
+import { unitsMeant } from "@/lib/core/names/rules/unit-names"
 import { readGivenName, withoutUnit } from "@/lib/core/people/rules/import/given-name"
 import { kindOfWord, wordsInside } from "@/lib/core/people/rules/import/words"
+import type { Substitute } from "../remarks"
 import { ANSWER_START, readChainAnswer } from "./answer"
-import { type ChainNames, ENTRY_NUMBER, isShortFor, plainLine, readEntry } from "./entry"
-
-/** The units that a word may mean. The 市 of 市监局 looks like a place, so a looser reading follows the strict one. */
-export function unitsMeant(word: string, units: readonly string[]): string[] {
-  if (units.includes(word)) return [word]
-  const strict = units.filter((unit) => mayStandFor(word, unit))
-  if (strict.length > 0 || /[\d一二三四五六七八九十]/u.test(word)) return strict
-  return units.filter((unit) => isShortFor(word, unit) && unit.at(-1) === word.at(-1))
-}
+import { type ChainEntry, type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
 
 /** The surname in 老赵, 赵总 and 刘主任, or "". */
 export function surnameIn(name: string): string {
@@ -42,7 +35,7 @@ function splitUnit(
 ): { written: string; units: string[]; text: string } | null {
   if (awaited.length === 0) return null
   const entry = plainLine(line).replace(ENTRY_NUMBER, "")
-  const [whole] = awaited.filter((unit) => entry.includes(unit)).sort((a, b) => b.length - a.length)
+  const [whole] = awaited.filter((unit) => withoutUnit(entry, unit) !== entry).sort((a, b) => b.length - a.length)
   const words = entry.split(/[\s，,：:\-—（()）]+/u).flatMap(wordsInside)
   const written =
     whole ??
@@ -83,17 +76,25 @@ const isListedIn = (written: string, { bearers }: ChainNames, fits: (name: strin
 /** Rewrites 教育局 褚强请假，卫红代 as an entry of 卫红 if the unit was invited, and 褚强 was not. Any other line stays. */
 export function withoutUnlistedAbsentee(line: string, known: ChainNames): string {
   const [entry, second] = readEntry(line, known)
-  if (!entry || second || known.names.has(nameKey(entry.name))) return line
+  if (!entry || second) return line
   const answer = readChainAnswer(entry.words, new Map())
-  if (answer.is !== "SUBSTITUTE") return line
-  const { name, post } = answer.substitute
+  return (answer.is === "SUBSTITUTE" && rewriteAsAttending(entry, answer.substitute, known)) || line
+}
+
+/** The entry of whoever comes for somebody who is not on the list. Null unless their unit awaits a name, or has given theirs. */
+export function rewriteAsAttending(
+  entry: ChainEntry,
+  { name, post, phone = entry.phone }: Substitute,
+  known: ChainNames,
+): string | null {
+  if (known.names.has(nameKey(entry.name))) return null
   const unit = [...entry.belongs, entry.name].find(
     (word) => unitsMeant(word, known.awaited ?? []).length > 0 || isListedIn(word, known, (other) => other === name),
   )
   // 褚局长, or a misspelt name, may mean somebody who is on the list.
   const surname = surnameIn(entry.name) || entry.name.charAt(0)
-  if (!unit || isListedIn(unit, known, (other) => other !== name && other.startsWith(surname))) return line
-  return plainLine(`${unit} ${name} ${post} ${entry.phone} 参加`)
+  if (!unit || isListedIn(unit, known, (other) => other !== name && other.startsWith(surname))) return null
+  return plainLine(`${unit} ${name} ${post} ${phone} 参加`)
 }
 
 /** Reads 县财政局 张三 副局长 as a name for one of the units that owe one. */

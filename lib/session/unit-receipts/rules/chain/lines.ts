@@ -3,6 +3,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { ANSWER_START } from "./answer"
 import { type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
 import { readNaming, splitNamings, withoutUnlistedAbsentee } from "./given-names"
+import { type Replacement, readReplacement } from "./replacement"
 
 /** `row`: the line of the paste, from 1. `joins`: the line of the entry that it continues. */
 export type ChainRow = { readonly row: number; readonly text: string; readonly isNote?: true; readonly joins?: number }
@@ -43,13 +44,16 @@ function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
   const entriesOf = (text: string): ReturnType<typeof readEntry> =>
     text.length < SHOWN_CHARACTERS ? readEntry(text, known) : []
   const namingsOf = (text: string): string[] => (text.length < SHOWN_CHARACTERS ? splitNamings(text, known) : [])
+  const replacementIn = (text: string): Replacement | null =>
+    text.length < SHOWN_CHARACTERS ? readReplacement(text, known) : null
   const givesName = (text: string): boolean => Boolean(readNaming(text, known)?.units.length)
   const isListed = ({ text }: Line): boolean =>
     entriesOf(text).some(
       ({ name, belongs }) => known.names.has(nameKey(name)) || givesName([...belongs, name].join(" ")),
     ) ||
     givesName(text.length < SHOWN_CHARACTERS ? withoutUnlistedAbsentee(text, known) : text) ||
-    namingsOf(text).length > 0
+    namingsOf(text).length > 0 ||
+    replacementIn(text)?.reading === "sure"
   const answers = (line: Line): boolean => ANSWER_START.test(line.text)
   const all = runsIn(chain)
   const last = all.at(-1)?.lines ?? []
@@ -84,9 +88,14 @@ function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
     }
   }
   return rows.flatMap((row) => {
-    const people = row.isNote || row.joins ? [] : entriesOf(row.text)
+    if (row.isNote || row.joins) return [row]
+    const pair = replacementIn(row.text)
+    if (pair && pair.reading !== "separate") return [row]
+    const people = pair
+      ? [{ ...pair.coming, belongs: pair.absent.belongs, words: "参加" }, pair.absent]
+      : entriesOf(row.text)
     const number = ENTRY_NUMBER.exec(row.text)?.[0].trim() ?? ""
-    const namings = row.isNote || row.joins ? [] : namingsOf(row.text)
+    const namings = namingsOf(row.text)
     if (namings.length > 0) return namings.map((text) => ({ ...row, text: plainLine(`${number} ${text}`) }))
     if (people.length < 2) return [row]
     return people.map(({ name, belongs, phone, words }) => ({

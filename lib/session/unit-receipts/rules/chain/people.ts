@@ -2,15 +2,20 @@ import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { isSpelledWithin, unitsMeant } from "@/lib/core/names/rules/unit-names"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type ChainEntry, type ChainNames, isShortFor } from "./entry"
-import { surnameIn, unitsMeant } from "./given-names"
+import type { ChainEntry, ChainNames } from "./entry"
+import { surnameIn } from "./given-names"
 import type { ChainImportRow } from "./list"
 
 /** So many people are offered for one entry. */
 const OFFERED = 12
 
-export const chainNames = (people: readonly (KnownPerson & { readonly awaitsName?: boolean })[]): ChainNames => ({
+export const chainNames = (
+  people: readonly (KnownPerson & { readonly awaitsName?: boolean })[],
+  directory: readonly { readonly name: string }[] = [],
+): ChainNames => ({
+  directory: new Set(directory.map(({ name }) => nameKey(name))),
   awaited: [...new Set(people.filter(({ awaitsName }) => awaitsName).map(({ name }) => name))],
   names: new Set(people.filter(({ awaitsName }) => !awaitsName).map(({ name }) => nameKey(name))),
   bearers: groupedBy(people, ({ name }) => nameKey(name)),
@@ -18,7 +23,7 @@ export const chainNames = (people: readonly (KnownPerson & { readonly awaitsName
 })
 
 const bears = ({ belongs }: KnownPerson, word: string): boolean =>
-  belongs.some((own) => own.includes(word) || word.includes(own) || isShortFor(word, own))
+  belongs.some((own) => own.includes(word) || word.includes(own) || isSpelledWithin(word, own))
 
 type Finder<Person> = (row: ChainImportRow, entry: ChainEntry, key: string) => Person | undefined
 

@@ -1,49 +1,19 @@
-import { createHash } from "node:crypto"
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import type { Shown } from "@/lib/core/imports/schema/preview"
-import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import { decideAnswer, isOpen, needsSubstitutePost, type Standing } from "@/lib/core/presence/rules/answer"
+import { decideAnswer, isAway, isOpen, needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { type AnswerFields, type AnswerState, answerFields } from "@/lib/core/presence/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainAnswer, readChainAnswer } from "./answer"
 import { plainLine, readEntry } from "./entry"
-import { type Naming, readNaming, withoutUnlistedAbsentee } from "./given-names"
+import { type Naming, readNaming } from "./given-names"
 import type { ChainImportRow } from "./list"
+import type { ChainNotice, ChainPerson, ChainWrite } from "./notice"
 import { chainFinder, chainNames } from "./people"
-
-/** A recipient of the notice with their receipt. `id` is that of the participation. `isAsked`: the notice wants their answer. */
-export type ChainPerson = KnownPerson & {
-  readonly post: string
-  readonly category: string
-  readonly isAsked: boolean
-  readonly awaitsName?: boolean
-  readonly hasRead: boolean
-  readonly presenceId: string | null
-  readonly answer: AnswerState
-  readonly standing: Standing
-  readonly substituteName: string
-}
-
-/** `noticeId`: the user's answers are remembered for this notice alone. */
-export type ChainNotice = {
-  readonly noticeId: string
-  readonly event: Parameters<typeof decideAnswer>[3]
-  readonly people: readonly ChainPerson[]
-  /** The directory's people of the units that owe a name. */
-  readonly directory?: readonly Readonly<Record<"id" | "name" | "unit" | "post", string>>[]
-}
-
-/** Without `fields` the person only knows of the notice. `replaces`: the answer that the preview has shown as theirs. */
-export type ChainWrite = {
-  readonly participationId: string
-  readonly fields: AnswerFields | null
-  readonly replaces: string | null
-  /** The person whom a unit names for this place, as written. */
-  readonly naming?: string
-}
+import { askName, askPersonUnit, askUnit, keyOf } from "./questions"
+import { mentionsPerson, type Replacement } from "./replacement"
+import { readStatements, type Statement } from "./statements"
 
 type Read = {
   readonly row: ChainImportRow
@@ -53,10 +23,6 @@ type Read = {
 }
 
 const wordOf = (value: string): Shown => ({ word: `unitReceipts.values.${value}` })
-
-/** The same for the same entry in a later paste. Answers are remembered, and so their keys hold no name. */
-const keyOf = (what: string, { noticeId }: ChainNotice, row: ChainImportRow, more = ""): string =>
-  `${what}:${createHash("sha256").update(`${noticeId}\n${row.values.entry}\n${more}`).digest("hex").slice(0, 20)}`
 
 /** Leave from a whole day also answers the notice of a meeting on that day. */
 const recordedOf = ({ answer, standing }: ChainPerson): AnswerState =>
@@ -85,8 +51,14 @@ function fieldsOf({ row, person, words, answer }: Read, notice: ChainNotice): An
     case "LEAVE":
       return fields({ answer: "LEAVE", reason: answer.reason || words })
     case "SUBSTITUTE": {
-      const { name, post, reason } = answer.substitute
-      return fields({ answer: "SUBSTITUTE", reason, substituteName: name, substitutePost: post })
+      const { name, post, reason, phone = "" } = answer.substitute
+      return fields({
+        answer: "SUBSTITUTE",
+        reason,
+        substituteName: name,
+        substitutePost: post,
+        substitutePhone: phone,
+      })
     }
     case "undecided":
       row.note(null, "chain_undecided", isOpen(person.standing) ? "note" : "warning")
@@ -173,48 +145,9 @@ function standingRead(own: readonly Read[]): Read | undefined {
   return standing
 }
 
-/** Asks which unit gives a name. Undefined: the row waits, or is settled. */
-function askUnit(row: ChainImportRow, units: readonly string[], notice: ChainNotice): string | undefined {
-  const answer = row.ask("entry", {
-    key: keyOf("unit", notice, row),
-    code: "chain_unit",
-    data: { value: row.values.entry ?? "" },
-    options: [...units.map((unit) => ({ id: unit, label: unit })), ...plainOptions("chainNobody")],
-  })
-  if (answer !== "chainNobody") return answer
-  row.note(null, "row_by_user", "note")
-  return row.settle("skipped")
-}
-
-/** The full name that a unit gives. Asks if its directory has only a similar one. Undefined: the row waits, or is settled. */
-function askName(
-  row: ChainImportRow,
-  { name, surname }: Naming,
-  unit: string,
-  notice: ChainNotice,
-): string | undefined {
-  const staff = (notice.directory ?? []).filter((person) => person.unit === unit)
-  if (staff.some((person) => person.name === name)) return name
-  const offered = surname ? staff.filter((person) => person.name.startsWith(surname)) : nearNameFinder(staff)(name)
-  if (offered.length === 0) return surname ? row.note(null, "chain_unreadable", "error") : name
-  const answer = row.ask("entry", {
-    key: keyOf("name", notice, row),
-    code: "chain_person",
-    data: { value: row.values.entry ?? "" },
-    options: [
-      ...offered.map((person) => ({ id: person.id, label: `${person.name} ${unit} ${person.post}`.trim() })),
-      ...plainOptions(surname ? "chainNobody" : "chainAsWritten"),
-    ],
-  })
-  if (answer === "chainAsWritten") return name
-  if (answer !== "chainNobody") return offered.find(({ id }) => id === answer)?.name
-  row.note(null, "row_by_user", "note")
-  return row.settle("skipped")
-}
-
 /** Settles the rows of a chain, and returns what they change. */
 export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice): Judged<ChainWrite[]> {
-  const known = chainNames(notice.people)
+  const known = chainNames(notice.people, notice.directory)
   const find = chainFinder(notice.people)
   const bearers = groupedBy(notice.people, ({ name }) => nameKey(name))
   const posts = new Map([...bearers].map(([key, [only, other]]) => [key, (!other && only?.post) || ""]))
@@ -233,23 +166,61 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     const isListed = bearers.get(nameKey(name))?.some(({ belongs }) => belongs.includes(unit))
     const label = `${name} ${unit}`
     if (isListed || namings.has(label)) return row.settle("unchanged")
+    const personUnit = askPersonUnit(row, name, unit, notice)
+    if (personUnit === undefined) return undefined
     const place = freePlaces.get(unit)?.shift()
     if (!place) return row.note(null, "chain_no_place", "error", { value: unit })
-    namings.set(label, { participationId: place.id, fields: null, replaces: null, naming: text })
+    return enterName(row, { name, unit }, place, { text, personUnit })
+  }
+  function enterName(
+    row: ChainImportRow,
+    { name, unit }: Record<"name" | "unit", string>,
+    place: ChainPerson,
+    naming: ChainWrite["naming"],
+  ): undefined {
+    const label = `${name} ${unit}`
+    namings.set(label, { participationId: place.id, fields: null, replaces: null, naming })
     row.show("name", [label])
     row.show("answer", [wordOf("ATTEND")])
-    return row.settle("update", [{ label: { word: "unitReceipts.fields.name" }, from: unit, to: name }])
+    return row.settle("update", [{ label: { word: "unitReceipts.fields.name" }, from: place.name, to: name }])
   }
-  function readRow(row: ChainImportRow): Read | undefined {
+  /** A unit's place passes to whoever comes instead, unless they have a place of their own. */
+  function writeOrHandOver(read: Read): ChainWrite | undefined {
+    const { row, person, answer } = read
+    const unit = person.placeOf
+    if (!unit || answer.is !== "SUBSTITUTE" || isAway(person.standing)) return writeOf(read, notice)
+    const { name: written, post, phone = "" } = answer.substitute
+    const name = askName(row, { name: written }, unit, notice)
+    if (!name) return undefined
+    const label = `${name} ${unit}`
+    if (known.names.has(nameKey(name)) || namings.get(label)?.naming?.replaces) return writeOf(read, notice)
+    const personUnit = askPersonUnit(row, name, unit, notice)
+    if (personUnit === undefined) return undefined
+    const naming = { text: plainLine(`${name} ${post} ${phone}`), replaces: person.name, personUnit }
+    return enterName(row, { name, unit }, person, naming)
+  }
+  function isFirstOfItsText(row: ChainImportRow): boolean {
     const text = plainLine(row.values.entry ?? "")
     const [joining] = row.line.problems ?? []
     const earlier = seen.get(text)
     if (joining || earlier !== undefined) {
       row.note(null, joining?.code ?? "reply_twice", "note", joining?.data ?? { row: earlier ?? 0 })
-      return row.settle("joined")
+      row.settle("joined")
+      return false
     }
     seen.set(text, row.number)
-    const line = withoutUnlistedAbsentee(text, known)
+    return true
+  }
+  function readSubstitute(row: ChainImportRow, { absent, coming }: Replacement): Read | undefined {
+    const person = find(row, absent, keyOf("person", notice, row))
+    if (!person) return undefined
+    row.show("name", [person.label])
+    const colleague = notice.directory?.find(({ name, unit }) => name === coming.name && person.belongs.includes(unit))
+    const post = coming.post || posts.get(nameKey(coming.name)) || colleague?.post || ""
+    return { row, person, words: absent.words, answer: { is: "SUBSTITUTE", substitute: { ...coming, post } } }
+  }
+  function readRow({ row, line, replacement }: Statement): Read | undefined {
+    if (replacement) return readSubstitute(row, replacement)
     const naming = readNaming(line, known)
     if (naming) return nameRow(row, naming)
     const [entry, second] = readEntry(line, known)
@@ -257,9 +228,16 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     const person = find(row, entry, keyOf("person", notice, row))
     if (!person) return undefined
     row.show("name", [person.label])
-    return { row, person, words: entry.words, answer: readChainAnswer(entry.words, posts) }
+    const answer = readChainAnswer(entry.words, posts)
+    const namesAnother = answer.is === "LEAVE" && mentionsPerson(answer.reason, known)
+    return { row, person, words: entry.words, answer: namesAnother ? { is: "unread" } : answer }
   }
-  const reads = rows.flatMap((row) => (row.isStopped ? [] : (readRow(row) ?? [])))
+  const statements = readStatements(
+    rows.filter((row) => !row.isStopped && isFirstOfItsText(row)),
+    known,
+    notice,
+  )
+  const reads = statements.flatMap((statement) => readRow(statement) ?? [])
   const standing = [...groupedBy(reads, ({ person }) => person).values()].flatMap((own) => standingRead(own) ?? [])
-  return { writes: [...standing.flatMap((read) => writeOf(read, notice) ?? []), ...namings.values()], notes: [] }
+  return { writes: [...standing.flatMap((read) => writeOrHandOver(read) ?? []), ...namings.values()], notes: [] }
 }

@@ -1,0 +1,36 @@
+import type { KnownPerson } from "@/lib/core/imports/rules/persons"
+import type { decideAnswer, Standing } from "@/lib/core/presence/rules/answer"
+import type { AnswerFields, AnswerState } from "@/lib/core/presence/schema"
+
+/** A recipient of the notice with their receipt. `id` is that of the participation. `isAsked`: the notice wants their answer. */
+export type ChainPerson = KnownPerson & {
+  readonly post: string
+  readonly category: string
+  readonly isAsked: boolean
+  readonly awaitsName?: boolean
+  /** The unit that named them for its place, if the user may give that place to somebody else. */
+  readonly placeOf?: string
+  readonly hasRead: boolean
+  readonly presenceId: string | null
+  readonly answer: AnswerState
+  readonly standing: Standing
+  readonly substituteName: string
+}
+
+/** `noticeId`: the user's answers are remembered for this notice alone. */
+export type ChainNotice = {
+  readonly noticeId: string
+  readonly event: Parameters<typeof decideAnswer>[3]
+  readonly people: readonly ChainPerson[]
+  /** The directory's people whom the chain names, and those of the units that hold places. */
+  readonly directory?: readonly Readonly<Record<"id" | "name" | "unit" | "post", string>>[]
+}
+
+/** Without `fields` the person only knows of the notice. `replaces`: the answer that the preview has shown as theirs. */
+export type ChainWrite = {
+  readonly participationId: string
+  readonly fields: AnswerFields | null
+  readonly replaces: string | null
+  /** The person whom a unit names for this place, as written. `replaces`: its present holder. `personUnit`: their unit in the directory. */
+  readonly naming?: { readonly text: string; readonly replaces?: string; readonly personUnit?: string }
+}
