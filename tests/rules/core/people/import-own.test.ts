@@ -311,3 +311,14 @@ it("a column of duties gives those in the presidium to the presidium", () => {
     ["副团长", ""],
   ])
 })
+
+it("beside the duties in a delegation, 大会职务 gives those in the presidium", () => {
+  const rows = [
+    ["甲一", "一街道代表团", "", "主席团常务主席"],
+    ["乙二", "一街道代表团", "团长", "主席团成员"],
+    ["丙三", "一街道代表团", "", "议案审查委员会成员"],
+  ]
+  const { create } = planOf([sheetOf("代表", ["姓名", "代表团", "团内职务", "大会职务"], ...rows)])
+  expect(create.map(({ values }) => values.presidiumDuty)).toEqual(["常务主席", "成员", ""])
+  expect(JSON.stringify(create[2])).toContain("议案审查委员会成员")
+})

@@ -76,6 +76,19 @@ export const ROLE_HEADINGS =
 const GIVEN_NAME = "名字|名|Given name|First name|Forename|Forenames|Given names|First names|First"
 const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname|Last"
 
+const inPresidium = readBy("常务主席, 成员, 秘书长, or a tick", readPresidiumDuty)
+/** 大会职务 may also hold other duties, such as 总监票人. Such a cell is kept as written. */
+const presidiumDuty: Kind<string> = {
+  ...inPresidium,
+  read(at) {
+    if (!at.heading.includes("大会职务")) return inPresidium.read(at)
+    const parts = at.text.split(/[、，,；;/兼]/u)
+    const own = parts.filter((part) => /主席团|常务主席|^(?:大会)?秘书长$/u.test(part))
+    if (own.length < parts.length) at.keep?.(at.heading, at.text)
+    return inPresidium.read({ ...at, text: own.join() })
+  },
+}
+
 /** The columns of all lists of people. Each list takes those that it has fields for. */
 export const PEOPLE_COLUMNS = {
   name: {
@@ -170,7 +183,8 @@ export const PEOPLE_COLUMNS = {
   },
   presidiumDuty: {
     headings: "主席团职务|主席团|主席团成员|是否主席团成员|Presidium|Duty in the presidium",
-    kind: readBy("常务主席, 成员, 秘书长, or a tick", readPresidiumDuty),
+    fallback: "大会职务",
+    kind: presidiumDuty,
   },
   rank: {
     headings: "主席团排名|主席团排序|主席台排序|排名|Rank|Precedence|Order of precedence",
