@@ -22,6 +22,10 @@ function stageRows({ geometry }: ChangeInput, { cards }: WorkedProposal): Set<st
 const isOrderOf = (rows: ReadonlySet<string>, finding: SeatingFinding): boolean =>
   finding.code === "rostrum_order" && finding.onStage === "yes" && rows.has(finding.row)
 
+/** An absence leaves an empty seat by nature. That matters only if the office has forbidden it. */
+const isHarmlessGap = (finding: SeatingFinding): boolean =>
+  finding.code === "constraint_broken" && finding.kind === "noLoneSeat" && !blocksPublishing(finding)
+
 /**
  * The findings of a solution. After 补位 or 留空 for an absence, each side of a rostrum row is still in order, but left and right no
  * longer alternate. That is `excused`: the change waives it. A waiver is for certain people on certain seats, so any other way that
@@ -32,7 +36,9 @@ export function findingsOf(plan: Plan, proposal: WorkedProposal): Record<"worse"
   const rows = onlyLeaves(plan) ? stageRows(plan.input, proposal) : new Set<string>()
   const after = rows.size > 0 ? checkRostrumRows({ ...plan.input, ...proposal }) : []
   const ofOrder = after.filter((finding) => isOrderOf(rows, finding))
-  const others = proposal.findings.filter((finding) => !isOrderOf(rows, finding))
+  const others = proposal.findings.filter(
+    (finding) => !isOrderOf(rows, finding) && !(plan.change.absent.length > 0 && isHarmlessGap(finding)),
+  )
   return keepsOrder ? { worse: others, excused: ofOrder } : { worse: [...others, ...ofOrder], excused: [] }
 }
 

@@ -58,7 +58,6 @@ export function SumPanel({
     ...byTitle(answers).map(({ title, count }) => ({ title: textIn(title, locale), count })),
     { title: t("areas.told"), count: told.count },
   ].filter(({ count }) => count > 0)
-  const total = areas.reduce((sum, { count }) => sum + count, 0)
   const open = answers.flatMap((part) => part.lines).filter(({ tone }) => tone === "open")
   const lacksSeats = halls.some(({ unseated }) => unseated > 0)
   const hasMoreToDo =
@@ -67,7 +66,6 @@ export function SumPanel({
     <aside aria-label={t("sum")} className="rounded-lg border border-line bg-white lg:sticky lg:top-4">
       <div hidden={isBriefChange(what, lines)} className="border-line-2 border-b px-4 py-3">
         <p className="m-0 text-[14px] text-ink-2">{t("sum")}</p>
-        <p className="m-0 font-bold font-serif text-[22px]">{t("sumText", { areas: areas.length, places: total })}</p>
         <dl className="m-0 mt-2 grid grid-cols-2 gap-y-1 text-[14px]">
           {areas.map(({ title, count }) => (
             <div key={title} className="contents">
