@@ -5,6 +5,7 @@ import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from "reac
 import { useAssembly } from "@/components/core/events/assembly"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
+import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import { dayWindow, lanesOf, ofDay } from "./board-geometry"
 import { BoardRow, type Row, type Sheet } from "./board-row"
@@ -76,12 +77,13 @@ export function DayBoard({ scene }: { scene: Scene }) {
     const troubled = new Map<string, Finding[]>()
     for (const finding of findings)
       for (const id of meetingsIn(finding)) troubled.set(id, [...(troubled.get(id) ?? []), finding])
+    const open = new Set(plan.meetings.filter((meeting) => isOpenIn(plan, meeting)).map(({ id }) => id))
     return (id: string): Marks => ({
       findings: troubled.get(id) ?? NONE,
-      people: words.prepared.peopleOf(id).length,
+      people: open.has(id) ? null : words.prepared.peopleOf(id).length,
       fresh: fresh.has(id),
     })
-  }, [findings, words, fresh])
+  }, [findings, words, fresh, plan])
 
   const board = useInitialScroll(meetings, sheet)
   const hours: number[] = []

@@ -11,7 +11,8 @@ import type { Laned } from "./board-geometry"
 export type Marks = {
   /** Open conflicts of the meeting. */
   findings: readonly Finding[]
-  people: number
+  /** Null for a session that is open to all. */
+  people: number | null
   /** Somebody else has just changed it. */
   fresh: boolean
 }
@@ -43,6 +44,7 @@ export const MeetingTile = memo(
     wordsOf: (finding: Finding) => string
   }) {
     const t = useTranslations("board")
+    const panel = useTranslations("schedule.meeting")
     const kinds = useTranslations("findings.titles")
     const { findings, people, fresh } = marks
     const blocking = findings.filter(blocksPublishing)
@@ -77,7 +79,9 @@ export const MeetingTile = memo(
           {time}{" "}
           {blocking[0]
             ? kinds(blocking[0].kind)
-            : [people > 0 ? t("people", { count: people }) : "", meeting.scopeText].filter(Boolean).join(" · ")}
+            : people === null
+              ? panel("openToAll")
+              : [people > 0 ? t("people", { count: people }) : "", meeting.scopeText].filter(Boolean).join(" · ")}
         </span>
         {/* What sight takes from the row and the hatching. */}
         <span className="sr-only">
