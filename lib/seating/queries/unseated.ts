@@ -1,4 +1,5 @@
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { isDayLabel } from "@/lib/core/meetings/rules/day-tickets"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
@@ -8,7 +9,9 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
-import { isStandingLayout } from "@/lib/core/venues/rules/usual-hall"
+import { isUnnamedLayout } from "@/lib/core/venues/rules/assumed-layout"
+import { isStandingLayout, usualHall } from "@/lib/core/venues/rules/usual-hall"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { overlaps } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 
@@ -46,6 +49,12 @@ const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[])
       overlaps({ from: from ?? 0, to: to ?? 0 }, { from: other.from ?? 0, to: other.to ?? 0 }),
   )
 
+/** Nobody has said how the room is furnished, and it would be drawn in rows. A room for meals alone gets tables. */
+function hasGuessedRows({ id, name, hallId, layouts: [usual] }: RoomDto, all: readonly MeetingPlan[]): boolean {
+  if (hallId !== null || !usual || !isUnnamedLayout(usual.layout) || !usualHall(name, "", usual).stage) return false
+  return all.some(({ roomId, cancelled, kind }) => roomId === id && !cancelled && kindRules(kind).meal !== "isMeal")
+}
+
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
   const participants = stillListed(await participantsOf(eventId))
@@ -55,6 +64,7 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
   // Guests, staff and the press need not be at a meeting for it to be everybody's.
   const attendees = participants.filter(({ category }) => category === "DEPUTY")
   const meetings = await meetingPlansOf(eventId)
+  const hasTopTable = participants.some(({ rank }) => rank !== null)
   return meetings.flatMap((meeting) => {
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
@@ -70,9 +80,10 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     const expected = attendees.length > 0 ? attendees : participants
     const coming = expected.filter(({ id }) => invited.has(id)).length
     const isCommon = meeting.scopes.some(isSignedUp)
-      ? coming * 2 > expected.length && !isOneChoice(meeting, meetings)
+      ? isDayLabel(meeting.scopeText) || (coming * 2 > expected.length && !isOneChoice(meeting, meetings))
       : coming === expected.length
-    const isForEverybody = !isOpen && isCommon && !hasFreeSeating(meeting)
+    const isForEverybody =
+      !isOpen && isCommon && !hasFreeSeating(meeting) && (hasTopTable || !hasGuessedRows(room, meetings))
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
   })
 }

@@ -1,6 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import { assignEverybody } from "@/lib/core/meetings/store/attendees"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
@@ -8,6 +9,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { seatingSituations } from "../queries/situation"
 import { unseatedMeetings } from "../queries/unseated"
 import { fillInMoves, sessionsToFillIn } from "../rules/change/fill-in"
+import { seatsByGivenRank } from "../rules/top-table"
 import type { SeatingRefusal } from "../schema/refusals"
 import { applyMoves } from "./move"
 import { createAndArrangePlan } from "./plan"
@@ -32,13 +34,18 @@ async function fillInSeats(
 
 /** Lets the seats follow a change of attendees, as steps of their own. If a plan refuses, the change stands and the checks name the seats. */
 export const withSeatsFollowing =
-  <Input extends { eventId: string }, Saved extends Outcome<unknown>>(
+  <Input extends { eventId: string; meetingId?: string }, Saved extends Outcome<unknown>>(
     save: (actor: UserActor, input: Input) => Promise<Saved>,
   ) =>
   async (actor: UserActor, input: Input): Promise<Saved> => {
     const saved = await save(actor, input)
     const access = saved.ok ? await eventFor(actor, input.eventId) : null
-    if (access) await fillInSeats(actor, access.event)
+    if (!access || !seatsByGivenRank(access.event.settings)) return saved
+    const edited = (await meetingPlansOf(input.eventId)).find(({ id }) => id === input.meetingId)
+    const attendees = edited?.scopes.filter(({ role }) => role === "ATTEND")
+    // An emptied or mistyped field must not clear the plan.
+    if (attendees && (attendees.length === 0 || attendees.some(({ kind }) => kind === "TEXT"))) return saved
+    await fillInSeats(actor, access.event, input.meetingId)
     return saved
   }
 

@@ -53,6 +53,8 @@ const whatHappened = z.discriminatedUnion("what", [
     groupId: z.string().max(64).default(""),
     post: line(FIELDS.post.limit),
     ...contact,
+    diet: FIELDS.diet.input.optional(),
+    accessNeeds: FIELDS.accessNeeds.input.optional(),
     /** Their place in the order of the rostrum; null for somebody who sits in the hall. */
     rank: z.preprocess((given) => (given === "" ? null : given), rank.nullable()).default(null),
     /** What else was entered in the form for adding a person. The fields above override it. */

@@ -86,5 +86,6 @@ test("parallel workshops, lunch, a break, a reception and a tour are seated only
 2027-03-16,17:00,18:00,Drinks reception,Atrium,Everyone
 2027-03-16,14:00,15:00,Guided tour,Maritime Museum,Everyone`
   must("schedule", await importScheduleFile(actor, eventId, Buffer.from(schedule), "agenda.csv"))
+  await db().participation.updateMany({ where: { person: { name: "Ida Moss" } }, data: { rank: 1 } })
   expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
 })

@@ -1,15 +1,19 @@
 import { type Assembly, assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
+import { daySignUps } from "../rules/day-tickets"
 import { type SignUp, signUpsIn, unitSignUps } from "../rules/sign-ups"
 
 export type MeetingRoster = {
   groups: { name: string; shortName: string; kind?: string }[]
   participants: Participant[]
   signUps?: readonly SignUp[]
+  /** People without any answer in the columns of sign-ups, such as those who were added by hand. */
+  unaskedIds?: readonly string[]
   assembly?: Assembly
 }
 
@@ -31,11 +35,13 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
     select: { id: true, keptColumns: true },
     orderBy: [{ listNumber: "asc" }, { id: "asc" }],
   })
-  const signUps = signUpsIn(rows.map((row) => ({ id: row.id, keptColumns: keptColumns.parse(row.keptColumns) })))
+  const people = rows.map((row) => ({ id: row.id, keptColumns: keptColumns.parse(row.keptColumns) }))
+  const signUps = [...signUpsIn(people), ...daySignUps(people, eventDays(event))]
   return {
     groups,
     participants,
     assembly,
+    unaskedIds: people.filter((person) => person.keptColumns.length === 0).map(({ id }) => id),
     signUps: [...signUps, ...unitSignUps(participants.filter(({ standsForId }) => !standsForId))],
   }
 }

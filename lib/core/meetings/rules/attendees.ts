@@ -4,8 +4,10 @@ import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { MeetingPlan, ScopeItem } from "../schema"
 import { isPlenary, kindRules } from "../schema/kinds"
+import { findDaySignUp, isDayLabel } from "./day-tickets"
 import { isOpenSession } from "./open-session"
 import { parseScope, type ScopeRoster } from "./scope"
+import { plainWord, wordMeanings } from "./scope-words"
 import { isSignedUp, refersToSignUps, signUpFits } from "./sign-ups"
 
 type Session = Pick<MeetingPlan, "title" | "kind" | "from" | "to" | "scopeText" | "scopes">
@@ -18,6 +20,18 @@ const MEAL_FOR_ALL =
   /^(?:(?:annual|gala|conference|welcome|opening|closing|farewell|awards|networking|buffet|\w+day) )*(?:breakfast|brunch|lunch|luncheon|dinner|supper|banquet)(?: (?:and|&) \w+)?$|^(?:欢迎|答谢|年会|颁奖|自助)*(?:[早午晚]餐|[午晚]宴)$/i
 
 export const everybodyText = (): string => ({ "zh-CN": "全体人员", en: "Everyone" })[officeLocale()]
+
+/** Everybody who comes on the day of the session. */
+export const everybodyAt = ({ from }: Session, { signUps }: ScopeRoster): string =>
+  findDaySignUp(from, signUps)?.label ?? everybodyText()
+
+/** For a session that is for everybody, the attendees that the day tickets give it, if it names others. */
+function textByDay(session: Session, roster: ScopeRoster): string | undefined {
+  const { scopeText, from } = session
+  const isNarrowed = findDaySignUp(from, roster.signUps) && wordMeanings(plainWord(scopeText)).length > 1
+  const text = isNarrowed || isDayLabel(scopeText) ? everybodyAt(session, roster) : scopeText
+  return text === scopeText ? undefined : text
+}
 
 const isOpen = (session: Session): boolean => isOpenSession(session, { hasOpenSessions: true })
 
@@ -84,7 +98,11 @@ export function assumedAttendees(
     const text = texts.get(entry)
     if (text !== undefined) assumed.set(entry, text)
     else if ((isOpen(entry) || /regist|报名/i.test(entry.scopeText)) && isForAll(entry, all))
-      assumed.set(entry, everybodyText())
+      assumed.set(entry, everybodyAt(entry, roster))
+  }
+  for (const entry of entries) {
+    const text = textByDay(entry, roster)
+    if (text) assumed.set(entry, text)
   }
   return assumed
 }
@@ -97,6 +115,18 @@ const signedUpIn = (scopes: readonly ScopeItem[], formerIds: ReadonlySet<string>
     .sort()
     .join()
 
+/** Whoever was added by hand to this session, or to another for everybody on its day, keeps the sessions that were chosen. */
+function withoutHandPicked(next: MeetingPlan, before: MeetingPlan, all: readonly MeetingPlan[]): MeetingPlan {
+  const alike = isDayLabel(before.scopeText) ? all.filter(({ scopeText }) => scopeText === before.scopeText) : [before]
+  const picked = new Set(
+    alike
+      .flatMap(({ scopes }) => scopes.filter((item) => item.role === "ATTEND" && !isSignedUp(item)))
+      .map(({ participationId }) => participationId),
+  )
+  for (const { participationId } of before.scopes.filter(isSignedUp)) picked.delete(participationId)
+  return { ...next, scopes: next.scopes.filter((item) => !isSignedUp(item) || !picked.has(item.participationId)) }
+}
+
 /** `updated`: the sessions whose attendees differ from the sign-ups, as they should be. `unclear`: titles that share a sign-up. */
 export type SignUpChanges = { updated: MeetingPlan[]; unclear: string[] }
 
@@ -108,10 +138,12 @@ export function signUpChanges(meetings: readonly MeetingPlan[], roster: ScopeRos
   const used = new Set(current.flatMap(({ scopes }) => scopes.filter(isSignedUp).map(({ ref }) => ref)))
   const texts = signUpTexts(current, { ...roster, signUps: roster.signUps.filter(({ label }) => !used.has(label)) })
   for (const meeting of current.filter(({ closed }) => !closed)) {
-    const text =
-      awaitsAttendees(meeting, roster.signUps) || meeting.scopeText === everybodyText() ? texts.get(meeting) : undefined
-    if (text === null) changes.unclear.push(meeting.title)
-    const next = withAttendees(meeting, text ?? meeting.scopeText, roster)
+    const isForEverybody = meeting.scopeText === everybodyText() || isDayLabel(meeting.scopeText)
+    const signedUp = isForEverybody || awaitsAttendees(meeting, roster.signUps) ? texts.get(meeting) : undefined
+    if (signedUp === null) changes.unclear.push(meeting.title)
+    const text = signedUp ?? textByDay(meeting, roster)
+    const listed = withAttendees(meeting, text ?? meeting.scopeText, roster)
+    const next = text ? listed : withoutHandPicked(listed, meeting, current)
     if (text || signedUpIn(next.scopes, formerIds) !== signedUpIn(meeting.scopes, formerIds)) changes.updated.push(next)
   }
   return changes

@@ -1,6 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "../schema"
+import { isDayLabel } from "./day-tickets"
 import { draftSlots } from "./group-slots"
 import { isOpenSession } from "./open-session"
 import { isSignedUp } from "./sign-ups"
@@ -12,7 +13,8 @@ type GroupChoice = Interval & { readonly id: string; readonly title: string; rea
 export function findGroupChoices(meetings: readonly MeetingPlan[]): GroupChoice[] {
   const slots = draftSlots(meetings)
   const candidates = meetings.filter(
-    ({ id, cancelled, scopes }) => slots.has(id) || (!cancelled && scopes.some(isSignedUp)),
+    ({ id, cancelled, scopes, scopeText }) =>
+      slots.has(id) || (!cancelled && !isDayLabel(scopeText) && scopes.some(isSignedUp)),
   )
   return [...groupedBy(candidates, ({ id, from, to }) => slots.get(id)?.id ?? `${from} ${to}`).values()].flatMap(
     (groups) => {

@@ -1,3 +1,4 @@
+import type { EventDay } from "@/lib/core/events/rules/event-days"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
@@ -15,10 +16,12 @@ export type SignUp = {
   heading?: string
   /** The cell lists several choices. */
   isList?: boolean
+  /** They come on this day of the event. */
+  day?: EventDay
 }
 
-const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
-const DECLINES = /^(?:not?\b.*|n|n\/a|false|0|declined|maybe|tb[cd]|[-–—×✗?]|否|不.*|待定)$/iu
+export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
+export const DECLINES = /^(?:not?\b.*|n|n\/a|false|0|declined|maybe|tb[cd]|[-–—×✗?]|否|不.*|待定)$/iu
 /** Such a column may name a session, but not its audience. */
 const NO_BOOKING =
   /speak|present|chair|moderat|title|interest|wait|note|comment|second choice|演讲|主持|题目|候补|备注/i
@@ -146,6 +149,8 @@ export function signUpFits<Session extends { title: string }>(
     if (choice === null || heading === undefined) return []
     const exact = byTitle.get(lettersOf(choice))
     if (exact || PERSONAL_DETAIL.test(heading) || DECLINES.test(choice)) return exact ?? []
+    // "Friday panel" is also for those who come on both days.
+    if (/^(?:day ?\d|第.天)?$/i.test(choice.replace(WEEKDAY, ""))) return []
     const containing = (part: string): Session[] =>
       titles.filter(({ words }) => words.includes(part)).map(({ session }) => session)
     const labelled = containing(wordsOf(label))

@@ -7,7 +7,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { writtenMeeting } from "../queries/plan"
 import type { MeetingRoster } from "../queries/roster"
-import { everybodyText, signUpChanges, withAttendees } from "../rules/attendees"
+import { everybodyAt, signUpChanges, withAttendees } from "../rules/attendees"
 import { describeCalls } from "../rules/call-text"
 import { withCalls } from "../rules/item-calls"
 import { isOpenSession } from "../rules/open-session"
@@ -70,7 +70,7 @@ export const assignEverybody = (
   writeAttendees(actor, eventId, ({ meetings, event }, roster) =>
     meetings
       .filter((meeting) => meeting.id === meetingId && isOpenSession(meeting, eventTraits(event)))
-      .map((meeting) => withAttendees(meeting, everybodyText(), roster)),
+      .map((meeting) => withAttendees(meeting, everybodyAt(meeting, roster), roster)),
   )
 
 /** Calls people for items of a meeting's agenda. `calls`: by participation id, checked by the caller. */

@@ -2,14 +2,17 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { AnswerLine, Applying, Change, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { writtenMeeting } from "../queries/plan"
+import { declineDay, isDayLabel } from "../rules/day-tickets"
 import { findGroupChoices } from "../rules/group-choices"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
-import { indexRoster } from "../rules/roster-index"
+import { listedAs } from "../rules/roster-index"
+import { isSignedUp } from "../rules/sign-ups"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingPlan } from "../schema"
 import { kindRules } from "../schema/kinds"
@@ -48,24 +51,63 @@ async function addAttendees(
   return accept(null)
 }
 
-/** The meetings to come, if none of them is for the newcomer. Staff need none. */
-function meetingsToOffer({ event, now, subject, after }: Change): MeetingPlan[] {
+/** Notes the days on which newcomers join no session for everybody, because an empty ticket admits to all days. */
+async function noteDaysAway(
+  { tx, event, idOf }: Applying,
+  { after }: Change,
+  joined: readonly MeetingPlan[],
+  ids: readonly string[],
+): Promise<void> {
+  const away = eventDays(event).filter((day) => {
+    const common = after.meetings.filter(
+      ({ scopeText, from, cancelled }) =>
+        isDayLabel(scopeText) && !cancelled && from !== null && day.from <= from && from < day.to,
+    )
+    return common.length > 0 && !common.some((meeting) => joined.includes(meeting))
+  })
+  if (away.length > 0)
+    await tx.participation.updateMany({
+      where: { id: { in: ids.map(idOf) } },
+      data: { keptColumns: away.map(declineDay) },
+    })
+}
+
+/** The meetings to come that the newcomer does not get anyway. Staff need only those for everybody. */
+function meetingsToOffer({ event, now, subject, after }: Change): { offered: MeetingPlan[]; hasMeeting: boolean } {
   const coming = after.meetings.filter(
     ({ cancelled, closed, to }) => !cancelled && !closed && (to ?? Infinity) > toMinutes(now),
   )
-  const isStaff = after.participants.some(({ id, category }) => id === subject.id && category === "STAFF")
-  const roster = indexRoster(after.participants)
-  const hasMeeting = coming.some(
-    (meeting) => isOpenSession(meeting, eventTraits(event)) || resolveScope(meeting.scopes, roster).has(subject.id),
+  const isStaff = listedAs(after.participants, subject.id)?.category === "STAFF"
+  const missed = coming.filter(
+    (meeting) =>
+      !isOpenSession(meeting, eventTraits(event)) && !resolveScope(meeting.scopes, after.participants).has(subject.id),
   )
-  return isStaff || hasMeeting ? [] : coming
+  const hasMeeting = missed.length < coming.length
+  const offered = missed.filter(({ from, scopeText }) =>
+    isStaff ? isDayLabel(scopeText) : from !== null || !hasMeeting,
+  )
+  return { offered, hasMeeting }
 }
 
-/** Plenary meetings are ticked at first, and so is an event's only meeting. */
-function askToAttend({ id, kind, title, from }: MeetingPlan, { event, subject, after, chosen }: Change): AnswerLine {
+/** Whether most of the newcomer's category attend one of these meetings. The first of a category is compared with everybody. */
+function mostPeersAttend(meetings: readonly MeetingPlan[], { subject, before, after }: Change): boolean {
+  const category = listedAs(after.participants, subject.id)?.category
+  const alike = before.participants.filter((person) => person.category === category)
+  const peers = alike.length > 0 ? alike : before.participants
+  const attending = new Set(meetings.flatMap(({ scopes }) => [...resolveScope(scopes, after.participants)]))
+  return peers.filter(({ id }) => attending.has(id)).length * 2 > peers.length
+}
+
+/** A full ticket is ticked at first. Somebody without any meeting also gets the plenaries, or an event's only meeting. */
+function askToAttend(meeting: MeetingPlan, change: Change, hasMeeting: boolean): AnswerLine {
+  const { id, kind, title, from, scopeText, scopes } = meeting
+  const { event, subject, after, chosen } = change
   const key = `attends ${id}`
   const { plenary, order } = kindRules(kind)
-  const isUsual = (plenary && order !== "opens") || after.meetings.length === 1
+  const isUsual =
+    isDayLabel(scopeText) ||
+    (scopes.some(isSignedUp) && mostPeersAttend([meeting], change)) ||
+    (!hasMeeting && ((plenary && order !== "opens") || after.meetings.length === 1))
   const words = say((t, locale) => {
     const time = from === null ? t("groupChoice.untimed") : dayAndTime(fromMinutes(from), event.zone, locale)
     return t("groupChoice.joins", { name: subject.name, title, time })
@@ -74,7 +116,7 @@ function askToAttend({ id, kind, title, from }: MeetingPlan, { event, subject, a
 }
 
 /**
- * Offers a newcomer the groups of each slot in which they have none, and all meetings if none is for them. Undo removes the person,
+ * Offers a newcomer the groups of each slot in which they have none, and the other meetings that they miss. Undo removes the person,
  * and so their places in meetings.
  */
 export const joinGroups: Responder = {
@@ -86,13 +128,14 @@ export const joinGroups: Responder = {
     if (what !== "joins") return { lines: [] }
     const oldIds = new Set(before.participants.map(({ id }) => id))
     const ids = after.participants.map(({ id }) => id).filter((id) => !oldIds.has(id))
-    const offered = meetingsToOffer(change)
+    const { offered, hasMeeting } = meetingsToOffer(change)
     // At a congress, the delegation in the person's form decides.
     const needsGroup = (groups: readonly MeetingPlan[]): boolean =>
       !eventTraits(event).hasPresidium || groups.every(namesAttendees)
-    const choices = findGroupChoices(after.meetings)
+    const slots = findGroupChoices(after.meetings)
+    const choices = slots
       .filter(({ to }) => to > toMinutes(now))
-      .filter(({ groups }) => offered.length > 0 || needsGroup(groups))
+      .filter(({ groups }) => groups.some((group) => offered.includes(group)) || needsGroup(groups))
       .filter(({ groups }) => !groups.some(({ scopes }) => resolveScope(scopes, after.participants).has(subject.id)))
       .map((choice) => {
         const key = `group ${choice.id}`
@@ -108,7 +151,7 @@ export const joinGroups: Responder = {
             time: dayAndTime(fromMinutes(from), event.zone, locale),
           }),
         ),
-        ...(!group && needsGroup(groups) && { tone: "warning" as const }),
+        ...(!group && (needsGroup(groups) || mostPeersAttend(groups, change)) && { tone: "warning" as const }),
         choice: {
           label: say((t) => t("groupChoice.label", { title })),
           value: group?.id ?? "",
@@ -123,18 +166,21 @@ export const joinGroups: Responder = {
       }),
     )
     const singles = offered
-      .filter((meeting) => !choices.some(({ groups }) => groups.includes(meeting)))
-      .map((meeting) => ({ meeting, line: askToAttend(meeting, change) }))
+      .filter((meeting) => !slots.some(({ groups }) => groups.includes(meeting)))
+      .map((meeting) => ({ meeting, line: askToAttend(meeting, change, hasMeeting) }))
     const lines = [...singles.map(({ line }) => line), ...groupLines]
     const joined = [
       ...singles.filter(({ line }) => line.ticked).map(({ meeting }) => meeting),
       ...choices.flatMap(({ group }) => group ?? []),
     ]
-    if (joined.length === 0) return { lines }
+    if (joined.length === 0 && !after.meetings.some(({ scopeText }) => isDayLabel(scopeText))) return { lines }
     return {
       lines,
       recast: joined.map((group) => ({ ...group, scopes: [...group.scopes, ...ids.map(attendee)] })),
-      apply: (applying) => addAttendees(applying, joined, ids),
+      apply: async (applying) => {
+        await noteDaysAway(applying, change, joined, ids)
+        return addAttendees(applying, joined, ids)
+      },
     }
   },
 }

@@ -30,6 +30,9 @@ export async function signUpChangesFor(actor: Actor, eventId: string): Promise<A
   )
   // Sign-ups that wait to be applied have their own warning.
   const meetings = plan.meetings.map((meeting) => changes.updated.find(({ id }) => id === meeting.id) ?? meeting)
-  const ungrouped = findUngrouped({ meetings, participants: roster.participants, presence: await presenceOf(eventId) })
+  const ungrouped = findUngrouped(
+    { meetings, participants: roster.participants, presence: await presenceOf(eventId) },
+    roster,
+  )
   return { ...changes, ungrouped, unmatched: roster.participants.length > 0 ? others.filter(namesNobody) : [] }
 }

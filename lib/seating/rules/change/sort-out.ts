@@ -63,6 +63,7 @@ function sitsInBlock({ geometry, holds }: ChangeInput, person: Participant | und
 /** A seat at the top table passes only to a substitute who has a rank or leads the session, unless the room is full. */
 function inheritsSeat(plan: ChangeInput, absentId: string, substituteId: string, seatId: string): boolean {
   if (!seatsByGivenRank(plan.customs)) return true
+  if (sitsByTable(plan) && plan.participants.every(({ rank }) => rank === null)) return true
   const top = topTableSeats(plan.geometry)
   if (!top.has(seatId) || plan.chairIds?.some((id) => id === absentId || id === substituteId)) return true
   if (plan.participants.some(({ id, rank }) => id === substituteId && rank !== null)) return true

@@ -39,10 +39,15 @@ export function seatTables(
   people: readonly Participant[],
   locks: readonly SeatTaken[],
 ): { given: SeatGiven[]; left: Participant[] } {
-  const { geometry, constraints = [] } = input
+  const { constraints = [] } = input
   const company = companyOf(input)
   const seats = locks.map((lock) => ({ ...lock, locked: true, reason: null }))
   const locked = locks.flatMap((lock) => company.personOf.get(lock.participationId) ?? [])
+  // Where nobody was chosen for the top table, it is filled like any other.
+  const hasTopTable = !seatsByGivenRank(input.customs) || locks.length > 0 || people.some(({ rank }) => rank !== null)
+  const geometry = hasTopTable
+    ? input.geometry
+    : { ...input.geometry, tables: input.geometry.tables.map((table) => ({ ...table, main: false })) }
   const wishes = tableWishes(constraints, geometry, (who) =>
     // There is no stage here, so the presidium is included.
     peopleIn(who, company, true).map(({ id }) => id),

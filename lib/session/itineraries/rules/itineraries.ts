@@ -116,6 +116,7 @@ function meetingLines(plan: PlanSnapshot) {
 function rolesIn(meeting: SnapshotMeeting, { people }: PlanSnapshot): Map<string, Role> {
   const roles = new Map<string, Role>()
   if (meeting.open) for (const { id } of people) roles.set(id, "OPEN")
+  for (const id of meeting.notOpenTo ?? []) roles.delete(id)
   for (const [role, list] of ROLES) for (const id of meeting[list]) roles.set(id, role)
   return roles
 }

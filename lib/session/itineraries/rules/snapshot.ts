@@ -1,9 +1,11 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
+import { findAbsentOnDay } from "@/lib/core/meetings/rules/day-tickets"
 import { callsIn } from "@/lib/core/meetings/rules/item-calls"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
+import type { SignUp } from "@/lib/core/meetings/rules/sign-ups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openPart } from "@/lib/core/people/rules/open-part"
 import type { Participant } from "@/lib/core/people/schema"
@@ -22,6 +24,7 @@ export type DraftRows = {
   halls: PlanSnapshot["halls"]
   meetings: readonly MeetingPlan[]
   presence: Presence
+  signUps?: readonly SignUp[]
   plans: readonly {
     meetingId: string
     hallId: string
@@ -52,10 +55,18 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     halls,
     meetings: rows.meetings.map((meeting) => ({
       ...frozen(meeting, roster, rows.presence),
-      ...(isOpenSession(meeting, eventTraits(rows.event)) && { open: true }),
+      ...(isOpenSession(meeting, eventTraits(rows.event)) && openOnItsDay(meeting, rows)),
     })),
     seating: seatingOf(rows.plans, halls, listed),
   }
+}
+
+function openOnItsDay(
+  { from }: MeetingPlan,
+  { people, signUps }: DraftRows,
+): Pick<SnapshotMeeting, "open" | "notOpenTo"> {
+  const notOpenTo = findAbsentOnDay(from, people, signUps).sort()
+  return notOpenTo.length > 0 ? { open: true, notOpenTo } : { open: true }
 }
 
 function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): SnapshotMeeting {

@@ -61,7 +61,7 @@ const planV1 = z.object({
 /**
  * Since version 2 the kind of a meeting is an identifier or free text: lib/core/meetings/schema/kinds.ts. `away`: who of its
  * people does not come; undefined when all do. `companions`: seats kept for companions; undefined for none.
- * `open`: everybody may come, and nobody is assigned to attend.
+ * `open`: everybody may come, and nobody is assigned to attend. `notOpenTo`: those whose ticket is for other days.
  */
 const planV2 = planV1.extend({
   format: z.literal(2),
@@ -70,6 +70,7 @@ const planV2 = planV1.extend({
       meetingV1.extend({
         away: z.array(frozenAwayV1).readonly().optional(),
         open: z.boolean().optional(),
+        notOpenTo: z.array(z.string()).readonly().optional(),
         calls: z.array(callV2).readonly().optional(),
       }),
     )

@@ -1,9 +1,11 @@
 import { authorsOf } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -123,7 +125,9 @@ export async function proposeChanges(
   const carried = waiting?.urgent ? waiting : null
   const authors = new Set([...changes.flatMap(({ authorIds }) => authorIds), ...(carried ? authorsOf(carried) : [])])
   const wasWhole = (carried ?? published).draftRevision === before.event.draftRevision
-  const meetings = read.meetings.filter(({ id }) => touched.meetingIds.has(id))
+  const meetings = read.meetings.filter(
+    (meeting) => touched.meetingIds.has(meeting.id) || isOpenSession(meeting, eventTraits(event)),
+  )
   const proposal = {
     snapshot: withLateChanges(published.snapshot, await draftPlan(tx, event, { ...read, meetings }), touched),
     note,

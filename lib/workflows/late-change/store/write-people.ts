@@ -52,7 +52,7 @@ export async function writePeople(
   }
   if (happened.what === "rank") return rank(changedRanks(participants, change.ranks), null)
   if (happened.what === "joins") {
-    const { what: _, rank: __, sex, details, ...own } = happened
+    const { what: _, rank: __, sex, diet, accessNeeds, details, ...own } = happened
     const supposed = after.participants.find(({ id }) => id === NEWCOMER)
     if (supposed && isPlaceholder(supposed) && isUnitClass(supposed.unit)) return refuse({ code: "one_unit_at_a_time" })
     const listNumber = supposed?.listNumber ?? 0
@@ -61,6 +61,8 @@ export async function writePeople(
       ...details,
       ...own,
       ...(sex && { sex }),
+      ...(diet !== undefined && { diet }),
+      ...(accessNeeds !== undefined && { accessNeeds }),
       rank: null,
       listNumber,
       eventId,

@@ -59,6 +59,7 @@ export function withoutParticipants(plan: PlanSnapshot, ids: readonly string[]):
       chair: others(meeting.chair),
       speak: others(meeting.speak),
       serve: others(meeting.serve),
+      ...(meeting.notOpenTo && { notOpenTo: others(meeting.notOpenTo) }),
     })),
   }
 }
@@ -84,24 +85,28 @@ export type Touched = {
  */
 export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
   const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
-  const meetings = published.meetings.flatMap(({ away: _, open: _open, calls: oldCalls, ...old }) => {
-    const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
-    if (!fresh) return []
-    const isRecast =
-      touched.recastIds.has(old.id) || (["chair", "speak"] as const).some((role) => `${old[role]}` !== `${fresh[role]}`)
-    // The numbers of a call belong to the agenda that is published with it.
-    const calls = isRecast || isSame(old.agenda, fresh.agenda) ? fresh.calls : oldCalls
-    return {
-      ...old,
-      ...(calls && { calls }),
-      ...pick(fresh, ["attend", "chair", "speak", "serve"]),
-      ...(fresh.open ? { open: true } : {}),
-      ...(fresh.away ? { away: fresh.away } : {}),
-      ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
-      ...(touched.cancelledIds.has(old.id) ? pick(fresh, ["cancelled"]) : {}),
-      ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),
-    }
-  })
+  const meetings = published.meetings.flatMap(
+    ({ away: _, open: _open, notOpenTo: _notOpenTo, calls: oldCalls, ...old }) => {
+      const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
+      if (!fresh) return []
+      const isRecast =
+        touched.recastIds.has(old.id) ||
+        (["chair", "speak"] as const).some((role) => `${old[role]}` !== `${fresh[role]}`)
+      // The numbers of a call belong to the agenda that is published with it.
+      const calls = isRecast || isSame(old.agenda, fresh.agenda) ? fresh.calls : oldCalls
+      return {
+        ...old,
+        ...(calls && { calls }),
+        ...pick(fresh, ["attend", "chair", "speak", "serve"]),
+        ...(fresh.open ? { open: true } : {}),
+        ...(fresh.notOpenTo && { notOpenTo: fresh.notOpenTo }),
+        ...(fresh.away ? { away: fresh.away } : {}),
+        ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
+        ...(touched.cancelledIds.has(old.id) ? pick(fresh, ["cancelled"]) : {}),
+        ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),
+      }
+    },
+  )
   const seating = meetings.flatMap(({ id, roomId, away = [] }) => {
     const seatsIn = (plan: PlanSnapshot) => plan.seating.filter(({ meetingId }) => meetingId === id)
     if (roomId === drafted.get(id)?.roomId) return seatsIn(draft)
@@ -117,5 +122,20 @@ export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, to
   const event = touched.changesDays
     ? { ...published.event, ...pick(draft.event, ["startsOn", "endsOn"]) }
     : published.event
-  return limitedPlan({ ...published, event }, { ...draft, meetings, seating, rooms }, meetingIds, touched.personIds)
+  // A newcomer's ticket also holds for the open sessions, which the change does not touch.
+  const ticketed = published.meetings.map(({ notOpenTo: before = [], ...meeting }) => {
+    const notOpenTo = [
+      ...before.filter((id) => !touched.personIds.has(id)),
+      ...(drafted.has(meeting.id) ? (drafted.get(meeting.id)?.notOpenTo ?? []) : before).filter((id) =>
+        touched.personIds.has(id),
+      ),
+    ].sort()
+    return meeting.open && notOpenTo.length > 0 ? { ...meeting, notOpenTo } : meeting
+  })
+  return limitedPlan(
+    { ...published, event, meetings: ticketed },
+    { ...draft, meetings, seating, rooms },
+    meetingIds,
+    touched.personIds,
+  )
 }

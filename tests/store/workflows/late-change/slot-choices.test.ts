@@ -46,7 +46,7 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
     (await latestPublished(db(), eventId)).snapshot.meetings.find(({ id }) => id === groupIds[1]).attend
   const before = await south()
   const joins = { what: "joins", name: "Ann Lee", category: "DEPUTY" }
-  const [line] = (await desk(asked(joins))).lines.answers.find(({ by }) => by === "meetings.groups").lines
+  const line = (await desk(asked(joins))).lines.answers.find(({ by }) => by === "meetings.groups").lines.at(-1)
   expect(line).toMatchObject({ tone: "warning", choice: { options: ["", ...groupIds].map((value) => ({ value })) } })
 
   const { changeId } = accepted(await confirm(asked(joins, { answers: { [`meetings:${line.key}`]: groupIds[1] } })))
@@ -60,4 +60,12 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
 
   accepted(await confirm(asked(joins)))
   expect(await ungrouped()).toEqual(["Ann Lee"])
+})
+
+test("at a congress, a newcomer without a delegation is offered its meeting", async () => {
+  const { session, asked, desk } = await lateDesk()
+  const { answers } = (await desk(asked({ what: "joins", name: "方晓", category: "DEPUTY" }))).lines
+  expect(answers.find(({ by }) => by === "meetings.groups").lines).toMatchObject([
+    { key: `attends ${session.debate}`, ticked: false },
+  ])
 })

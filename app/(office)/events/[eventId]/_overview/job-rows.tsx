@@ -128,8 +128,8 @@ function SeatingRow({
     return (
       <JobRow
         job="seating"
-        state={overview.preparation.seated > 0 ? "attention" : "notStarted"}
-        summary={t("unseated", { count: unseated })}
+        state={blocker ? "blocked" : overview.preparation.seated > 0 ? "attention" : "notStarted"}
+        summary={blocker ? words.finding(blocker) : t("unseated", { count: unseated })}
       >
         <ActionButton label={t("seatAll")} action={seatEverybodyAction} input={{ eventId: event.id }} />
       </JobRow>

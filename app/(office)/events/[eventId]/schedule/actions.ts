@@ -29,8 +29,11 @@ import { freeing } from "@/lib/workflows/publishing/store/at-once"
 export const createMeetingAction = formAction("meeting.create", createMeetingInput, changePlan(createMeeting), () =>
   refresh(),
 )
-export const updateMeetingAction = formAction("meeting.update", updateMeetingInput, changePlan(updateMeeting), () =>
-  refresh(),
+export const updateMeetingAction = formAction(
+  "meeting.update",
+  updateMeetingInput,
+  withSeatsFollowing(changePlan(updateMeeting)),
+  () => refresh(),
 )
 export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput, changePlan(moveMeetings), () =>
   refresh(),

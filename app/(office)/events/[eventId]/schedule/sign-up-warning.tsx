@@ -43,9 +43,9 @@ export async function SignUpWarning({ eventId }: { eventId: string }): Promise<R
           })}
         </Callout>
       ) : null}
-      {changes.ungrouped.map(({ id, title, names }) => (
+      {changes.ungrouped.map(({ id, title, names, sessions }) => (
         <Callout key={id} tone="amber">
-          {t("ungrouped", {
+          {t(sessions > 1 ? "ungrouped" : "missing", {
             title,
             names: listed(names.slice(0, MAX_NAMES), locale),
             more: Math.max(0, names.length - MAX_NAMES),

@@ -6,6 +6,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { RoomDto, RoomLayout } from "../../schema"
+import { USUAL_LAYOUT } from "../assumed-layout"
 import { type Hours, hoursAreRight } from "../hours"
 import { splitAddress, splitLocation } from "./address"
 import { tidy } from "./cells"
@@ -35,8 +36,6 @@ export type FileTravel = {
 
 const FLOOR_LIMIT = 20
 const MOST_LAYOUTS = 12
-/** The name of a layout is free text. A capacity without one belongs to the usual layout. */
-const USUAL_LAYOUT: Record<Locale, string> = { "zh-CN": "常用", en: "Standard" }
 const KEPT_HEADINGS: Record<Locale, { location: string; capacity: string }> = {
   "zh-CN": { location: "位置", capacity: "容量" },
   en: { location: "Location", capacity: "Capacity" },

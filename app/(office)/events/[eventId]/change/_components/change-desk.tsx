@@ -38,6 +38,8 @@ const initialWords = ({ address, details }: ChangeDeskProps): TypedWords => ({
   ...NO_WORDS,
   phone: details?.phone ?? address.phone ?? "",
   email: details?.email ?? "",
+  diet: details?.diet ?? "",
+  accessNeeds: details?.accessNeeds ?? "",
 })
 
 /** 临时变动: who, what and which meetings on top; below it everything that is touched, and one confirmation. */

@@ -108,7 +108,7 @@ export type TypedWords = Record<
 const TYPED: Partial<Record<WhatHappened["what"], readonly (keyof TypedWords)[]>> = {
   leave: ["reason", "approvedBy"],
   substitute: ["name", "post", "phone", "email", "diet", "accessNeeds", "reason", "approvedBy"],
-  joins: ["phone", "email"],
+  joins: ["phone", "email", "diet", "accessNeeds"],
   details: ["name", "post"],
 }
 

@@ -1,0 +1,140 @@
+import { expect, test } from "vitest"
+import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { updateMeetingInput } from "@/lib/core/meetings/schema"
+import { applySignUps } from "@/lib/core/meetings/store/attendees"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
+import { db } from "@/lib/platform/db"
+import { seatEverybody, withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { workOut } from "@/lib/workflows/late-change/queries/work-out"
+import { changeInput } from "@/lib/workflows/late-change/schema"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { publishDraft } from "@/lib/workflows/publishing/store/publish"
+import { createSession } from "@/lib/workflows/start/store/session"
+import { freshDatabase } from "@/tests/support/database"
+import { LONDON } from "@/tests/support/office-profile"
+import { saveOfficeProfile } from "@/tests/support/save-office-profile"
+import { makeUser } from "@/tests/support/users"
+import { accepted } from "../publishing/flow"
+
+freshDatabase({ forEachTest: true })
+
+const NOW = new Date("2027-01-04T09:00:00Z")
+const PEOPLE = `Name,Ticket type,Workshop,Dinner
+Ann Young,Both days,Maps,Yes
+Tom Reed,Both days,Maps,Yes
+Eve Hill,Both days,Coins,Yes
+Ida Moss,,Coins,Yes
+Liam Hart,Friday only,,No`
+const PROGRAMME = `Date,Start,End,Session,Room
+2027-01-14,09:30,10:30,Keynote,Hall
+2027-01-14,11:00,12:00,Maps,Hall
+2027-01-14,11:00,12:00,Coins,Studio
+2027-01-14,14:00,15:00,Panel,Hall
+2027-01-14,19:00,21:00,Dinner,Refectory
+2027-01-15,11:00,12:00,Closing plenary,Hall`
+const NO_GAPS = { updated: [], unclear: [], unmatched: [], ungrouped: [] }
+
+async function conference(isListFirst = true) {
+  await saveOfficeProfile(LONDON)
+  const actor = await makeUser("planner", "ADMINISTRATOR")
+  const details = { title: "Forum", shortTitle: "", startsOn: "2027-01-14", endsOn: "2027-01-15", zone: LONDON.zone }
+  const { eventId } = accepted(await createSession(actor, details))
+  const event = async () => (await eventFor(actor, eventId)).event
+  const add = async (list: string) => accepted(await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+  accepted(await importRoomsFile(actor, Buffer.from("Room,Capacity\nHall,90\nStudio,50\nRefectory,60"), "rooms.csv"))
+  if (isListFirst) await add(PEOPLE)
+  accepted(await importScheduleFile(actor, eventId, Buffer.from(PROGRAMME), "programme.csv"))
+  if (!isListFirst) {
+    await add(PEOPLE)
+    accepted(await applySignUps(actor, { eventId }))
+  }
+  accepted(await seatEverybody(actor, { eventId }))
+  const { draftRevision } = await event()
+  accepted(await publishDraft(actor, { eventId, draftRevision, number: 1, answerBy: null }, NOW))
+  return {
+    actor,
+    eventId,
+    add,
+    gaps: () => signUpChangesFor(actor, eventId),
+    async schedule(name: string) {
+      const { snapshot } = await latestPublished(db(), eventId)
+      const { id } = snapshot.people.find((person) => person.name === name)
+      return itinerariesOf(snapshot)
+        .get(id)
+        .map(({ title }) => title)
+    },
+    async join(name: string, unticked: string[]) {
+      const meetings = await db().meeting.findMany({ where: { title: { in: unticked } } })
+      const answers = Object.fromEntries(meetings.map(({ id }) => [`meetings:attends ${id}`, ""]))
+      const happened = { what: "joins", name, category: "DEPUTY", diet: "No nuts" }
+      const change = changeInput.parse({ eventId, happened, answers })
+      const { shown } = await workOut(await event(), change, NOW)
+      return accepted(await confirmChange(actor, { ...change, shown, publish: true, ahead: "" }, NOW))
+    },
+  }
+}
+
+test.each([true, false])("a day ticket gives that day's sessions only (list first: %s)", async (isListFirst) => {
+  const { schedule, gaps } = await conference(isListFirst)
+  expect(await schedule("Liam Hart")).toEqual(["Closing plenary"])
+  expect(await schedule("Ida Moss")).toEqual(["Keynote", "Coins", "Panel", "Dinner", "Closing plenary"])
+  expect(await gaps()).toEqual(NO_GAPS)
+})
+
+test("a newcomer gets a full ticket, unless a day is unticked", async () => {
+  const { actor, eventId, schedule, gaps, join } = await conference()
+  const { changeId } = await join("Sam Late", [])
+  expect(await schedule("Sam Late")).toEqual(["Keynote", "Panel", "Dinner", "Closing plenary"])
+  expect(await db().participation.count({ where: { diet: "No nuts" } })).toBe(1)
+  expect((await gaps()).updated).toEqual([])
+  accepted(await undoChange(actor, { eventId, changeId }, NOW))
+  const dayTicket = await join("Ruth Adler", ["Keynote", "Dinner"])
+  expect(await schedule("Ruth Adler")).toEqual(["Closing plenary"])
+  expect(await gaps()).toEqual(NO_GAPS)
+  accepted(await undoChange(actor, { eventId, changeId: dayTicket.changeId }, NOW))
+})
+
+test("somebody added without sign-ups is named where nearly everybody attends", async () => {
+  const { add, gaps } = await conference()
+  await add("Name,Email\nSam Late,sam@example.org")
+  expect(await gaps()).toMatchObject({
+    updated: [{ title: "Keynote" }],
+    ungrouped: [{ names: ["Sam Late"] }, { title: "Dinner", names: ["Sam Late"] }],
+  })
+})
+
+test("without layouts or a top table, only the dinner is seated, from table 1", async () => {
+  const { eventId } = await conference()
+  const { seating } = (await latestPublished(db(), eventId)).snapshot
+  expect(seating).toHaveLength(1)
+  const seats = await db().seatAssignment.findMany()
+  expect(seats).toMatchObject(Array(4).fill({ reason: { table: "1" } }))
+})
+
+test("narrowing a session frees seats, but a mistyped audience does not", async () => {
+  const { actor, eventId } = await conference()
+  const seatsFor = async (scopeText: string): Promise<number> => {
+    const { id: meetingId, roomId, revision } = await db().meeting.findFirstOrThrow({ where: { title: "Dinner" } })
+    const fields = {
+      eventId,
+      meetingId,
+      roomId,
+      revision,
+      scopeText,
+      title: "Dinner",
+      kind: "MEAL",
+      day: "2027-01-14",
+      from: "19:00",
+      to: "21:00",
+    }
+    accepted(await withSeatsFollowing(updateMeeting)(actor, updateMeetingInput.parse(fields)))
+    return db().seatAssignment.count()
+  }
+  expect(await seatsFor("Mpas")).toBe(4)
+  expect(await seatsFor("Maps")).toBe(2)
+})
