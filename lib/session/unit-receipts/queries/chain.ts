@@ -92,12 +92,16 @@ export async function plannedChain(
   if (text.length > CHAIN_LIMITS.characters || lines.length > CHAIN_LIMITS.lines)
     return refuse({ code: "chain_too_long", ...CHAIN_LIMITS })
   const units = notice.people.flatMap(({ awaitsName, name, placeOf }) => (awaitsName ? name : (placeOf ?? [])))
-  const persons = await tx.person.findMany({
-    where: { death: null, AND: await joinablePersons(tx, actor) },
+  const mentioned = await tx.$queryRaw<{ id: string }[]>`SELECT id FROM "Person" WHERE strpos(${text}, name) > 0`
+  const directory = await tx.person.findMany({
+    where: {
+      OR: [{ unit: { in: units } }, { id: { in: mentioned.map(({ id }) => id) } }],
+      death: null,
+      AND: await joinablePersons(tx, actor),
+    },
     select: { id: true, name: true, unit: true, post: true },
     orderBy: { id: "asc" },
   })
-  const directory = persons.filter(({ name, unit }) => units.includes(unit) || text.includes(name))
   const context = chainNames(notice.people, directory)
   const judge = (rows: readonly ChainImportRow[]): ReturnType<typeof planChain> =>
     planChain(rows, { ...notice, directory })
