@@ -92,7 +92,8 @@ export async function plannedChain(
   if (text.length > CHAIN_LIMITS.characters || lines.length > CHAIN_LIMITS.lines)
     return refuse({ code: "chain_too_long", ...CHAIN_LIMITS })
   const units = notice.people.flatMap(({ awaitsName, name, placeOf }) => (awaitsName ? name : (placeOf ?? [])))
-  const mentioned = await tx.$queryRaw<{ id: string }[]>`SELECT id FROM "Person" WHERE strpos(${text}, name) > 0`
+  const mentioned = await tx.$queryRaw<{ id: string }[]>`
+    SELECT id FROM "Person" WHERE strpos(${text.replaceAll("\0", " ")}, name) > 0`
   const directory = await tx.person.findMany({
     where: {
       OR: [{ unit: { in: units } }, { id: { in: mentioned.map(({ id }) => id) } }],
