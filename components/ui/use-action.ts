@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, useTransition } from "react"
 import type { Edited, Editing } from "@/lib/kernel/editing"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { useEditing } from "./editing/use-editing"
+import { guardQueue } from "./guard-queue"
 import { holdFocus } from "./hold-focus"
 import { useRefusalWords } from "./refusal-words"
 import { useToast } from "./toasts"
@@ -50,7 +51,7 @@ export function useAction<I, T, R extends Refusal>(
         try {
           // Whoever can send a file shows any refusal by its words.
           const outcome: Outcome<T, R> & Edited =
-            (refuseUpload(input) as Outcome<T, R> | null) ?? (await action(input, editing))
+            (refuseUpload(input) as Outcome<T, R> | null) ?? (await guardQueue(action(input, editing)))
           if (outcome.ok) {
             forgetTypedWork(form)
             setRefusal(null)

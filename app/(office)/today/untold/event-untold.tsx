@@ -3,9 +3,9 @@ import type { ReactNode } from "react"
 import { FoldedNames } from "@/components/ui/folded-names"
 import { Panel } from "@/components/ui/panel"
 import type { Actor } from "@/lib/kernel/actor"
+import { loadInvitedUnits } from "@/lib/workflows/by-hand/queries/texts"
 import { loadJustPosted, loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
 import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
-import { groupInvitees } from "@/lib/workflows/by-hand/rules/texts"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
 import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { MatterDesk } from "./matter-desk"
@@ -41,7 +41,7 @@ export async function EventUntold({ actor, eventId, matters, now }: Props): Prom
         </MatterDesk>
       ))}
       {matters.length === 0 ? needless : null}
-      {posted ? <UnitDetails round={posted.round} units={[...groupInvitees(posted).keys()]} /> : null}
+      {posted ? <UnitDetails round={posted.round} units={await loadInvitedUnits(posted)} /> : null}
       {matters.length === 0 && posted?.rest[0]?.subject === "plan" ? (
         <SchedulePictures actor={actor} eventId={eventId} withSlips />
       ) : null}

@@ -44,6 +44,7 @@ export function LineButtons({ who, phone, compact, isCopied, isBesideGroup, ...l
         {...button}
         action={tickLinesAction}
         input={{ ...line, how, isBesideGroup }}
+        done={t("tickedPerson", { who })}
         onDone={() => setHow(null)}
       />
     </>

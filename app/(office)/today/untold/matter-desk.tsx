@@ -11,6 +11,7 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { wordsFor } from "@/lib/platform/messages"
 import { groupTextOf, unitsOf } from "@/lib/workflows/by-hand/queries/texts"
 import { loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
+import { peopleIn } from "@/lib/workflows/by-hand/rules/lines"
 import { toldBesideGroup, toldByText } from "@/lib/workflows/by-hand/rules/settle"
 import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import type { HandLine, Matter } from "@/lib/workflows/by-hand/schema"
@@ -92,7 +93,9 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
       {shared ? (
         <Panel
           title={t("forGroup")}
-          aside={t("people", { count: toldByText(open, shared.leftFor).length || open.length })}
+          aside={t("people", {
+            count: peopleIn(toldByText(open, shared.leftFor).map(({ line }) => line)) || peopleIn(open),
+          })}
         >
           <div className="p-4">
             <GroupButtons matter={matter} shared={shared} tone={tone} showsText />
@@ -111,7 +114,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
         </Panel>
       ) : null}
       <div className="flex min-w-0 flex-col gap-4">
-        <Panel title={t("besides")} aside={t("people", { count: singles.length })} actions={link}>
+        <Panel title={t("besides")} aside={t("people", { count: peopleIn(singles) })} actions={link}>
           {omitsPersonal || covered.size === open.length ? (
             <p className="m-0 px-4 py-2.5 text-ink-2">
               {omitsPersonal ? t("personalLeft", { way }) : t("groupIsEnough")}
@@ -122,7 +125,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
           )}
           {page && others.length > 0 ? (
             <details open={page.isUnfolded} className="border-line-2 border-t">
-              <summary className={SUMMARY}>{t("others", { count: others.length })}</summary>
+              <summary className={SUMMARY}>{t("others", { count: peopleIn(others) })}</summary>
               <PeopleList count={others.length}>{others.slice(0, limit).map(rowOf)}</PeopleList>
             </details>
           ) : null}

@@ -7,27 +7,19 @@ import { PageFilters } from "@/components/ui/list/filters"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import type { Actor } from "@/lib/kernel/actor"
-import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { loadWaitingBeside } from "@/lib/workflows/by-hand/queries/list"
+import { loadInvitedUnits } from "@/lib/workflows/by-hand/queries/texts"
 import { loadTicks } from "@/lib/workflows/by-hand/queries/ticks"
-import { isKnown, isLapsed, isWaiting, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
-import { groupInvitees } from "@/lib/workflows/by-hand/rules/texts"
+import { isKnown, isLapsed, isWaiting, peopleIn } from "@/lib/workflows/by-hand/rules/lines"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
 import { SchedulePictures } from "../../events/[eventId]/print/schedule-pictures"
 import { Colleagues } from "./colleagues"
 import { MatterDesk } from "./matter-desk"
-import { matching, matterKey, SHOWN_PEOPLE, titleOf, UndoGroup } from "./parts"
+import { matching, SHOWN_PEOPLE, titleOf, UndoGroup } from "./parts"
 import { PeopleList, RecordRow } from "./people"
 import { UnitDetails } from "./unit-details"
 
 type Props = { actor: Actor; matter: Matter; search: string; isUnfolded: boolean; now: Date }
-
-/** A round that has been told may leave other changes of its event waiting. */
-async function loadWaitingBeside(actor: Actor, matter: Matter, now: Date): Promise<Matter> {
-  const derived = matter.rest.find(({ words }) => words.isDerived)
-  if (matter.open.length > 0 || !derived) return matter
-  const { matters } = await untoldFor(actor, now, matter.eventId)
-  return matters.find((other) => matterKey(other) === subjectKey(derived)) ?? matter
-}
 
 /** One round: what still waits, and the record. */
 export async function MatterPage({ actor, matter, search, isUnfolded, now }: Props): Promise<ReactNode> {
@@ -39,13 +31,13 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
   const { rest, eventId } = matter
   const { open } = waiting
   const record = matching(rest, search).sort((a, b) => Number(b.knownAt) - Number(a.knownAt))
-  const known = rest.filter(isKnown).length
+  const known = peopleIn(rest.filter(isKnown))
   const isReplaced = open.length === 0 && rest.some(isWaiting)
   return (
     <>
       <PageHead
-        title={isReplaced ? t("newer") : t("left", { count: open.length, lapsed: rest.filter(isLapsed).length })}
-        lead={`${titleOf(matter)} · ${t("ofAll", { count: matter.open.length + rest.length, known })}`}
+        title={isReplaced ? t("newer") : t("left", { count: peopleIn(open), lapsed: peopleIn(rest.filter(isLapsed)) })}
+        lead={`${titleOf(matter)} · ${t("ofAll", { count: peopleIn([...matter.open, ...rest]), known })}`}
         actions={
           <>
             <UndoGroup matter={matter} ticks={ticks} />
@@ -74,7 +66,7 @@ export async function MatterPage({ actor, matter, search, isUnfolded, now }: Pro
             <Colleagues actor={actor} eventId={eventId} />
           </>
         ) : null}
-        <UnitDetails round={matter.round} units={[...groupInvitees(matter).keys()]} />
+        <UnitDetails round={matter.round} units={await loadInvitedUnits(matter)} />
         {(open[0] ?? rest[0])?.subject === "plan" ? (
           <SchedulePictures actor={actor} eventId={eventId} withSlips />
         ) : null}

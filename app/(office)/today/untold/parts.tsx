@@ -8,8 +8,8 @@ import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import { isKnown, isLapsed, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
-import { lastPress, toldByText } from "@/lib/workflows/by-hand/rules/settle"
+import { isKnown, isLapsed, peopleIn, subjectKey } from "@/lib/workflows/by-hand/rules/lines"
+import { lastPress, messagesOf, toldByText } from "@/lib/workflows/by-hand/rules/settle"
 import type { Matter, SharedText, Tick } from "@/lib/workflows/by-hand/schema"
 import { untickLinesAction } from "./actions"
 import { SharedTextControls } from "./shared-text"
@@ -27,8 +27,8 @@ export function MatterHead({ matter, children }: { matter: Matter; children?: Re
   const t = useTranslations("byHand")
   const locale = useLocale() as Locale
   const { open, rest, zone, createdAt } = matter
-  const known = rest.filter(isKnown).length
-  const lapsed = rest.filter(isLapsed).length
+  const known = peopleIn(rest.filter(isKnown))
+  const lapsed = peopleIn(rest.filter(isLapsed))
   return (
     <div className="min-w-0 flex-1 basis-56 break-words">
       {matter.isUrgent ? <Badge tone="seal">{t("urgent")}</Badge> : null}{" "}
@@ -36,7 +36,7 @@ export function MatterHead({ matter, children }: { matter: Matter; children?: Re
         {titleOf(matter)}
       </Link>
       <span className="block text-[14px] text-ink-2">
-        {t("progress", { time: dayAndTime(createdAt, zone, locale), open: open.length, known, lapsed })}
+        {t("progress", { time: dayAndTime(createdAt, zone, locale), open: peopleIn(open), known, lapsed })}
         {children}
       </span>
     </div>
@@ -53,7 +53,7 @@ export function GroupButtons({ matter, shared, tone = "primary", showsText }: Gr
     <SharedTextControls
       round={round}
       about={titleOf(matter)}
-      count={toldByText(open, shared.leftFor).length}
+      count={peopleIn(toldByText(open, shared.leftFor).map(({ line }) => line))}
       tone={tone}
       shown={showsText ? { text: shared.text, signature, lang: officeLocale() } : undefined}
     />
@@ -66,7 +66,9 @@ export function UndoGroup({ matter, ticks }: { matter: Matter; ticks: readonly T
   const locale = useLocale() as Locale
   const pressed = lastPress(ticks)
   if (!pressed[0]) return null
-  const count = new Set(pressed.map(({ participationId }) => participationId)).size
+  const places = new Map(messagesOf(matter).map((message) => [message.participationId, message.places]))
+  const ids = new Set(pressed.map(({ participationId }) => participationId))
+  const count = [...ids].reduce((sum, id) => sum + (places.get(id) ?? 1), 0)
   const label = t("undoGroup", { count, time: dayAndTime(pressed[0].at, matter.zone, locale) })
   return <ActionButton label={label} action={untickLinesAction} input={{ round: matter.round }} />
 }

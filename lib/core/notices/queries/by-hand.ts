@@ -128,10 +128,10 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
     ${rowsWhere(which)}
     ORDER BY m."createdAt", m.round, place."listNumber", m.key`
   if (rows.length === 0) return []
-  const shared = await tx.$queryRaw<{ key: string }[]>`
-    SELECT "eventId" || name AS key FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
+  const shared = await tx.$queryRaw<{ key: string; count: number }[]>`
+    SELECT "eventId" || name AS key, count(*)::int AS count FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
     WHERE "eventId" = ANY(${[...new Set(rows.map(({ eventId }) => eventId))]}) GROUP BY "eventId", name HAVING count(*) > 1`
-  const namesakes = new Set(shared.map(({ key }) => key))
+  const namesakes = new Map(shared.map(({ key, count }) => [key, count]))
   // The messages of a round mostly have the same words.
   const parsed = new Map<string, HandMessage["words"]>()
   const wordsIn = (json: string): HandMessage["words"] => {
@@ -142,6 +142,7 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
   return rows.map((row) =>
     Object.assign(row, {
       hasNamesake: namesakes.has(row.eventId + row.name),
+      places: row.awaitsName ? namesakes.get(row.eventId + row.name) : undefined,
       words: wordsIn(row.words),
       calls: handCalls.parse(row.calls),
     }),

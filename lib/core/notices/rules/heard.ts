@@ -1,5 +1,5 @@
 import type { HeardRow } from "../schema/heard"
-import { INVITATION, PLAN_PART } from "../schema/heard"
+import { FIRST_ROLES, INVITATION, PLAN_PART } from "../schema/heard"
 
 /**
  * The values that a person may believe, by key. The first is the last that they are known to have heard. Each further one stood in
@@ -23,5 +23,5 @@ const FIRST_NOTICE_PARTS = [PLAN_PART, "lodging", "buses", "meals"]
 export function withoutUnheardChanges(rows: readonly HeardRow[]): readonly HeardRow[] {
   const first = rows.find(({ part, key }) => part === PLAN_PART && key === INVITATION)
   if (!first || first.value || first.copiedFor.length > 0) return rows
-  return rows.filter((row) => row === first || !FIRST_NOTICE_PARTS.includes(row.part))
+  return rows.filter((row) => row === first || row.key === FIRST_ROLES || !FIRST_NOTICE_PARTS.includes(row.part))
 }

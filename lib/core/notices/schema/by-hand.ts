@@ -67,6 +67,8 @@ export type HandMessage = {
   readonly hasNamesake: boolean
   /** The reader is a unit that owes a name. */
   readonly awaitsName?: boolean
+  /** For such a unit: the number of places that this one message is for. */
+  readonly places?: number
   readonly unit: string
   readonly groupName: string
   readonly phone: string

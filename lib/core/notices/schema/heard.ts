@@ -22,6 +22,8 @@ export const REMARK_PART = "remark"
 
 /** The key of what a notice opens with: being invited, and for a small meeting also its time, place and agenda. */
 export const INVITATION = "invitation"
+/** The key of the part of a first notice that a group's text leaves out and its reader must know, such as chairing a meeting. */
+export const FIRST_ROLES = "roles"
 
 /** Identifies a fact among all of a person's. */
 export const factId = ({ part, key }: Pick<HeardValue, "part" | "key">): string => `${part} ${key}`

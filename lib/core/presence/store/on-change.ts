@@ -3,6 +3,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
+import { shortDay } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveWords } from "../rules/leave-words"
 import { ABOUT_RETURN, aboutAbsence } from "../rules/remarks"
@@ -21,12 +22,14 @@ const confirmation: Responder = {
     const whole = after.presence
       .get(person.id)
       ?.find((entry) => entry.decision === "APPROVED" && !entry.onlyAt && !partOf(entry.scope))
-    // These words are stored, so they name no time, which may be corrected later.
+    // These words are stored, so they name no hour, which may be corrected later.
     const words = (key: "line" | "told") =>
       say((t, locale) => {
         const part = leave
           ? leaveWords(leave, title, wordsFor(locale, "notices"), event.zone, locale)
-          : t(whole?.since ? "onChange.fromNow" : "onChange.whole")
+          : whole?.since
+            ? t("onChange.fromDay", { day: shortDay(whole.since, event.zone, locale) })
+            : t("onChange.whole")
         const values = { name: person.name, part, by: substitute?.name ?? "", assembly: assemblyOf(event) }
         if (bar) return t(`onChange.barred.${key}`, { ...values, bar: t(`bars.${bar}`) })
         const namesSubstitute = substitute && !eventTraits(event).followsCongressRules

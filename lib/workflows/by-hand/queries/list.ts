@@ -4,7 +4,7 @@ import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import { isKnown, isWaiting, mattersOf, peopleIn } from "../rules/lines"
+import { isKnown, isWaiting, mattersOf, peopleIn, subjectKey } from "../rules/lines"
 import { messagesOf } from "../rules/settle"
 import type { HandLine, Matter } from "../schema"
 import { loadLines } from "./lines"
@@ -92,6 +92,35 @@ export async function loadUntoldOwners(actor: Actor, now: Date, eventId: string)
 /** One round, also when all of it is known. Null when it has nothing for this actor. */
 export const matterFor = async (actor: Actor, round: string, now: Date, tx: Tx = db()): Promise<Matter | null> =>
   (await mattersIn(tx, await scopeOf(tx, actor), [round], now))[0] ?? null
+
+/** What still waits about the subject of a round that is all told, or else that `matter` itself. */
+export async function loadWaitingBeside(actor: Actor, matter: Matter, now: Date, tx: Tx = db()): Promise<Matter> {
+  const derived = matter.rest.find(({ words }) => words.isDerived)
+  if (matter.open.length > 0 || !derived) return matter
+  const scope = Prisma.sql`${await scopeOf(tx, actor)} AND ${isOfEvents([matter.eventId])}`
+  const matters = await mattersIn(tx, scope, await waitingRounds(tx, scope, now), now)
+  return matters.find(({ open: [line] }) => line?.news && subjectKey(line) === subjectKey(derived)) ?? matter
+}
+
+/**
+ * The matter of a button on a page that showed `round`. A page names a matter by its newest round, whose few people may have been
+ * told since. The newest earlier round that still waits then takes its place. A later one never does, as the page did not show it.
+ */
+export async function loadShownMatter(
+  tx: Tx,
+  actor: Actor,
+  round: string,
+  now: Date,
+): Promise<{ matter: Matter; round: string } | null> {
+  const matter = await matterFor(actor, round, now, tx)
+  if (!matter) return null
+  const waiting = await loadWaitingBeside(actor, matter, now, tx)
+  if (waiting === matter) return { matter, round }
+  const [earlier] = [waiting, ...waiting.open.flatMap(({ messages }) => messages)]
+    .filter(({ createdAt }) => createdAt <= matter.createdAt)
+    .sort((a, b) => +b.createdAt - +a.createdAt)
+  return earlier ? { matter: waiting, round: earlier.round } : { matter, round }
+}
 
 async function latestRounds(scope: Prisma.Sql): Promise<string[]> {
   const rows = await db().$queryRaw<{ round: string }[]>`

@@ -1,12 +1,15 @@
+import { loadNamedIds } from "@/lib/core/people/queries/placeholders"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { groupText, numbersIn, unitTexts, withoutNumbers } from "../rules/texts"
+import { groupInvitees, groupText, numbersIn, unitTexts, withoutNumbers } from "../rules/texts"
 import type { Matter, SharedText, UnitOfMatter } from "../schema"
 
 /** The text for a group, without the number of anybody on the event's list except its contact. Callers check permissions. */
 export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<SharedText | null> {
-  const shared = groupText(matter, wordsFor(officeLocale(), "byHand"))
+  const namesAddressees = matter.open.some(({ news }) => news?.opening?.namesAddressees)
+  const reportedIds = namesAddressees ? await loadNamedIds(matter.eventId, tx) : []
+  const shared = groupText(matter, wordsFor(officeLocale(), "byHand"), reportedIds)
   const contact = numbersIn(matter.open[0]?.words.signature.join("\n") ?? "")
   const numbers = numbersIn(shared?.text ?? "").filter((number) => !contact.includes(number))
   if (!shared || numbers.length === 0) return shared
@@ -21,9 +24,12 @@ export async function groupTextOf(matter: Matter, tx: Tx = db()): Promise<Shared
   return { ...shared, text }
 }
 
-/** The units that have a contact, or more than one person to tell. The event's liaison comes before the directory's. Callers check permissions. */
-export async function unitsOf(matter: Matter, tx: Tx = db()): Promise<UnitOfMatter[]> {
-  const texts = unitTexts(matter, wordsFor(officeLocale(), "byHand"))
+/** The units that have a contact, or more than one person to tell. The event's liaison comes before the directory's. */
+async function withContacts<Text extends { unit: string; covers: readonly unknown[] }>(
+  tx: Tx,
+  matter: Matter,
+  texts: Text[],
+): Promise<(Text & Pick<UnitOfMatter, "contact">)[]> {
   if (texts.length === 0) return []
   const names = { in: texts.map(({ unit }) => unit) }
   const person = { select: { name: true, phone: true } }
@@ -39,4 +45,14 @@ export async function unitsOf(matter: Matter, tx: Tx = db()): Promise<UnitOfMatt
   return texts
     .map((text) => Object.assign(text, { contact: contacts.get(text.unit) ?? null }))
     .filter(({ contact, covers }) => contact !== null || covers.length > 1)
+}
+
+/** The texts for the units of those who wait. Callers check permissions. */
+export const unitsOf = (matter: Matter, tx: Tx = db()): Promise<UnitOfMatter[]> =>
+  withContacts(tx, matter, unitTexts(matter, wordsFor(officeLocale(), "byHand")))
+
+/** The units whose first text can still be copied after the group's. Callers check permissions. */
+export async function loadInvitedUnits(matter: Matter): Promise<string[]> {
+  const units = Array.from(groupInvitees(matter), ([unit, covers]) => ({ unit, covers }))
+  return (await withContacts(db(), matter, units)).map(({ unit }) => unit)
 }

@@ -31,7 +31,7 @@ function derivedLine(
 ): HandLine {
   const { title, opening } = news
   const deadlines = messages.flatMap(({ kind, words }) =>
-    opening?.wantsAnswer || kind === "reminder" ? (words.answerBy ?? []) : [],
+    (opening?.wantsAnswer && !opening.keepsAnswer) || kind === "reminder" ? (words.answerBy ?? []) : [],
   )
   const words: HandWords = {
     ...newest.words,
@@ -148,8 +148,13 @@ export function openSince(matters: readonly Matter[], since: Date, firstIds: rea
     .sort((a, b) => placeOf(a) - placeOf(b))
 }
 
-/** Somebody who waits for two things counts once. */
-export const peopleIn = (lines: readonly HandLine[]): number => new Set(lines.map(({ personId }) => personId)).size
+/** Somebody who waits for two things counts once, and a unit once for each of its places, as in the receipts. */
+export function peopleIn(messages: readonly HandMessage[]): number {
+  const readers = new Map(
+    messages.map(({ personId, eventId, name, places }) => [places ? eventId + name : personId, places ?? 1]),
+  )
+  return [...readers.values()].reduce((sum, places) => sum + places, 0)
+}
 
 /** A namesake has the unit or the delegation behind the name, also where the other one is not among these people. */
 export function namerOf({ open, rest }: Matter): (message: HandMessage) => string {

@@ -50,7 +50,9 @@ function deadlineOf(readers: readonly HandLine[]): string | null {
 
 function derivedPart(readers: readonly HandLine[], first: HandLine, usualTitle: string): SharedPart {
   const openings = readers.flatMap(({ news }) => (news?.opening?.forGroup ? news.opening : []))
-  const [body = ""] = sentencesFor(openings)
+  // The text of a change has the whole time and place, so it also serves those who are newly invited.
+  const changes = openings.filter(({ isFirst }) => !isFirst)
+  const [body = ""] = sentencesFor(changes.length > 0 ? changes : openings)
   const lines = [...new Set(readers.flatMap(({ news }) => news?.lines ?? []))]
   const sentences = itemsOf(lines)
   const sharedFacts = new Set(lines.flatMap((line) => (line.forGroup ? line.factId : [])))
@@ -66,9 +68,7 @@ function derivedPart(readers: readonly HandLine[], first: HandLine, usualTitle: 
     ]
   }
   const titles = distinct(readers.map(({ words }) => words.title))
-  const title =
-    (openings.find(({ isFirst }) => !isFirst) ?? openings[0])?.title ??
-    (titles.length > 1 ? usualTitle : first.words.title)
+  const title = (changes[0] ?? openings[0])?.title ?? (titles.length > 1 ? usualTitle : first.words.title)
   const { topic, signature } = first.words
   return { words: { topic, signature, title, body, answerBy: body ? deadlineOf(readers) : null }, sentences, leftFor }
 }

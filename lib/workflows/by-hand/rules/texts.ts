@@ -1,11 +1,12 @@
 import type { Translator } from "next-intl"
-import type { HandMessage } from "@/lib/core/notices/schema/by-hand"
+import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses, listed, withRemark } from "@/lib/kernel/listed"
 import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
 import type { Overview } from "@/lib/workflows/publishing/schema/news"
 import type { HandLine, Matter, SharedText } from "../schema"
 import { namerOf } from "./lines"
+import { messagesOf, toldByText } from "./settle"
 import { OPENING, type SharedPart, sharedPart } from "./shared"
 
 type Say = Translator<"byHand">
@@ -133,8 +134,11 @@ function askForNames({ open, rest }: Matter, t: Say): string {
   return units.length > 0 ? t("text.names", { units: listed(units, officeLocale()) }) : ""
 }
 
-/** The text for a group. It has no link, and names people only for a small meeting, a change of their own schedule or a missing answer. */
-export function groupText(matter: Matter, t: Say): SharedText | null {
+/**
+ * The text for a group. It has no link, and names people only for a small meeting, a change of their own schedule or a missing answer.
+ * `reportedIds`: the places that a unit has named somebody for.
+ */
+export function groupText(matter: Matter, t: Say, reportedIds: readonly string[] = []): SharedText | null {
   const { open } = matter
   const shared = sharedPart(matter, open, t("text.title"))
   if (!shared) return null
@@ -150,19 +154,30 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
   const opening = open[0]?.kind === "reminder" ? t("text.silent", { names: namesOf(open, nameOf) }) : bodyOf(words)
   const content = joined([...(open[0]?.news ? numberedItems(shared.sentences, t) : shared.sentences), ...named])
   if (opening === "" && content === "") return null
+  const covers = open.filter((line) => leftFor(line).length === 0)
+  // A single reader who needs a private message anyway gets all their news in it.
+  if (covers.length === 0 && toldByText(open, leftFor).length === 1) return null
+  // A unit's contact looks for the unit's name.
+  const addressOf: Namer = (line) =>
+    reportedIds.includes(line.participationId) && line.unit && !line.awaitsName
+      ? withRemark(line.unit, line.name, officeLocale())
+      : nameOf(line)
+  const asksOnlyForNames =
+    open.some(({ news }) => news?.opening?.keepsAnswer) &&
+    open.every((line) => line.words.answerBy === null || owesName(line))
   const write = (): string =>
     joined([
       headOf(words, t),
       opening,
       ...(overviewFor(open)?.lines ?? []),
       content,
-      nameAddressees(matter, shared, nameOf, t),
-      askFor(words, "group", t),
+      nameAddressees(matter, shared, addressOf, t),
+      asksOnlyForNames ? "" : askFor(words, "group", t),
       words.answerBy === null ? "" : askForNames(matter, t),
       ...words.signature,
     ])
   return {
-    covers: open.filter((line) => leftFor(line).length === 0),
+    covers,
     leftFor,
     get text() {
       return write()
@@ -170,18 +185,22 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
   }
 }
 
-/** Those who got their first notice in a group, and so without their room, bus and seat, by delegation. */
-export const groupInvitees = ({ rest }: Matter): Map<string, HandMessage[]> =>
-  groupedBy(
-    rest.filter(
-      ({ words, how, hasLapsed, groupName }) => words.isFirst && how === "group" && !hasLapsed && groupName !== "",
-    ),
-    ({ groupName }) => groupName,
+const unitOf = ({ groupName, unit }: HandMessage): string => groupName || unit
+
+/** The first notices of each delegation or unit that was invited in a group, and so without rooms, buses and seats. */
+export function groupInvitees(matter: Matter): Map<string, HandMessage[]> {
+  const notices = messagesOf(matter).filter(
+    ({ words, how, hasLapsed }) =>
+      words.isFirst && !hasLapsed && (how === null || HAND_WAYS.some((way) => way === how)),
   )
+  return new Map(
+    [...groupedBy(notices, unitOf)].filter(([unit, own]) => unit !== "" && own.some(({ how }) => how === "group")),
+  )
+}
 
 /** For the contact of each delegation or unit: all its people who do not know yet, with what is their own. */
 export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string })[] {
-  return [...groupedBy(matter.open, ({ groupName, unit }) => groupName || unit)].flatMap(([unit, readers]) => {
+  return [...groupedBy(matter.open, unitOf)].flatMap(([unit, readers]) => {
     const shared = unit === "" ? null : sharedPart(matter, readers, t("text.title"))
     if (!shared || (shared.words.body === "" && shared.sentences.length === 0)) return []
     const { words } = shared

@@ -12,10 +12,11 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadFirstNotices } from "../queries/lines"
-import { matterFor } from "../queries/list"
+import { loadShownMatter, matterFor } from "../queries/list"
 import { scopeOf } from "../queries/scope"
 import { groupTextOf, unitsOf } from "../queries/texts"
 import { loadTicks } from "../queries/ticks"
+import { peopleIn } from "../rules/lines"
 import {
   finishedMessages,
   lastPress,
@@ -35,11 +36,27 @@ import type { callInput, copyInput, HandLine, Matter, tickInput, untickInput } f
 const CALLS = 20
 
 /** Colleagues who work down the list take turns, so that the second of two finds the line gone. */
-const withMatter = <T>(actor: Actor, round: string, now: Date, work: (tx: Tx, matter: Matter) => Promise<Outcome<T>>) =>
+const withListLocked = <T>(work: (tx: Tx) => Promise<Outcome<T>>) =>
   inTransaction<Outcome<T>>(async (tx) => {
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('by-hand'))`
+    return work(tx)
+  })
+
+const withMatter = <T>(actor: Actor, round: string, now: Date, work: (tx: Tx, matter: Matter) => Promise<Outcome<T>>) =>
+  withListLocked<T>(async (tx) => {
     const matter = await matterFor(actor, round, now, tx)
     return matter ? work(tx, matter) : refuse({ code: "no_such_notice" })
+  })
+
+const withShownMatter = <T>(
+  actor: Actor,
+  round: string,
+  now: Date,
+  work: (tx: Tx, matter: Matter, shownRound: string) => Promise<Outcome<T>>,
+) =>
+  withListLocked<T>(async (tx) => {
+    const shown = await loadShownMatter(tx, actor, round, now)
+    return shown ? work(tx, shown.matter, shown.round) : refuse({ code: "no_such_notice" })
   })
 
 const recordOf = (action: string, message: HandMessage, facts: Record<string, string> = {}): AuditRecord => ({
@@ -106,36 +123,38 @@ async function repeatForUnit(tx: Tx, actor: Actor, matter: Matter, unit: string,
 }
 
 /** The present text for a unit or the group, which from now on may have been heard. Refusals: no_such_notice, line_gone. */
-export const copySharedText = (
+export function copySharedText(
   actor: Actor,
   { round, unit, isSelection, isRepeat }: z.output<typeof copyInput>,
   now: Date,
-) =>
-  withMatter<string>(actor, round, now, async (tx, matter) => {
-    if (unit && isRepeat) return repeatForUnit(tx, actor, matter, unit, now)
+) {
+  if (unit && isRepeat)
+    return withMatter<string>(actor, round, now, (tx, matter) => repeatForUnit(tx, actor, matter, unit, now))
+  return withShownMatter<string>(actor, round, now, async (tx, matter, shownRound) => {
     const shared = unit ? (await unitsOf(matter, tx)).find((own) => own.unit === unit) : await groupTextOf(matter, tx)
     if (!shared && !isSelection) return refuse({ code: "line_gone" })
     const present = toldByText(unit && shared ? shared.covers : matter.open, shared?.leftFor)
-    const parts = isSelection ? upToRound(present, round, messagesOf(matter)) : present
+    const parts = isSelection ? upToRound(present, shownRound, messagesOf(matter)) : present
     // A small meeting shows its notice also where that is no text for a group.
     await markCopied(tx, rowsByPerson(parts), !shared ? "unsure" : unit ? "unit" : "group")
     await writeAudit(tx, actor, matterRecord("hand.copy", matter))
     return accept(shared?.text ?? "")
   })
+}
 
 /**
  * Records what these people have been told, by whom and how: what the copied text said, or else what the page showed. Returns the
  * number of people. Refusals: no_such_notice, line_gone.
  */
 export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: Date) =>
-  withMatter<{ count: number }>(actor, input.round, now, async (tx, matter) => {
+  withShownMatter<{ count: number }>(actor, input.round, now, async (tx, matter, round) => {
     const { how } = input
-    const { kind, readers, shown, contact } = await chosenIn(tx, matter, input)
+    const { kind, readers, shown, contact } = await chosenIn(tx, matter, { ...input, round })
     const copied = how === "direct" ? [] : toldByCopy(readers, kind)
     const parts = copied.length > 0 ? copied : shown
     if (parts.length === 0) {
       // A stored message cannot be told in part, so its text for a group may settle nothing.
-      const isPosted = how === "group" && input.round === matter.round && (await groupTextOf(matter, tx)) !== null
+      const isPosted = how === "group" && round === matter.round && (await groupTextOf(matter, tx)) !== null
       if (!isPosted) return refuse({ code: "line_gone" })
       await writeAudit(tx, actor, matterRecord("hand.group", matter))
       return accept({ count: 0 })
@@ -154,7 +173,7 @@ export const tickLines = (actor: Actor, input: z.output<typeof tickInput>, now: 
       actor,
       parts.map(({ line }) => recordOf(`hand.${how}`, line, via ? { name: via } : {})),
     )
-    return accept({ count: parts.length })
+    return accept({ count: peopleIn(parts.map(({ line }) => line)) })
   })
 
 /** Takes back the last press for a person or the group, also one that told only a part. Refusals: no_such_notice, line_gone, line_replaced. */

@@ -88,9 +88,25 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut, makerId: strin
   return withoutMakers(reading, ids, [makerId])
 }
 
+/** What the returns from leave that the next version takes along change for people, and who is told of it. */
+async function loadReturnEffects(
+  { read }: WorkedOut,
+  makerId: string,
+): Promise<{ ids: string[]; reseatedIds?: string[] }> {
+  const reading = { tx: db(), event: read.event, now: clock.now() }
+  const before = (await latestPublished(db(), read.event.id))?.snapshot
+  const returns = before ? await loadUnpublishedReturns(reading, before) : []
+  if (!before || returns.length === 0) return { ids: [] }
+  const after = withLateChanges(before, await draftPlan(db(), read.event, read), touchedBy([], returns))
+  const step = await stepOf(reading, { before, after, changeIds: [] })
+  const reseated = [...step.changes].filter(([, own]) => own.some(({ code }) => code === "seat_changed"))
+  return { ids: [...(await loadToldIds(reading, step, [makerId]))], reseatedIds: reseated.map(([id]) => id) }
+}
+
 /** Who will hear of a change, and how. Callers check permissions. */
 export async function toldLine(happened: WhatHappened, worked: WorkedOut, makerId: string): Promise<ToldLine> {
-  const ids = await toldIds(happened, worked, makerId)
+  const returns = await loadReturnEffects(worked, makerId)
+  const ids = new Set([...(await toldIds(happened, worked, makerId)), ...returns.ids])
   const routed = await routedPeople(db(), worked.read.event.id, [...ids])
   const living = new Set(routed.people.map(({ id }) => id))
   const mailsNewcomer = ids.has(NEWCOMER) && routed.open.has("mail")
@@ -101,6 +117,7 @@ export async function toldLine(happened: WhatHappened, worked: WorkedOut, makerI
       routed.people.filter(({ route }) => hasOpenChannel(routed.open, route)).length +
       Number(mailsNewcomer && hasAddress),
     mailsNewcomer: mailsNewcomer && !hasAddress,
+    reseatedIds: returns.reseatedIds,
   }
 }
 

@@ -89,6 +89,10 @@ export type ChangeLines = PlacesLines & {
 
 /**
  * Who is told when the change is published. All see it on their page, and `mailed` of them also get a mail. `mailsNewcomer`: one
- * more does once the newcomer's address is entered.
+ * more does once the newcomer's address is entered. `reseatedIds`: who changes seats for a return from leave that is published with it.
  */
-export type ToldLine = Several & { readonly mailed: number; readonly mailsNewcomer: boolean }
+export type ToldLine = Several & {
+  readonly mailed: number
+  readonly mailsNewcomer: boolean
+  readonly reseatedIds?: readonly string[]
+}

@@ -13,7 +13,7 @@ import { type Arranged, differenceWords, type PublishedReading } from "@/lib/ses
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
-import { ownPartLines } from "../rules/first-mail"
+import { ownPartLines, roleLines } from "../rules/first-mail"
 import { programmeLines } from "../rules/programme"
 import type { Overview } from "../schema/news"
 
@@ -33,6 +33,8 @@ const MOST_LINES = 20
 
 export type FirstLines = {
   readonly linesOf: (id: string, locale: Locale) => string[]
+  /** The lines that give the reader something to do, such as chairing a meeting or leading a bus. */
+  readonly rolesOf: (id: string, locale: Locale) => string[]
   readonly overviewOf: (locale: Locale, ids?: readonly string[]) => Overview
   readonly hasPersonalPart: boolean
 }
@@ -72,6 +74,15 @@ export async function firstLinesOf(
       ? [wording(locale).t("published.further")]
       : []),
   ]
+  const meetingRoles = roleLines(plan, now, assemblyOf(event))
+  const rolesOf: FirstLines["rolesOf"] = (id, locale) => [
+    ...Object.values(meetingRoles(id, wording(locale))).flat(),
+    ...nouns.flatMap(({ arrangements, lineOf }) =>
+      ownOf(arrangements, id)
+        .filter(({ isRole }) => isRole)
+        .map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
+    ),
+  ]
   const overviewOf: FirstLines["overviewOf"] = (locale, ids) => {
     const { t } = wording(locale)
     const title = wordsFor(locale, "documents")("picture.untitled")
@@ -100,5 +111,5 @@ export async function firstLinesOf(
   }
   const hasPersonalPart =
     plan.seating.some(({ seats }) => seats.length > 0) || nouns.some(({ arrangements }) => arrangements.size > 0)
-  return { linesOf, overviewOf, hasPersonalPart }
+  return { linesOf, rolesOf, overviewOf, hasPersonalPart }
 }

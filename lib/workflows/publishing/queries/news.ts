@@ -161,11 +161,11 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
   const absences = await loadAbsences(reading, heard)
   const titles = perLanguage((locale) => {
     const t = wordsFor(locale, "notices")
-    return { programme: t("changes.title"), personal: t("changes.personalTitle") }
+    return { programme: t("changes.title"), personal: t("changes.personalTitle"), roles: t("published.joinedTitle") }
   })
   const news = new Map<string, News>()
   for (const [id, rows] of heard) {
-    const { opening: openingIn, lines = [] } = ofPlan?.get(id) ?? {}
+    const { opening: openingIn, roles, lines = [] } = ofPlan?.get(id) ?? {}
     const nouns = ofNouns.filter(({ differences }) => differences.get(id)?.length)
     // A loss that waited at an upgrade is a remark under the id of its fact, and gives way to any news of that fact.
     const hasNews = (fact: string): boolean =>
@@ -177,8 +177,8 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       { now: reading.now, meetings: plan?.meetings ?? [], absences: absences.get(id)?.map(scopeOf) ?? [] },
     )
     const count = lines.length + nouns.length + remarks.length
-    const only = count === 1 ? nouns[0] : undefined
-    if (!openingIn && count === 0) continue
+    const only = count === 1 && !roles ? nouns[0] : undefined
+    if (!openingIn && !roles && count === 0) continue
     const isExcused = remarks.some(({ key }) => key === aboutAbsence(WHOLE_EVENT))
     // The confirmation of leave implies the lost rides and meals.
     for (const { noun, differences } of isExcused ? nouns : [])
@@ -194,10 +194,11 @@ export async function loadNews(reading: Reading, allHeard: Heard, step?: Version
       const ownTitle =
         only && messageOfData(wordsFor(locale, only.noun), "mail.title", { news: newsIn(only.differences.get(id)) })
       return {
-        title: opening?.title ?? ownTitle ?? titles(locale)[isShared ? "programme" : "personal"],
+        title: opening?.title ?? ownTitle ?? titles(locale)[isShared ? "programme" : roles ? "roles" : "personal"],
         opening: isExcused && opening?.isFirst ? forExcused(opening) : opening,
         lines: [
           ...planLines,
+          ...(roles?.(locale) ?? []),
           ...remarks.map(({ key, words }) => ({
             factId: factId({ part: REMARK_PART, key }),
             text: textIn(words, locale),

@@ -8,7 +8,7 @@ import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
-import { meetingNoticeWords, type NoticeOccasion, placeIn } from "../rules/meeting-notice"
+import { expectedAt, meetingNoticeWords, type NoticeOccasion, placeIn } from "../rules/meeting-notice"
 import type { Opening, Overview } from "../schema/news"
 import { type FirstLines, firstLinesOf } from "./first-lines"
 import { noticeSenderOf } from "./notice-sender"
@@ -34,10 +34,13 @@ async function loadOwnParts(reading: PublishedReading, ids: readonly string[]): 
 export async function loadSessionOpenings(
   reading: PublishedReading,
   ids: readonly string[],
-): Promise<(id: string, isLate: boolean, locale: Locale) => Opening> {
+): Promise<{ openingFor: (id: string, isLate: boolean, locale: Locale) => Opening; rolesOf: FirstLines["rolesOf"] }> {
   const { event, plan, now } = reading
   const { entriesOf, firstLines, requestTo } = await loadOwnParts(reading, ids)
   const opening = openingOf(plan, now)
+  const atOpening = expectedAt(opening)
+  const skipsOpening = (id: string): boolean =>
+    opening !== undefined && !opening.open && opening.kind !== "REGISTRATION" && !atOpening.has(id)
   const forAll = perLanguage((locale) => ({ overview: firstLines?.overviewOf(locale) }))
   const common = perLanguage((locale) => {
     const t = wordsFor(locale, "notices")
@@ -56,11 +59,12 @@ export async function loadSessionOpenings(
       dates,
       restated: `${body}\n${dates}`,
       first: { title: t("published.title", { numbered: "no", number: 1 }), body },
+      untimed: firstBody(plan, undefined, locale, t),
       late: { title: t("published.joinedTitle"), body: t("published.joined", { event: event.title }) },
     }
   })
-  return (id, isLate, locale) => {
-    const { t, dates, first, late, restated, overview } = common(locale)
+  const openingFor = (id: string, isLate: boolean, locale: Locale): Opening => {
+    const { t, dates, first, late, untimed, restated, overview } = common(locale)
     const { request, wanted } = requestTo(id, locale) ?? {}
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
@@ -84,7 +88,7 @@ export async function loadSessionOpenings(
     const { title, body } = isLate ? late : first
     return {
       title,
-      body,
+      body: !isLate && skipsOpening(id) ? untimed : body,
       forGroup: isLate ? undefined : restated,
       restated,
       overview,
@@ -95,6 +99,7 @@ export async function loadSessionOpenings(
       details,
     }
   }
+  return { openingFor, rolesOf: (id, locale) => firstLines?.rolesOf(id, locale) ?? [] }
 }
 
 /** `before`: the plan that somebody heard of. `isUncertain`: they may have heard of another. */
@@ -140,6 +145,20 @@ export async function loadMeetingOpenings(
     const forGroup = wantsAnswer || occasion === "cancelled" ? body : undefined
     const own = isFirst && call ? wordsOf(occasion, id) : { title: common.title, body }
     const hasPersonalPart = isFirst && firstLines?.hasPersonalPart
-    return { ...own, hasPersonalPart, forGroup, restated, isFirst, wantsAnswer, wanted, details, namesAddressees: true }
+    const was = before?.meetings[0]
+    const isSameTime = was?.startsAt === meeting?.startsAt && was?.endsAt === meeting?.endsAt
+    const keepsAnswer = occasion === "changed" && isSameTime && !isUncertain && !request
+    return {
+      ...own,
+      keepsAnswer,
+      hasPersonalPart,
+      forGroup,
+      restated,
+      isFirst,
+      wantsAnswer,
+      wanted,
+      details,
+      namesAddressees: true,
+    }
   }
 }

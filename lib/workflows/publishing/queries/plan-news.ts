@@ -1,7 +1,8 @@
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { FIRST_ROLES, factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { textIn } from "@/lib/kernel/worded"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import type { PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
@@ -22,6 +23,8 @@ export type PlanBeliefs = ReadonlyMap<string, ReadonlyMap<string, readonly Heard
 export type PlanNews = {
   readonly opening?: (locale: Locale) => Opening
   readonly lines: readonly ((locale: Locale) => NewsLine)[]
+  /** The roles in a first notice, which stay to be told when a group's text has told its opening. */
+  readonly roles?: (locale: Locale) => NewsLine[]
 }
 
 /** What has changed since one version: by person and fact key, and for a small meeting what its notice is about. */
@@ -113,21 +116,38 @@ function daysLines(
   return lines
 }
 
+type Openings = Map<string, Omit<PlanNews, "lines">>
+
+const ROLES = factId({ part: PLAN_PART, key: FIRST_ROLES })
+
+async function loadSessionNotices(reading: PublishedReading, beliefs: PlanBeliefs): Promise<Openings> {
+  const isUnaware = (id: string, key: string): boolean => (beliefs.get(id)?.get(key) ?? []).some((version) => !version)
+  const ids = reading.plan.people
+    .map(({ id }) => id)
+    .filter((id) => isUnaware(id, INVITATION) || isUnaware(id, FIRST_ROLES))
+  const notices: Openings = new Map()
+  if (ids.length === 0) return notices
+  const { openingFor, rolesOf } = await loadSessionOpenings(reading, ids)
+  for (const id of ids) {
+    const isLate = beliefs.get(id)?.get(INVITATION)?.[0] !== 0
+    const hasRoles = isUnaware(id, FIRST_ROLES) && rolesOf(id, officeLocale()).length > 0
+    notices.set(id, {
+      opening: isUnaware(id, INVITATION) ? (locale) => openingFor(id, isLate, locale) : undefined,
+      roles: hasRoles
+        ? (locale) => rolesOf(id, locale).map((text) => ({ factId: ROLES, text, isPrivate: true }))
+        : undefined,
+    })
+  }
+  return notices
+}
+
 async function loadOpenings(
   reading: PublishedReading,
   beliefs: PlanBeliefs,
   changed: ReadonlyMap<HeardVersion, Since>,
-): Promise<Map<string, PlanNews["opening"]>> {
+): Promise<Openings> {
+  if (!isSmallMeeting(reading.event)) return loadSessionNotices(reading, beliefs)
   const invitations = reading.plan.people.map(({ id }) => ({ id, versions: beliefs.get(id)?.get(INVITATION) ?? [] }))
-  if (!isSmallMeeting(reading.event)) {
-    const unaware = invitations.filter(({ versions }) => versions.some((version) => !version))
-    if (unaware.length === 0) return new Map()
-    const write = await loadSessionOpenings(
-      reading,
-      unaware.map(({ id }) => id),
-    )
-    return new Map(unaware.map(({ id, versions }) => [id, (locale: Locale) => write(id, versions[0] !== 0, locale)]))
-  }
   const heard = invitations.flatMap(({ id, versions }) => {
     const differing = versions.flatMap((version): (HeardMeeting & { id: string })[] => {
       const { before = null, occasions } = changed.get(version) ?? {}
@@ -143,7 +163,7 @@ async function loadOpenings(
     reading,
     heard.flatMap(({ id, occasion }) => (occasion === "invited" ? id : [])),
   )
-  return new Map(heard.map((own) => [own.id, (locale: Locale) => write(own.id, own, locale)]))
+  return new Map(heard.map((own) => [own.id, { opening: (locale: Locale) => write(own.id, own, locale) }]))
 }
 
 /** How the published plan differs from what each of these people heard of it. Callers check permissions. */
@@ -180,7 +200,7 @@ export async function loadPlanNews(
   return new Map(
     Array.from(beliefs, ([id, own]) => {
       const lines = [...own].flatMap(([key, versions]) => linesOf(id, key, versions))
-      return [id, { opening: openings.get(id), lines: [...daysOf(own.get(EVENT_DAYS)), ...lines] }]
+      return [id, { ...openings.get(id), lines: [...daysOf(own.get(EVENT_DAYS)), ...lines] }]
     }),
   )
 }

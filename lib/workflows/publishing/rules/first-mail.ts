@@ -127,7 +127,7 @@ function unitSeatsAt(
   return ids.flatMap((placeId) => itineraries.get(placeId)?.find((entry) => entry.meetingId === meetingId)?.seat ?? [])
 }
 
-/** Each different seat with its meetings. A seat that never changes is given with the first of them. */
+/** Each different seat with its meetings. */
 function distinctSeats(
   seated: readonly ItineraryEntry[],
   wordSeat: (entry: ItineraryEntry) => string,
@@ -136,13 +136,53 @@ function distinctSeats(
 ): { seat: string; title: string }[] {
   const bySeat = groupedBy(seated, wordSeat)
   return Array.from(bySeat, ([seat, own]) => {
-    const titles = (bySeat.size > 1 ? own : own.slice(0, 1)).map(({ title, startsAt }) =>
+    const titles = own.map(({ title, startsAt }) =>
       seated.some((other) => other.title === title && !own.includes(other))
         ? `${dayAndTime(new Date(startsAt), zone, locale)} ${title}`
         : title,
     )
     return { seat, title: listed([...new Set(titles)], locale) }
   })
+}
+
+/** Words whom a person stands in for, and each coming meeting that they chair, speak at or are called to for some items. */
+export function roleLines(
+  plan: PlanSnapshot,
+  now: Date,
+  assembly: Assembly,
+): (participationId: string, wording: Wording) => { standsFor: string[]; roles: string[] } {
+  const parts = plan.meetings
+    .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
+    .filter(({ from }) => from > now)
+    .sort((a, b) => a.from.getTime() - b.from.getTime())
+    .flatMap(({ meeting, from }) => {
+      const speeches = speechesAt(meeting, plan)
+      const called = (meeting.calls ?? []).map(({ participationId }) => participationId)
+      const substitutes = (meeting.away ?? []).flatMap(({ substituteId }) => substituteId ?? [])
+      const ids = new Set([...meeting.chair, ...meeting.speak, ...speeches.keys(), ...called, ...substitutes])
+      return Array.from(ids, (id) => ({ id, meeting, from, items: speeches.get(id) ?? [] }))
+    })
+  const byPerson = groupedBy(parts, ({ id }) => id)
+  return (id, { locale, t, changes }) => {
+    const own = byPerson.get(id) ?? []
+    const roles = own.flatMap(({ meeting, from, items }) => {
+      if (meeting.away?.some(({ participationId }) => participationId === id)) return []
+      const chairs = meeting.chair.includes(id)
+      const speaks = (!chairs && meeting.speak.includes(id)) || items.length > 0
+      const call = meeting.calls && publishedCalls(meeting, plan.event.zone, locale).get(id)
+      const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
+      return [
+        ...(call ? [withRemark(meeting.title, call.text, locale)] : []),
+        ...(chairs ? [t("published.chairs", { ...values, assembly })] : []),
+        ...(speaks
+          ? [t("published.speaks", { ...values, count: items.length, items: speechWords(items, changes, locale) })]
+          : []),
+      ]
+    })
+    const absent = own.flatMap(({ meeting }) => meeting.away?.filter(({ substituteId }) => substituteId === id) ?? [])
+    const names = new Set(absent.flatMap(({ participationId }) => listedAs(plan.people, participationId)?.name ?? []))
+    return { standsFor: Array.from(names, (name) => t("published.standsFor", { name })), roles }
+  }
 }
 
 /** Words a person's own part in the meetings to come: whom they stand in for, their schedule or seats, and each meeting that they chair or speak at. `isBrief`: without the schedule. */
@@ -152,11 +192,7 @@ export function ownPartLines(
   assembly: Assembly,
   hasLinks = true,
 ): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording, isBrief?: boolean) => string[] {
-  const toCome = plan.meetings
-    .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
-    .filter(({ from }) => from > now)
-    .sort((a, b) => a.from.getTime() - b.from.getTime())
-    .map((part) => ({ ...part, speeches: speechesAt(part.meeting, plan) }))
+  const rolesOf = roleLines(plan, now, assembly)
   const places = plan.people.filter(isPlaceholder)
   return (id, entries, { locale, t, changes }, isBrief = false) => {
     const isUnit = places.some((place) => place.id === id)
@@ -175,34 +211,14 @@ export function ownPartLines(
         ? withRemark(seat, title, locale)
         : t(isOnly ? "meeting.seat" : "published.seatAt", { seat, title })
     })
-    const own = new Map(entries.map((entry) => [entry.meetingId, entry]))
-    const roles = toCome.flatMap(({ meeting, from, speeches }) => {
-      const { role, away } = own.get(meeting.id) ?? {}
-      const items = speeches.get(id) ?? []
-      const speaks = role === "SPEAK" || items.length > 0
-      const call = meeting.calls && publishedCalls(meeting, plan.event.zone, locale).get(id)
-      if (away || (!speaks && !call && role !== "CHAIR")) return []
-      const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
-      return [
-        ...(call ? [withRemark(meeting.title, call.text, locale)] : []),
-        ...(role === "CHAIR" ? [t("published.chairs", { ...values, assembly })] : []),
-        ...(speaks
-          ? [t("published.speaks", { ...values, count: items.length, items: speechWords(items, changes, locale) })]
-          : []),
-      ]
-    })
-    const absent = toCome.flatMap(
-      ({ meeting }) => meeting.away?.filter(({ substituteId }) => substituteId === id) ?? [],
-    )
-    const names = [
-      ...new Set(absent.flatMap(({ participationId }) => listedAs(plan.people, participationId)?.name ?? [])),
-    ]
+    const { standsFor, roles } = rolesOf(id, { locale, t, changes })
     const { mailsSchedule } = ASSEMBLIES[assembly]
     const listsSchedule = !isBrief && (mailsSchedule || (!hasLinks && !isOnly))
-    const namesSeat = !listsSchedule || (!mailsSchedule && isUnit)
+    const namesSeat = !listsSchedule || isUnit
+    const schedule = isUnit ? entries.map((entry) => ({ ...entry, seat: null })) : entries
     return [
-      ...names.map((name) => t("published.standsFor", { name })),
-      ...(listsSchedule ? scheduleLines(entries, plan.event.zone, now, { locale, t, changes }, hasLinks) : []),
+      ...standsFor,
+      ...(listsSchedule ? scheduleLines(schedule, plan.event.zone, now, { locale, t, changes }, hasLinks) : []),
       ...(namesSeat ? seatLines : []),
       ...roles,
     ]

@@ -1,5 +1,5 @@
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
-import { type HeardValue, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { FIRST_ROLES, type HeardValue, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 
@@ -39,7 +39,11 @@ export function heardOfChanges(
   plan: PlanSnapshot,
   number: number,
 ): HeardValue[] {
-  if (changes[0]?.code === "person_added") return [{ part: PLAN_PART, key: INVITATION, value: number === 1 ? 0 : null }]
+  if (changes[0]?.code === "person_added") {
+    // A small meeting's notice names its chair and speakers to everybody.
+    const firstKeys = isSmallMeeting(event) ? [INVITATION] : [INVITATION, FIRST_ROLES]
+    return firstKeys.map((key) => ({ part: PLAN_PART, key, value: number === 1 ? 0 : null }))
+  }
   const keys = changes.flatMap((change) => (change.code === "late_change" ? [] : factKeyOf(change, event, plan)))
   // A small meeting's agenda is in its invitation, and in nobody's schedule.
   if (isSmallMeeting(event)) keys.push(INVITATION)

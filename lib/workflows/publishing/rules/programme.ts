@@ -33,7 +33,9 @@ export function programmeLines(
   let lastRooms = ""
   return rows.map(({ meeting, slot, size }) => {
     const { title } = slot ?? meeting
-    const scope = slot ? sharedText(slot, ({ scopeText }) => scopeText) : meeting.scopeText
+    const audience = slot ? sharedText(slot, ({ scopeText }) => scopeText) : meeting.scopeText
+    // A sign-up answer such as "Thursday workshop: Mapping" only repeats the title.
+    const scope = audience.toLowerCase().endsWith(title.toLowerCase()) ? "" : audience
     const who = size < NEARLY_ALL * largest ? scope || t("published.someAttend") : size < largest ? scope : ""
     const rooms = slot?.members.map((member) => withRemark(member.group, placeIn(plan, member.meeting), locale)) ?? [
       placeIn(plan, meeting),

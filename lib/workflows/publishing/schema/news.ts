@@ -28,6 +28,8 @@ export type Opening = Pick<ToldWords, "title" | "body"> &
   Pick<NewsLine, "forGroup" | "restated"> & {
     readonly isFirst: boolean
     readonly wantsAnswer: boolean
+    /** The time is unchanged, so an earlier answer stands and a clerk does not ask again. */
+    readonly keepsAnswer?: boolean
     /** A group's text lists its addressees, because a small meeting is posted in a group that has other members too. */
     readonly namesAddressees?: boolean
     /** Whom a unit is asked to name. */

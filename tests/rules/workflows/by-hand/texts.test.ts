@@ -83,6 +83,7 @@ test.each<[string, Reader, Reader, string[] | undefined, string[] | undefined]>(
     ["由8点改为9点。"],
     ["李"],
   ],
+  ["no text that would only split one person's news", { lines: [MOVE, BED] }, { lines: [SEAT] }, undefined, undefined],
   ["no text if all is personal", { lines: [BED] }, { lines: [SEAT] }, undefined, undefined],
 ])("a group reads %s", (_, first, second, sentences, covered) => {
   const shared = groupText(derivedMatter({ 张: first, 李: second }), t)

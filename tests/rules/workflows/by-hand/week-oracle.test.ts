@@ -56,3 +56,15 @@ it.each([
   oracle.check(lodgedIn(room), waiting.map(toGuest), true)
   expect(oracle.faults.map(({ rule }) => rule)).toEqual(rules)
 })
+
+it.each([
+  [[], ["untold"]],
+  [["由您主持：教育审议"], []],
+])("judges a chair who has read only the group's first notice (waiting: %j)", (waiting, rules) => {
+  const truth = lodgedIn("801")
+  truth.people[GUEST].教育审议 = { from: 1, until: 2, isChair: true }
+  const oracle = new Oracle()
+  oracle.hear({ ...toGuest("会期：三天"), way: "group" }, truth)
+  oracle.check(truth, waiting.map(toGuest), true)
+  expect(oracle.faults.map(({ rule }) => rule)).toEqual(rules)
+})

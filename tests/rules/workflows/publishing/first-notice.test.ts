@@ -13,9 +13,10 @@ test.each([true, false])("a notice gives each different seat with its meetings (
   const plan = planOf([], smallHall)
   const meetings = entries.map(({ title }) => ({ ...plan.meetings[0], id: title, title }))
   const wording = { locale: "zh-CN", t: wordsFor("zh-CN", "notices"), changes: wordsFor("zh-CN", "changes") }
-  expect(
-    ownPartLines({ ...plan, meetings }, new Date("2027-01-01"), "congress")("a", entries, wording, isBrief),
-  ).toEqual([expect.stringContaining("1排8座（开幕会）"), expect.stringContaining("4排8座（选举会、闭幕会）")])
+  const write = ownPartLines({ ...plan, meetings }, new Date("2027-01-01"), "congress")
+  const later = expect.stringContaining("4排8座（选举会、闭幕会）")
+  expect(write("a", entries, wording, isBrief)).toEqual([expect.stringContaining("1排8座（开幕会）"), later])
+  expect(write("a", entries.slice(1), wording, isBrief)).toEqual([later])
 })
 
 test("somebody with two messages is not their own namesake", () => {

@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from "vitest"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
@@ -10,6 +12,7 @@ import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-sea
 import { sayTo, unitTexts } from "@/lib/workflows/by-hand/rules/texts"
 import { tickInput } from "@/lib/workflows/by-hand/schema"
 import { copySharedText, tickLines, untickLines } from "@/lib/workflows/by-hand/store/tick"
+import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
 import { freshDatabase } from "@/tests/support/database"
 import { addBus, move, session, when } from "../coverage/ground"
 import { ontoRostrum } from "../coverage/steps"
@@ -48,7 +51,10 @@ async function announced(isPosted = true) {
     accepted(await printDocument(s.organiser, s.eventId, documentInput.parse(input), when))
   const versionOf = async (name: string) =>
     (await receiptRows(db(), s.eventId, null, false, [s.people[name]]))[0].noticeVersion
-  if (isPosted) await tick()
+  if (isPosted) {
+    await tick()
+    for (const { participationId } of (await waiting())?.open ?? []) await tick({ participationId, how: "direct" })
+  }
   return { s, now, waiting, tick, moveTo, textTo, print, versionOf }
 }
 
@@ -163,4 +169,52 @@ test("the first texts have the programme and what is shared, and only a liaison'
   accepted(await tickLines(s.organiser, tickInput.parse({ round, how: "group" }), later(2)))
   const repeat = { round, unit: matter.open.find(({ name }) => name === "王伟").groupName, isRepeat: true }
   expect(accepted(await copySharedText(s.organiser, repeat, later(3)))).toMatch(/云溪宾馆 30\d/)
+})
+
+test.each([true, false])(
+  "the group's text does not tell a chair or bus leader of their role (posted first: %s)",
+  async (isPostedFirst) => {
+    const { s, now, waiting, tick, textTo } = await announced(false)
+    await db().bus.updateMany({ data: { leaderId: s.people.张三 } })
+    accepted(await copySharedText(s.organiser, { round: (await waiting()).round }, now()))
+    if (isPostedFirst) await tick()
+    expect((await textTo("李龚")).match(/由您主持/g)).toHaveLength(1)
+    expect(await textTo("张三")).toContain("1号车")
+    for (const name of ["李龚", "张三"])
+      await tick({ participationId: s.people[name], how: "direct", isBesideGroup: true })
+    if (!isPostedFirst) await tick()
+    expect(await waiting()).toBeUndefined()
+  },
+)
+
+test.each([true, false])(
+  "a group's tick counts after all of the newest round were told singly (copied: %s)",
+  async (isCopied) => {
+    const { s, now, waiting, tick, moveTo, textTo } = await announced()
+    await moveTo("09:30")
+    const { event } = await eventFor(s.organiser, s.eventId)
+    const { open } = await waiting()
+    const id = Object.values(s.people).find((other) => open.every((line) => line.participationId !== other))
+    const lines = [{ id, words: wordsOf("notices")((say) => say("meeting.onTime")) }]
+    await transaction((tx) => tellLines({ tx, actor: s.organiser, event, now: now() }, "change", lines))
+    const { round } = await waiting()
+    if (isCopied) accepted(await copySharedText(s.organiser, { round }, now()))
+    await tick({ participationId: id, how: "direct" })
+    await tick({ round, how: "group" })
+    expect(await waiting()).toBeUndefined()
+
+    await moveTo("09:00")
+    accepted(await copySharedText(s.organiser, { round: (await waiting()).round }, now()))
+    const stale = await tickLines(s.organiser, tickInput.parse({ round, how: "group" }), now())
+    expect(stale).toMatchObject({ refusal: { code: "line_gone" } })
+    expect(await textTo("赵四")).toContain("9:00")
+  },
+)
+
+test("guests without a delegation keep their unit's text, with the chair in it, after the group's tick", async () => {
+  const { s, now, tick } = await announced(false)
+  await db().participation.updateMany({ data: { groupId: null } })
+  await db().person.updateMany({ data: { unit: "县政协" } })
+  const repeat = { round: await tick(), unit: "县政协", isRepeat: true }
+  expect(accepted(await copySharedText(s.organiser, repeat, now()))).toMatch(/李龚：.*\d排\d座/)
 })

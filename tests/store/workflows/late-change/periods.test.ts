@@ -218,7 +218,7 @@ test.each([
   const { versionId } = accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, EVENING))
   accepted(await confirmUrgent(session.checker, versionId, EVENING))
   const away = await phone()
-  for (const text of ["自1月13日 19:00 起至活动结束", "您的请假已登记：自现在起至活动结束", "确认销假"])
+  for (const text of ["自1月13日 19:00 起至活动结束", "您的请假已登记：自1月13日起至活动结束", "确认销假"])
     expect(away).toContain(text)
 
   now.mockReturnValue(at(day, "06:46"))
@@ -230,6 +230,9 @@ test.each([
   expect(stays.map(({ arrivesOn, leavesOn }) => `${arrivesOn.slice(8)}-${leavesOn.slice(8)}`)).toEqual(expected)
   expect(await found()).toEqual([])
   expect(await phone()).not.toMatch(/请回执|您已请假|请假已登记/)
+  const joins = asked({ what: "joins", name: "方晓", category: "STAFF" })
+  const { lines } = (await changePageData(organiser, eventId, joins, null, clock.now())).preview
+  expect(lines.told.count, "the return is published with the newcomer").toBe(2)
 })
 
 test.each([
@@ -239,7 +242,7 @@ test.each([
   const { eventId, organiser, idOf } = await sessionAtNoon()
   const { event } = await eventFor(organiser, eventId)
   const { snapshot: plan } = await latestPublished(db(), eventId)
-  const openingFor = await loadSessionOpenings({ tx: db(), event, plan, now }, [idOf("王伟")])
+  const { openingFor } = await loadSessionOpenings({ tx: db(), event, plan, now }, [idOf("王伟")])
   expect(openingFor(idOf("王伟"), true, "zh-CN").details().essentials.join()).toContain(label)
 })
 

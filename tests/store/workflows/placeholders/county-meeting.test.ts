@@ -41,6 +41,7 @@ it("names whom a group's text tells, and reaches both places of a unit", async (
   const { eventId, meetingId, post } = await announce("县财政局2人")
   const unreached = async () => (await receiptLines(db(), eventId, null)).filter(({ reach }) => reach === "none")
   expect(await unreached()).toHaveLength(4)
+  expect((await untoldFor(office.admin, MONDAY, eventId)).people).toBe(4)
   expect(await post()).toMatch(/通知对象：周建国、吴海燕及以下单位。.*县财政局 2 人/s)
   expect(await unreached()).toEqual([])
   await db().person.create({ data: { name: "郑立新", post: "副县长" } })
@@ -91,3 +92,17 @@ it.each(["褚强局长出差，卫红副局长代会", "褚强请假，卫红代
     expect((await preview()).counts.error).toBe(0)
   },
 )
+
+it("tells a new room as a change beside a new unit, names units that have reported, and asks only for missing names", async () => {
+  const { eventId, meetingId, matters, post, places } = await announce("县财政局")
+  await post()
+  accepted(await giveName(office.admin, { eventId, participationId: (await places())[0].id, text: "钱伟" }, MONDAY))
+  if ((await matters()).length > 0) await post()
+  const room = accepted(await addRoom(office.admin, { venue: "机关", layout: "剧院式", name: "东厅", capacity: 100 }))
+  await office.correct(meetingId, { roomId: room.id, names: "县教育局2人" })
+  const unit = (await matters())[0].open.find(({ awaitsName }) => awaitsName)
+  expect(JSON.stringify(unit.words.lines).match(/\d座/g)).toHaveLength(2)
+  const text = await post()
+  expect(text).toMatch(/东厅召开，时间不变。.*通知对象：.*县财政局（钱伟）.*接龙报送.*县教育局/s)
+  expect(text).not.toContain("能否参加")
+})

@@ -12,6 +12,9 @@ export const WITH_MAIL = ["孙志强", "吴丽华", "冯雪梅", "卫长青"]
 /** Most changes hit these three. */
 export const UNLUCKY = DEPUTIES.slice(0, 3)
 
+/** He chairs his delegation's debate. */
+export const CHAIR = DEPUTIES[7]
+
 export const HALL = "大礼堂"
 export const ROOMS = ["牡丹厅", "芙蓉厅", "海棠厅", "玉兰厅"]
 export const CANTEENS = ["稻香园", "百味轩"]
@@ -64,7 +67,7 @@ export function kindOf(key: string): Kind {
 /** `day`: of January, as "13". `time`: as "09:30". `place`: a room, a seat, a bus or a number plate. */
 export type Values = { readonly day?: string; readonly time?: string; readonly place?: string }
 /** `from` and `until`: when it begins and is over, in milliseconds. */
-export type Fact = Values & { readonly from: number; readonly until: number }
+export type Fact = Values & { readonly from: number; readonly until: number; readonly isChair?: boolean }
 export type Facts = Record<string, Fact>
 
 export type Truth = {

@@ -68,6 +68,9 @@ async function addMeetings({ organiser, eventId, ids }: Office): Promise<void> {
     const data = { ...meetingOf(title, DAYS[1], cast.ROOMS[n]), kind: "DELEGATION", scopes } as const
     ids[title] = (await db().meeting.create({ data })).id
   }
+  await db().meetingScope.create({
+    data: { meetingId: ids[cast.DEBATES[1]], role: "CHAIR", kind: "PERSON", participationId: ids[cast.CHAIR] },
+  })
   for (const [n, title] of cast.PLENARIES.entries()) {
     const scopes = { create: { role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY" } } as const
     const data = { ...meetingOf(title, DAYS[2 * n], cast.HALL), kind: "PLENARY", scopes } as const

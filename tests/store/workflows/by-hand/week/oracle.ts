@@ -16,11 +16,11 @@ import {
   type Values,
   WITH_MAIL,
 } from "./cast"
-import { isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
+import { chairedIn, isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
 
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
- * does not know where they are expected. `needless`: a text waits although nothing in it differs from what its reader heard.
+ * does not know where they are expected or what they chair. `needless`: a text waits although nothing in it differs from what its reader heard.
  * `rewritten`: a figure or paper of a past day has changed. `miscounted`: pages, phones and papers give different counts.
  */
 export type Fault = {
@@ -52,6 +52,8 @@ class Person {
   readonly beliefs = new Map<string, readonly Belief[]>()
   /** What may be told again after leave, even if it is as it was. */
   readonly repeatable = new Set<string>()
+  /** The meetings that they know they chair. */
+  readonly chaired = new Set<string>()
 
   constructor(readonly name: string) {}
 
@@ -167,6 +169,7 @@ export class Oracle {
   hear(message: Message, truth: Truth): void {
     for (const person of message.readers.map((name) => this.people.get(name))) {
       person.hear(message, truth)
+      for (const title of chairedIn(message, person.name)) person.chaired.add(title)
       for (const { key } of person.read(message, truth)) person.repeatable.delete(key)
     }
   }
@@ -237,6 +240,7 @@ export class Oracle {
     const { way, text, readers } = message
     const person = this.people.get(readers[0])
     if (needsNoNews(text) || (isFirstNotice(text) && !person.hasFirstNotice)) return
+    if (chairedIn(message, person.name).some((title) => !person.chaired.has(title))) return
     const isNews = ({ key }: Statement): boolean =>
       person.repeatable.has(key) ||
       isUndecided(person.name, key, truth) ||
@@ -258,6 +262,8 @@ export class Oracle {
       const wrong = person.wrongBeliefs(key, facts).find((belief) => !((start ?? startOf(belief)) <= truth.now))
       const detail = `nothing waits for ${name}, who believes ${show(wrong)} of ${key}, which is ${show(facts[key])}`
       if (wrong) this.faults.push({ rule: "untold", detail })
+      if (facts[key]?.isChair && start > truth.now && !person.chaired.has(key))
+        this.faults.push({ rule: "untold", detail: `nothing waits for ${name}, who does not know of chairing ${key}` })
     }
   }
 }

@@ -20,6 +20,15 @@ export const isCalledBack = (text: string): boolean => text.includes("请按日�
 /** Reminders and decisions on leave are due although no fact has changed. */
 export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假/.test(text)
 
+/** The meetings which a text says that this reader chairs. */
+export function chairedIn({ way, text }: cast.Message, name: string): string[] {
+  if (text.includes(`主持：${name}`)) return [cast.SMALL_MEETING]
+  const lines = text
+    .split("\n")
+    .filter((line) => /您.{0,60}主持/.test(line) && (way !== "group" || line.includes(name)))
+  return cast.MEETINGS.filter((title) => lines.some((line) => line.includes(title)))
+}
+
 const LOSS = /取消|不再|无需|无须|退掉/
 const LEAVE_GRANTED = /请假(已登记|申请已获批准)/
 const OLD_PART = /(?:原定|原为|(?<!改)由(?!您)|从).*?(?=[，）改换]|推迟|提前|调整|$)|(?:时间|地点|座位) [^→]{1,60}→/g

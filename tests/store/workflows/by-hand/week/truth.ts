@@ -44,7 +44,7 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
       if (id === eventId && until + 60 * MINUTE > now)
         for (const who of away) if (!onLeave.includes(names.get(who))) unpublished.add(names.get(who))
       const coming = [...meeting.attend, ...meeting.chair].filter((who) => !away.includes(who))
-      for (const who of coming) factsOf(who)[title] = common[title]
+      for (const who of coming) factsOf(who)[title] = { ...common[title], isChair: meeting.chair.includes(who) }
       for (const seat of seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? [])
         factsOf(seat.participationId)[`seat at ${title}`] = { place: `${seat.row}/${seat.label}`, from, until }
       for (const { bus, before, after, minutes } of runs.filter(({ meetingId }) => meetingId === meeting.id))

@@ -48,7 +48,8 @@ export function PreviewAreas({ what, preview: { lines, subject, bar }, onChoose,
             name: subject.name,
             seats: seats.length,
             seat: seats[0] ?? "",
-            moved: new Set(moved.map(({ participationId }) => participationId)).size,
+            moved: new Set([...moved.map(({ participationId }) => participationId), ...(lines.told.reseatedIds ?? [])])
+              .size,
             count: lines.told.count,
           })}
         </p>
