@@ -69,10 +69,10 @@ export async function pagesOfEvent({ standing }: Home, own: OwnEvent, { t, local
 export async function loadTaskCards(places: readonly LinkedPlace[], { t, locale }: OwnWords): Promise<LinkCard[]> {
   if (places.length === 0) return []
   const links = new Map(places.map(({ participationId, link }) => [participationId, link]))
-  return (await loadSheetSummaries([...links.keys()])).map(({ id, event, ownedTasks }) => ({
+  return (await loadSheetSummaries([...links.keys()])).map(({ id, event, titles }) => ({
     title: `${wordsFor(locale, "tasks")("mine.tasks")} · ${event.id === OFFICE_ID ? t("office") : event.shortTitle}`,
     path: `/p/${links.get(id)}/tasks`,
-    lines: Array.from(new Set(ownedTasks.map(({ title }) => title)), (text) => ({ text })),
+    lines: Array.from(new Set(titles), (text) => ({ text })),
   }))
 }
 

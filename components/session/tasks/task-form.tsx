@@ -51,7 +51,7 @@ function KindFields({ given }: { given: TaskRecord }) {
 export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: TaskDto | null; onClose: () => void }) {
   const t = useTranslations("tasks")
   const { eventId, zone, staff, leaders, tasks, calledOff, actions } = scene
-  const given = task ?? blankTask("", "OTHER", scene.assembly)
+  const given = task ?? blankTask("")
   const others = [...tasks, ...calledOff.filter(({ id }) => given.afterIds.includes(id))]
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))

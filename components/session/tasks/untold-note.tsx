@@ -4,10 +4,14 @@ import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useContext } from "react"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 
-/** `buttons`: for passing a waiting message on, by owner. `pendingIds`: tasks whose message is not written yet. */
-type Untold = { buttons: Readonly<Record<string, ReactNode>>; pendingIds: readonly string[] }
+/** `buttons`: for passing a waiting message on, by owner. `pendingIds`: tasks whose message is not written yet. `unmailedIds`: tasks whose email is waiting. */
+type Untold = {
+  buttons: Readonly<Record<string, ReactNode>>
+  pendingIds: readonly string[]
+  unmailedIds: readonly string[]
+}
 
-const UntoldContext = createContext<Untold>({ buttons: {}, pendingIds: [] })
+const UntoldContext = createContext<Untold>({ buttons: {}, pendingIds: [], unmailedIds: [] })
 
 export function UntoldProvider({ children, ...untold }: Untold & { children: ReactNode }): ReactNode {
   return <UntoldContext value={untold}>{children}</UntoldContext>
@@ -16,7 +20,9 @@ export function UntoldProvider({ children, ...untold }: Untold & { children: Rea
 /** Warns that the owner of a task has not been told, until it is accepted or finished. */
 export function UntoldNote({ task }: { task: Pick<TaskRecord, "id" | "ownerId" | "status"> }): ReactNode {
   const t = useTranslations("tasks")
-  const { buttons, pendingIds } = useContext(UntoldContext)
+  const { buttons, pendingIds, unmailedIds } = useContext(UntoldContext)
+  if (unmailedIds.includes(task.id))
+    return <div className="no-print w-full text-ink-2 text-sm">{t("untold.mailWaiting")}</div>
   const ownButtons = task.ownerId && buttons[task.ownerId]
   const isPending = pendingIds.includes(task.id)
   if (task.status !== "OPEN" || !(ownButtons || isPending)) return null

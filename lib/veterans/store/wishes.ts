@@ -41,7 +41,7 @@ export async function writeWish(
   if (!tasks.ok) return tasks
   const known = await tx.veteranWish.findUnique({ where: { id } })
   const task = changedTask(
-    tasks.value.tasks.find((candidate) => candidate.id === known?.taskId) ?? blankTask(newId()),
+    tasks.value.tasks.find((candidate) => candidate.id === known?.taskId) ?? { ...blankTask(newId()), proof: "words" },
     {
       title: text,
       standard: wordsFor(officeLocale(), "veterans")("wish.for", { name: veteran.name }),

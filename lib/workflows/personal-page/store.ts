@@ -44,9 +44,10 @@ export async function holderAt(home: string, now: Date, eventId?: string): Promi
   const eventIds = personId === null ? [] : eventId ? [eventId] : await currentEventIds(personId, now)
   const places = eventIds.length > 0 ? await personalLinksOf(standing, eventIds) : []
   const others = eventIds.filter((id) => id !== OFFICE_ID && !places.some((place) => place.eventId === id))
+  const onSheet = { OR: [STILL_TO_DO, { status: "DONE" as const }] }
   const withTasks = {
     event: { archivedAt: null },
-    ownedTasks: { some: { OR: [STILL_TO_DO, { status: "DONE" as const }] } },
+    OR: [{ ownedTasks: { some: onSheet } }, { helpedTasks: { some: { task: onSheet } } }],
   }
   const taskPlaces = others.length > 0 ? await personalLinksOf(standing, others, withTasks) : []
   return { home, name, standing, places, taskPlaces }
@@ -81,10 +82,18 @@ export async function recordReading(
 export async function recordTasksRead(places: readonly LinkedPlace[], shownAt: Date): Promise<void> {
   const owners = await db().participation.findMany({
     where: { id: { in: places.map(({ participationId }) => participationId) } },
-    select: { personId: true, ownedTasks: { where: STILL_TO_DO, select: { id: true } } },
+    select: {
+      personId: true,
+      ownedTasks: { where: STILL_TO_DO, select: { id: true } },
+      helpedTasks: { where: { task: STILL_TO_DO } },
+    },
   })
-  const facts = owners.flatMap(({ personId, ownedTasks }) =>
-    ownedTasks.map(({ id }) => ({ personId, part: "tasks", key: id })),
+  const facts = owners.flatMap(({ personId, ownedTasks, helpedTasks }) =>
+    [...ownedTasks.map(({ id }) => id), ...helpedTasks.map(({ taskId }) => taskId)].map((key) => ({
+      personId,
+      part: "tasks",
+      key,
+    })),
   )
   await markKnown(db(), facts, shownAt)
 }

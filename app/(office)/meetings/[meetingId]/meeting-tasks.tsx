@@ -15,5 +15,6 @@ export async function MeetingTasks({
   const found = await tasksFor(actor, eventId)
   if (!found || !mayPlanTasks(actor, found.membership)) return null
   const due = found.tasks.filter(({ kind, status }) => kind === "OTHER" && status !== "DONE")
-  return <TasksPanel overview={{ event: found.event, due, mayPlanTasks: true }} />
+  const title = found.tasks.some(({ kind }) => kind !== "OTHER") ? "other" : "next"
+  return <TasksPanel title={title} overview={{ event: found.event, due, mayPlanTasks: true }} />
 }

@@ -15,12 +15,12 @@ import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { standingLinkBehind } from "@/lib/core/directory/queries/standing-links"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { dayAndTime } from "@/lib/kernel/zoned"
+import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
-import { loadAssigner, loadOwnSheet, type SheetTask } from "@/lib/session/tasks/queries/own-sheet"
+import { loadAssigner, loadOfficeMailbox, loadOwnSheet, type SheetTask } from "@/lib/session/tasks/queries/own-sheet"
 import { provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { dueText, tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
@@ -57,14 +57,28 @@ function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDt
   )
 }
 
-function FinishedTasks({ tasks, link, words }: { tasks: readonly SheetTask[]; link: string; words: OwnWords }) {
+function FinishedTasks({
+  tasks,
+  link,
+  words,
+  zone,
+}: {
+  zone: Zone
+  tasks: readonly SheetTask[]
+  link: string
+  words: OwnWords
+}) {
   const t = wordsFor(words.locale, "tasks")
   if (tasks.length === 0) return null
   return (
     <Section title={t("statuses.DONE")}>
-      {tasks.map(({ id: taskId, title, meetingTitle, mayReopen }) => (
+      {tasks.map(({ id: taskId, title, meetingTitle, meetingStart, room, mayReopen }) => (
         <div key={taskId} className="border-line-2 border-t py-2">
-          <p className="mt-0 mb-2 text-ink-2">{[title, meetingTitle].filter(Boolean).join(" · ")}</p>
+          <p className="mt-0 mb-2 text-ink-2">
+            {[title, meetingTitle, meetingStart && dayAndTime(meetingStart, zone, words.locale), room]
+              .filter(Boolean)
+              .join(" · ")}
+          </p>
           {mayReopen ? (
             <PostForm link={link} name="reopen-task" fields={{ taskId }}>
               <Send isPlain>{t("reopen")}</Send>
@@ -86,10 +100,11 @@ async function contactLine(participationId: string, tasks: readonly TaskDto[], w
       </a>
     )
   const assigner = await loadAssigner(tasks)
-  if (!assigner) return null
-  const { name, email } = assigner
-  const text = wordsFor(words.locale, "tasks")("mine.ask", { name })
-  return email ? <a href={`mailto:${email}`} className={LINK}>{`${text} ${email}`}</a> : <p className="m-0">{text}</p>
+  const t = wordsFor(words.locale, "tasks")
+  const name = assigner?.name ?? t("mine.organiser")
+  const email = assigner?.email || (await loadOfficeMailbox())
+  if (!email) return <p className="m-0">{t("mine.askSender", { name })}</p>
+  return <a href={`mailto:${email}`} className={LINK}>{`${t("mine.ask", { name })} ${email}`}</a>
 }
 
 async function tasksPage(link: string, search: URLSearchParams): Promise<Response> {
@@ -111,7 +126,8 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
     words,
   )
   const elsewhere = cards.filter(({ lines = [] }) => lines.length > 0)
-  const { zone } = part.event
+  const { zone, kind, shortTitle } = part.event
+  const event = kind === "office" ? t("remind.ofOffice") : shortTitle
   return linkPage(
     {
       home: `/p/${link}`,
@@ -122,6 +138,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
       ...resultIn(search, words, TASK_FILE_LIMITS),
     },
     <>
+      <p className="m-0 text-ink-2">{standing?.isOfPerson ? event : t("mine.onlyEvent", { event })}</p>
       {await calendarLinks(`/p/${link}/tasks.ics`, words)}
       <span hidden data-seen="tab=tasks" />
       {years.length > 0 ? (
@@ -167,7 +184,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
         </Section>
       ) : null}
       {await contactLine(delegate.participationId, tasks, words)}
-      <FinishedTasks tasks={finished} link={link} words={words} />
+      <FinishedTasks tasks={finished} zone={zone} link={link} words={words} />
     </>,
   )
 }

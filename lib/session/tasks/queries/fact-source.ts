@@ -10,6 +10,7 @@ import { taskRecords } from "./tasks"
 type Row = Pick<TaskState, "id" | "marks" | "ownerName" | "occasion" | "meetingStart"> & {
   meeting: string | null
   cancelled: boolean
+  oneOff: boolean
   place: { venueName: string; name: string } | null
 }
 
@@ -23,7 +24,7 @@ export async function loadTaskStates(
   const tasks = await taskRecords(eventId, tx, ids)
   if (tasks.length === 0) return states
   const rows = await tx.$queryRaw<Row[]>`
-    SELECT task.id, task.told AS marks, m.title AS meeting, m."cancelledAt" IS NOT NULL AS cancelled, coalesce(person.name, '') AS "ownerName",
+    SELECT task.id, task.told AS marks, task."oneOff", m.title AS meeting, m."cancelledAt" IS NOT NULL AS cancelled, coalesce(person.name, '') AS "ownerName",
       CASE WHEN m.id IS NULL THEN concat('event ', e."startsOn")
         ELSE concat_ws(' ', m.id, extract(epoch FROM m."startsAt")::bigint, m."roomId") END AS occasion,
       m."startsAt" AS "meetingStart",
@@ -48,6 +49,8 @@ export async function loadTaskStates(
       label,
       room: row.place ? roomTitle(row.place) : "",
       isOver,
+      followsMeeting:
+        task.kind !== "NOTICE" && !row.oneOff && !row.cancelled && !closedIds.includes(task.meetingId ?? ""),
       calledOff: isCalledOff(task, row),
     })
   }

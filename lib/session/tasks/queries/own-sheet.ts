@@ -1,6 +1,8 @@
+import { openChannels } from "@/lib/core/channels/queries"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { senderAddress } from "@/lib/platform/mail"
 import { hasNewDeadline, type TaskState } from "../rules/reminders"
 import { mayTakeBack } from "../rules/task"
 import type { TaskDto } from "../schema"
@@ -52,16 +54,30 @@ export async function loadAssigner(tasks: readonly TaskDto[]): Promise<Assigner 
   return assigner ?? null
 }
 
-/** Those of these places that own tasks, each with its event and what is still to do. Callers check permissions. */
-export const loadSheetSummaries = (
+/** The address from which the office sends mail, unless it is plainly one that nobody reads. */
+export async function loadOfficeMailbox(): Promise<string | null> {
+  const mail = (await openChannels()).get("mail")
+  const address = mail && senderAddress(mail.sign || undefined)
+  return address && !/@localhost$|not?[-_.]?reply/i.test(address) ? address : null
+}
+
+/** Those of these places that own or help with tasks, each with its event and what is still to do. Callers check permissions. */
+export async function loadSheetSummaries(
   participationIds: readonly string[],
-): Promise<{ id: string; event: { id: string; shortTitle: string }; ownedTasks: { title: string }[] }[]> =>
-  db().participation.findMany({
-    where: { id: { in: [...participationIds] }, ownedTasks: { some: {} } },
+): Promise<{ id: string; event: { id: string; shortTitle: string }; titles: string[] }[]> {
+  const places = await db().participation.findMany({
+    where: { id: { in: [...participationIds] }, OR: [{ ownedTasks: { some: {} } }, { helpedTasks: { some: {} } }] },
     select: {
       id: true,
       event: { select: { id: true, shortTitle: true } },
       ownedTasks: { where: STILL_TO_DO, select: { title: true }, orderBy: { dueAt: "asc" } },
+      helpedTasks: { where: { task: STILL_TO_DO }, select: { task: { select: { title: true } } } },
     },
     orderBy: { event: { startsOn: "asc" } },
   })
+  return places.map(({ id, event, ownedTasks, helpedTasks }) => ({
+    id,
+    event,
+    titles: [...ownedTasks, ...helpedTasks.map(({ task }) => task)].map(({ title }) => title),
+  }))
+}

@@ -1,13 +1,13 @@
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { inOfficeHours } from "@/lib/core/office/rules/deadline"
-import { toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
 import { KEY_TASK_KINDS, type TaskKind, type TaskStatus } from "../schema"
 
 /**
  * How many minutes before the start a key task is due at the latest: the notice a week, papers and cards a day.
  */
-export const LEAD_MINUTES: Record<(typeof KEY_TASK_KINDS)[number], number> = {
+const LEAD_MINUTES: Record<(typeof KEY_TASK_KINDS)[number], number> = {
   NOTICE: 7 * 24 * 60,
   MATERIALS: 18 * 60,
   NAME_CARDS: 14 * 60,
@@ -26,6 +26,16 @@ export type PlannedTask = {
 export type Calendar = { readonly zone: Zone; readonly works: (day: string) => boolean }
 
 /**
+ * The lead time of a key task that is given at short notice. It is due as long before the start as usual, or else half-way to it, and
+ * then in the office hours before. If those are over, it is due at the start.
+ */
+export function fitLeadMinutes(kind: PlannedTask["kind"], from: number, now: Date, { zone, works }: Calendar): number {
+  const half = Math.max(0, Math.floor((from - toMinutes(now)) / 20) * 10)
+  const due = toMinutes(inOfficeHours(fromMinutes(from - Math.min(LEAD_MINUTES[kind], half)), zone, works))
+  return due > toMinutes(now) ? from - due : 0
+}
+
+/**
  * The key tasks that plenaries still need, with their due time, which is in office hours, and its lead time. Returns nothing that exists
  * already.
  */
@@ -33,6 +43,7 @@ export function missingKeyTasks(
   meetings: readonly MeetingForTasks[],
   tasks: readonly TaskForRules[],
   { zone, works }: Calendar,
+  now: Date,
 ): PlannedTask[] {
   const present = new Set(tasks.map((task) => `${task.meetingId}/${task.kind}`))
   return meetings
@@ -41,8 +52,11 @@ export function missingKeyTasks(
       KEY_TASK_KINDS.filter((kind) => !present.has(`${meeting.id}/${kind}`)).map((kind) => {
         const { id: meetingId, startsAt } = meeting
         if (!startsAt) return { meetingId, kind, dueAt: null, leadMinutes: null }
-        const dueAt = inOfficeHours(new Date(startsAt.getTime() - LEAD_MINUTES[kind] * 60_000), zone, works)
-        return { meetingId, kind, dueAt, leadMinutes: toMinutes(startsAt) - toMinutes(dueAt) }
+        const from = toMinutes(startsAt)
+        const usual = inOfficeHours(fromMinutes(from - LEAD_MINUTES[kind]), zone, works)
+        const isTooLate = usual <= now && now < startsAt
+        const leadMinutes = isTooLate ? fitLeadMinutes(kind, from, now, { zone, works }) : from - toMinutes(usual)
+        return { meetingId, kind, dueAt: fromMinutes(from - leadMinutes), leadMinutes }
       }),
     )
 }

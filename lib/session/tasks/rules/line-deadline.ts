@@ -65,9 +65,12 @@ export function timesOfLine(
 /** One way to read the deadline of a line, with the meeting that the task then has. */
 export type LineDeadline = Deadline & { readonly meetingId: string | null; readonly time: LineTime }
 
+const WHOLE_EVENT = /\b(?:event|conference)\b|活动/i
+
 /** The deadlines that a time can mean. A task without a meeting gets the one that its time names. */
 export function deadlinesOfTime(time: LineTime, given: string | null, now: Date, context: LeadContext): LineDeadline[] {
-  const named = time.meetingIds.length === 0 || (given && time.meetingIds.includes(given)) ? [given] : time.meetingIds
+  const origin = time.meetingIds.length === 0 && WHOLE_EVENT.test(time.words) ? null : given
+  const named = time.meetingIds.length === 0 || (given && time.meetingIds.includes(given)) ? [origin] : time.meetingIds
   return named.flatMap((countedFrom) => {
     const meetingId = given ?? countedFrom
     return deadlinesOf(time, { meetingId, countedFrom, now }, context).map((deadline) => ({

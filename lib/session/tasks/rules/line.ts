@@ -1,4 +1,4 @@
-import type { LeadContext, LeadTime } from "@/lib/core/events/rules/lead-time"
+import { type LeadContext, type LeadTime, stageAtMeeting } from "@/lib/core/events/rules/lead-time"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CountStep } from "@/lib/core/office/schema/period"
@@ -7,6 +7,7 @@ import type { TaskRecord } from "../schema"
 import { parseUnlistedId } from "../schema/choices"
 import { areaOfTitle, areasCalled } from "./area-words"
 import { deadlinesOfTime, preferDaytime, timesOfLine } from "./line-deadline"
+import { findNamedMeeting } from "./line-meeting"
 import { type ChooseOwner, fullNamesIn, type LinePeople, readEnglishPeople } from "./line-names"
 import { findNameBeforeTime, type OwnerContact, splitAtContact } from "./line-new-name"
 import { type PeopleReader, readOwner, takeOwnerTag } from "./line-owner"
@@ -169,7 +170,8 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
   const newName = findNameBeforeTime(line, people)
   const { times, sure, unread } = timesOfLine(line, context.meetings, newName ? [...people, newName] : people)
   const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
-  const given = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
+  const stated = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
+  const given = stated ?? (questions.length === 0 ? findNamedMeeting(line, context.meetings) : null)
   const readings = times.map((time) => ({
     time,
     deadlines: preferDaytime(
@@ -202,6 +204,10 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
     unknown: unusedTag,
   } = readOwner(line, tag, staff, read, choose, chosen.declineNew === true)
   if (unusedTag) unknown.push(unusedTag)
+  const meetingId = due?.meetingId ?? given
+  const meeting = context.leadGround.meetings.find(({ id }) => id === meetingId)
+  const lead = pick(due ?? NO_LEAD, ["stage", "leadDays", "leadMinutes"])
+  const deadline = { ...lead, meetingId, dueAt: dueAt ? new Date(dueAt) : context.now }
   return {
     questions,
     unknown: [...unknown, ...unreadTimes],
@@ -211,9 +217,10 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
     dueSteps: due?.steps ?? [],
     task: {
       title: taken ? titleWithSpan(title, taken, uncut) : title,
-      meetingId: due?.meetingId ?? given,
+      meetingId,
       dueAt,
-      ...pick(due ?? NO_LEAD, ["stage", "leadDays", "leadMinutes"]),
+      ...lead,
+      stage: meeting ? stageAtMeeting(deadline, meeting) : lead.stage,
       ownerId,
       helperIds,
       priority: urgent ? 1 : 2,

@@ -9,6 +9,7 @@ import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import type { TaskRecord } from "../schema"
 import { chase, escalated, type Reminder, type ToldAt } from "./chase"
 import { isOverdue } from "./key-tasks"
+import { compareOccasions } from "./occasion"
 import { isUnaccepted, taskAssembly } from "./task"
 
 type Alert = Reminder<"dueSoon" | "unaccepted" | "overdue">
@@ -26,6 +27,8 @@ export type TaskState = TaskRecord & {
   readonly cancelled?: boolean
   readonly calledOff: boolean
   readonly isOver: boolean
+  /** Whether a move of its meeting matters even after the task is finished. */
+  readonly followsMeeting: boolean
   readonly marks: ToldAt
 }
 
@@ -52,7 +55,7 @@ function announcedDeadline(task: TaskState): string {
 const occasionPrefix = ({ ownerId }: TaskState): string => `for ${ownerId} `
 
 /** The occasion that was last announced to the owner. "": none is recorded. */
-function announcedOccasion(task: TaskState): string {
+export function announcedOccasion(task: TaskState): string {
   const prefix = occasionPrefix(task)
   return (
     Object.keys(task.marks)
@@ -61,9 +64,32 @@ function announcedOccasion(task: TaskState): string {
   )
 }
 
-/** Whether the task's deadline and occasion are those that were last announced. */
+const helperMark = (id: string): string => `with ${id}`
+
+export const announcedHelpers = ({ helperIds, marks }: TaskState): string[] =>
+  helperIds.filter((id) => helperMark(id) in marks)
+
+/** Helpers have nothing to do until the task has an owner. */
+const isDoneBy = ({ ownerId, helperIds }: TaskState, id: string): boolean =>
+  ownerId === id || (ownerId !== null && helperIds.includes(id))
+
+/** The mark of a task that a move out of this room has reopened. Its value is the time at which the task had been finished. */
+export const redoMark = ({ ownerId }: TaskState, roomId: string): string => `redo ${ownerId} ${roomId}`
+
+/** The mark of a task whose meeting has moved since it was finished. */
+export const movedMark = ({ ownerId }: TaskState): string => `moved ${ownerId} `
+
+/** The marks of a task that is finished for its meeting as it now stands. */
+export const withFinishMark = (task: TaskState, now: Date): ToldAt => ({
+  ...Object.fromEntries(Object.entries(task.marks).filter(([mark]) => !/^(for|redo|moved) /.test(mark))),
+  [occasionPrefix(task) + task.occasion]: now.getTime(),
+})
+
+/** Whether the task's deadline, occasion and helpers are those that were last announced. */
 export const isUpToDate = (task: TaskState): boolean =>
-  announcedDeadline(task) === presentDeadline(task) && announcedOccasion(task) === task.occasion
+  announcedDeadline(task) === presentDeadline(task) &&
+  announcedOccasion(task) === task.occasion &&
+  announcedHelpers(task).length === task.helperIds.length
 
 /** Whether the owner may count on having this task. */
 export const isAnnounced = (task: TaskState): boolean => task.status === "ACCEPTED" || announcedDeadline(task) !== ""
@@ -76,6 +102,7 @@ export function withDeadlineMark(task: TaskState, now: Date): ToldAt {
   )
   return {
     ...Object.fromEntries(alerts),
+    ...Object.fromEntries(task.helperIds.map((id) => [helperMark(id), now.getTime()])),
     [deadlineMark({ ...task, dueAt: presentDeadline(task) })]: now.getTime(),
     [occasionPrefix(task) + task.occasion]: now.getTime(),
   }
@@ -113,6 +140,7 @@ const heardValues = z.object({
   task: z.string().default(""),
   deadline: z.string().default(""),
   occasion: z.string().default(""),
+  role: z.string().default("owner"),
   marks: z.object({ list: z.array(z.string()) }).default({ list: [] }),
 })
 
@@ -122,7 +150,8 @@ export function heardOfTask(task: TaskState, next: TaskState | undefined, reader
   const known = announcedDeadline(task) || (ends && isAnnounced(task) ? `${task.dueAt}` : "")
   const values = {
     task: task.label,
-    deadline: task.ownerId === readerId ? known : "",
+    deadline: task.ownerId === readerId || announcedHelpers(task).includes(readerId) ? known : "",
+    role: task.ownerId === readerId ? "owner" : "helper",
     occasion: announcedOccasion(task),
     marks: { list: Object.keys(task.marks) },
   }
@@ -137,10 +166,26 @@ export function hasNewDeadline(task: TaskState, heard: readonly unknown[]): bool
   return [...earlier, announcedDeadline(task)].some((deadline) => !["", OFF, `${task.dueAt}`].includes(deadline))
 }
 
-function changeSince({ deadline, occasion }: z.output<typeof heardValues>, own: TaskState | undefined): string[] {
+type HeardTask = z.output<typeof heardValues>
+
+/** Somebody may have finished a task whose first message is still waiting, and so have heard of no occasion. */
+function changeSinceFinish({ occasion }: HeardTask, own: TaskState | undefined, { zone }: TaskEvent): string[] {
+  if (!own?.followsMeeting) return []
+  const hasMoved = occasion === "" ? movedMark(own) in own.marks : compareOccasions(occasion, own.occasion, zone)
+  return hasMoved ? ["meetingMoved", "finished"] : []
+}
+
+function changeSince(
+  { deadline, occasion, role, marks }: HeardTask,
+  own: TaskState | undefined,
+  isOwner: boolean,
+): string[] {
   const countsOnIt = deadline !== "" && deadline !== OFF
   if (!own || own.calledOff) return countsOnIt ? [own ? "calledOff" : "lost"] : []
-  if (!countsOnIt) return [deadline === OFF ? "restored" : "given"]
+  if (Object.keys(own.marks).some((mark) => mark.startsWith(redoMark(own, "")) && !marks.list.includes(mark)))
+    return ["redo"]
+  if (deadline === OFF) return ["restored"]
+  if (!countsOnIt || isOwner !== (role === "owner")) return [isOwner ? "given" : "helping"]
   const reasons = deadline === presentDeadline(own) ? [] : ["moved"]
   const hasMoved = occasion !== own.occasion && occasion.split(" ")[0] === own.occasion.split(" ")[0]
   return hasMoved ? [occasion.startsWith("event ") ? "eventMoved" : "meetingMoved", ...reasons] : reasons
@@ -158,7 +203,8 @@ export function taskNews(
   now: Date,
 ): Difference[] {
   const key = task?.id ?? was?.key
-  if (!key || task?.isOver) return []
+  const isFinished = task?.status === "DONE"
+  if (!key || (task?.isOver && !isFinished)) return []
   const heard = heardValues.parse(was?.sentence.values ?? {})
   const isOwner = task?.ownerId === readerId
   const { notes = [], lapses = [] } = (task && alertsOf(task, event, now)) ?? {}
@@ -166,11 +212,14 @@ export function taskNews(
   const alerts = (isOwner ? [...notes, ...lapses] : upwards).filter(
     ({ mark }) => task?.marks[mark] !== undefined && !heard.marks.list.includes(mark),
   )
-  const reasons = [...changeSince(heard, isOwner ? task : undefined), ...alerts.map(({ why }) => why)]
+  const own = task && isDoneBy(task, readerId) ? task : undefined
+  const reasons = isFinished
+    ? changeSinceFinish(heard, own, event)
+    : [...changeSince(heard, own, isOwner), ...alerts.map(({ why }) => why)]
   if (reasons.length === 0) return []
   const firstDay = reasons[0] === "eventMoved" ? instantOf(event.startsOn, "12:00", event.zone) : null
   const isLost = reasons[0] === "lost" || reasons[0] === "calledOff"
-  const due = task?.dueAt && !isLost ? toMinutes(new Date(task.dueAt)) : null
+  const due = task?.dueAt && !isLost && !isFinished ? toMinutes(new Date(task.dueAt)) : null
   const values = {
     reasons: reasons.length,
     first: { word: `remind.${reasons[0]}` },
@@ -187,7 +236,7 @@ export function taskNews(
       key,
       at: due ?? toMinutes(now),
       was,
-      isUnlisted: reasons[0] === "meetingMoved" || reasons[0] === "eventMoved",
+      isUnlisted: reasons.some((why) => ["meetingMoved", "eventMoved", "redo"].includes(why)) || (own && !isOwner),
       news: isLost ? "lost" : "changed",
       sentence: { key: "mail.task", values },
     },

@@ -56,7 +56,7 @@ export const KEY_TASK_AREAS = {
 export const taskAssembly = (event: Pick<EventHead, "kind" | "settings">): Assembly =>
   event.kind === "office" ? usualEventType() : assemblyOf(event)
 
-/** A secretariat asks for a written result. Elsewhere one press finishes a task. */
+/** The proof of a template's row that names none. A secretariat reports in writing against the row's standard. */
 export const usualProof = (assembly?: Assembly): TaskRecord["proof"] =>
   traitsOf(assembly).hasSecretariat ? "words" : "tick"
 
@@ -71,7 +71,7 @@ export const statusKey = (
   status === "OPEN" && !tasksNeedAccepting(assembly) ? "toDo" : `statuses.${status}`
 
 /** A task that nobody has yet. */
-export const blankTask = (id: string, kind: TaskKind = "OTHER", assembly?: Assembly): TaskRecord => ({
+export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => ({
   id,
   kind,
   area: KEY_TASK_AREAS[kind],
@@ -79,7 +79,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER", assembly?: Assem
   standard: "",
   meetingId: null,
   stage: "before",
-  proof: usualProof(assembly),
+  proof: "tick",
   ownerId: null,
   backupId: null,
   leaderId: null,

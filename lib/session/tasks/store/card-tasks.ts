@@ -2,7 +2,6 @@ import { z } from "zod"
 import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing } from "@/lib/core/contracts/change"
 import { successorOf } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -130,7 +129,7 @@ async function raise(
   idOf = (id: string): string => id,
 ): Promise<Outcome<string[]>> {
   const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt }) => ({
-    ...blankTask(newId(), "OTHER", assemblyOf(event)),
+    ...blankTask(newId()),
     meetingId: spansMeetings ? null : meetingId,
     area: "cards" as const,
     title: textIn(title, officeLocale()),

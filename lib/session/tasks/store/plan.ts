@@ -12,7 +12,7 @@ import { daysLater } from "@/lib/kernel/zoned"
 import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
 import { missingKeyTasks } from "../rules/key-tasks"
-import { blankTask, changedTask, peopleOfLead, taskAssembly, withAreaLead, worksOn } from "../rules/task"
+import { blankTask, changedTask, peopleOfLead, withAreaLead, worksOn } from "../rules/task"
 import {
   type AssignOwnerInput,
   type areaLeadsInput,
@@ -49,11 +49,7 @@ export const createTask = (actor: Actor, { eventId, dueWords = "", ownerContact,
     if (!owner.ok) return owner
     const task = await counted(
       open,
-      changedTask(
-        blankTask(newId(), fields.kind, taskAssembly(open.event)),
-        { ...fields, ownerId: owner.value || null },
-        open.now,
-      ),
+      changedTask(blankTask(newId(), fields.kind), { ...fields, ownerId: owner.value || null }, open.now),
     )
     const typed = { words: dueWords, at: open.now.toISOString() }
     return tasksAmong(open, task.afterIds) ? accept({ put: [task], typed, told: { id: task.id } }) : NO_SUCH_TASK
@@ -167,10 +163,10 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
     const meetings = (await meetingPlansOf(eventId, tx)).map((meeting) => ({ ...meeting, ...heldOf(meeting) }))
     const leads = await areaLeadsOf(eventId, tx)
     const calendar = { zone: event.zone, works: worksFor(event, (await officeSettingsOf(tx)).ownDays) }
-    const put = missingKeyTasks(meetings, tasks, calendar).map(({ meetingId, kind, dueAt, leadMinutes }) =>
+    const put = missingKeyTasks(meetings, tasks, calendar, now).map(({ meetingId, kind, dueAt, leadMinutes }) =>
       withAreaLead(
         {
-          ...blankTask(newId(), kind, taskAssembly(event)),
+          ...blankTask(newId(), kind),
           meetingId,
           title: titles[kind] ?? kind,
           dueAt: dueAt?.toISOString() ?? null,

@@ -7,15 +7,28 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayPlanTasks } from "../policy"
 import { loadTaskStates } from "../queries/fact-source"
-import { loadUnaddressedTaskIds } from "../queries/unaddressed"
-import { withDueMarks } from "../rules/reminders"
+import { loadEventsWithNewTasks, loadUnaddressedTaskIds } from "../queries/unaddressed"
+import { isAnnounced, type TaskState, withDueMarks } from "../rules/reminders"
 import { announceTasks } from "./tell"
 
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
 
-async function remindIn(tx: Tx, event: EventHead, now: Date, taskIds?: string[]): Promise<number> {
-  const steps = [...(await loadTaskStates(tx, event.id, taskIds)).values()].flatMap((was) => {
+/** Milliseconds for which a new task waits, so that it can be corrected and an owner's tasks go into one message. */
+export const NEW_TASK_WAIT = 3 * 60_000
+
+/** Leaves out an owner's new tasks until the first of them has waited for `wait` milliseconds. */
+function withoutWaiting(tasks: readonly TaskState[], now: Date, wait: number): TaskState[] {
+  const hasWaited = ({ assignedAt }: TaskState): boolean =>
+    !assignedAt || Math.abs(now.getTime() - Date.parse(assignedAt)) >= wait
+  const fresh = new Set(tasks.filter((task) => !task.isOver && !task.calledOff && !isAnnounced(task)))
+  const ownerIds = new Set([...fresh].filter(hasWaited).map(({ ownerId }) => ownerId))
+  return tasks.filter((task) => !fresh.has(task) || ownerIds.has(task.ownerId))
+}
+
+async function remindIn(tx: Tx, event: EventHead, now: Date, wait: number, taskIds?: string[]): Promise<number> {
+  const tasks = [...(await loadTaskStates(tx, event.id, taskIds)).values()]
+  const steps = withoutWaiting(tasks, now, wait).flatMap((was) => {
     const is = withDueMarks(was, event, now)
     return is ? { was, is } : []
   })
@@ -27,12 +40,12 @@ export async function listUnaddressedOwners(eventId: string, now: Date): Promise
   const taskIds = await loadUnaddressedTaskIds(eventId)
   if (taskIds.length > 0)
     await inEventAs(THE_PROGRAM, eventId, mayPlanTasks, async (tx, event) =>
-      accept(await remindIn(tx, event, now, taskIds)),
+      accept(await remindIn(tx, event, now, 0, taskIds)),
     )
 }
 
 /** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */
-export async function remindOfTasks(now: Date): Promise<number> {
+export async function remindOfTasks(now: Date, wait = 0): Promise<number> {
   const where = {
     archivedAt: null,
     OR: [{ kind: "office" }, { endsOn: { gte: dayAfter(dayOf(now, "UTC"), -FOLLOWED) } }],
@@ -41,9 +54,17 @@ export async function remindOfTasks(now: Date): Promise<number> {
   let mails = 0
   for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
     const done = await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
-      accept(await remindIn(tx, event, now)),
+      accept(await remindIn(tx, event, now, wait)),
     )
     if (done.ok) mails += done.value
   }
   return mails
+}
+
+/** Announces the new tasks whose wait is over. It is cheap while there are none, so it runs more often than the reminders. */
+export async function announceNewTasks(now: Date): Promise<void> {
+  for (const id of await loadEventsWithNewTasks(new Date(now.getTime() - NEW_TASK_WAIT)))
+    await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
+      accept(await remindIn(tx, event, now, NEW_TASK_WAIT)),
+    )
 }

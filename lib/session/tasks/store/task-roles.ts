@@ -53,7 +53,7 @@ export const taskRoles = passingRoles({
   title: () => say((t) => t("title")),
   page: "tasks",
   held: taskRolesOf,
-  toldBy: (key) => (postOfKey(key).post === "owner" ? "tasks" : undefined),
+  toldBy: (key) => (["owner", "helper"].includes(postOfKey(key).post) ? "tasks" : undefined),
   async pass({ tx, actor, event, now }, passing) {
     const { from, to, back } = passing
     const { post, id } = postOfKey(passing.key)

@@ -4,12 +4,14 @@ import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { Outcome } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import { loadTaskStates } from "../queries/fact-source"
 import { heardOfTask, isAnnounced, isUpToDate, type TaskState, taskNews, withDeadlineMark } from "../rules/reminders"
+import { followFinishedWork } from "./finished-work"
 
 /** A task before, and with its new marks. One of the two is missing for a new or a deleted task. */
 type TaskStep = { readonly was?: TaskState; readonly is?: TaskState }
@@ -21,7 +23,9 @@ export async function announceTasks({ tx, actor, event, now }: Writing, steps: r
   await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
   const news = new Map<string, Difference[]>()
   for (const { was, is } of steps)
-    for (const id of new Set([was?.ownerId, is?.ownerId, is?.leaderId].flatMap((reader) => reader ?? [])))
+    for (const id of new Set(
+      [was?.ownerId, is?.ownerId, is?.leaderId, was?.helperIds, is?.helperIds].flatMap((reader) => reader ?? []),
+    ))
       for (const line of taskNews(is, id, was && heardOfTask(was, is, id), event, now))
         news.set(id, [...(news.get(id) ?? []), line])
   // The office's list is named after its duty, of which a task is no part.
@@ -37,7 +41,7 @@ export async function announceTasks({ tx, actor, event, now }: Writing, steps: r
 }
 
 /**
- * Announces the new owners and deadlines of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
+ * Announces the new owners, helpers and deadlines of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
  * knows of waits for the job, which gathers an owner's tasks into one message. The actor's own count as announced.
  */
 export async function announceWritten(
@@ -52,7 +56,10 @@ export async function announceWritten(
   const own = await tx.participation.findFirst({ where, select: { id: true } })
   const steps = ids
     .map((id) => ({ was: before.get(id), is: after.get(id) }))
-    .filter(({ was, is }) => !(is ?? was)?.isOver && (was?.ownerId !== is?.ownerId || was?.dueAt !== is?.dueAt))
+    .filter(({ was, is }) => !(is ?? was)?.isOver)
+    .filter(
+      ({ was, is }) => !isSame([was?.ownerId, was?.dueAt, was?.helperIds], [is?.ownerId, is?.dueAt, is?.helperIds]),
+    )
     .filter(({ was, is }) => isUrgent || (was && isAnnounced(was)) || (own && is?.ownerId === own.id))
     .map(({ was, is }) => ({ was, is: is && { ...is, marks: withDeadlineMark(is, now) } }))
   await announceTasks(writing, steps)
@@ -60,9 +67,13 @@ export async function announceWritten(
 
 /** Tells the owners who count on a task that its meeting has moved, is cancelled or is restored, without waiting for the job. */
 export async function announceMeetingChange(writing: Writing): Promise<void> {
-  const steps = [...(await loadTaskStates(writing.tx, writing.event.id)).values()]
-    .filter((task) => !task.isOver && isAnnounced(task) && !isUpToDate(task))
-    .map((was) => ({ was, is: { ...was, marks: withDeadlineMark(was, writing.now) } }))
+  const steps: TaskStep[] = []
+  for (const was of (await loadTaskStates(writing.tx, writing.event.id)).values()) {
+    const followed = await followFinishedWork(writing, was)
+    if (followed) steps.push({ was, is: followed })
+    else if (!was.isOver && isAnnounced(was) && !isUpToDate(was))
+      steps.push({ was, is: { ...was, marks: withDeadlineMark(was, writing.now) } })
+  }
   await announceTasks(writing, steps)
 }
 

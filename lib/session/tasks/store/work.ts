@@ -15,13 +15,13 @@ import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { loadTaskStates } from "../queries/fact-source"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkEvidence } from "../rules/evidence"
-import { withDeadlineMark } from "../rules/reminders"
+import { announcedHelpers, withDeadlineMark, withFinishMark } from "../rules/reminders"
 import { checkResult, mayTakeBack, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
 import { taskWorkerIn } from "./worker"
 
-type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
+type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy" | "told">
 
 /** A task for its owner, backup or helpers, or for those who plan tasks. Refusals: no_such_task, not_allowed, task_without_owner. */
 async function openTask(
@@ -83,7 +83,10 @@ async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now:
     eventId,
     tasks.map(({ id }) => id),
   )
-  const marks = Array.from(states, ([id, task]) => [id, withDeadlineMark(task, now)])
+  const marks = Array.from(states, ([id, task]) => [
+    id,
+    withDeadlineMark({ ...task, helperIds: announcedHelpers(task) }, now),
+  ])
   const json = JSON.stringify(Object.fromEntries(marks))
   await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${json}::jsonb) WHERE id = key`
 }
@@ -161,7 +164,14 @@ export async function finishTask(
     const kept = upload && (await keepFile(tx, actor, input, upload.value))
     if (kept && !kept.ok) return kept
     if (isOwner) await markKnownToOwner(tx, [task], now)
-    return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
+    const state = (await loadTaskStates(tx, task.eventId, [task.id])).get(task.id)
+    return accept({
+      status: "DONE",
+      doneAt: now,
+      doneBy: actor.name,
+      result,
+      told: state && withFinishMark(state, now),
+    })
   })
 }
 

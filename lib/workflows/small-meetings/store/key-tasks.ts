@@ -1,17 +1,16 @@
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
-import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { worksFor } from "@/lib/core/events/rules/lead-time"
 import { admit } from "@/lib/core/events/store/admit"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { inOfficeHours } from "@/lib/core/office/rules/deadline"
 import type { UserActor } from "@/lib/kernel/actor"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { LEAD_MINUTES } from "@/lib/session/tasks/rules/key-tasks"
+import { fitLeadMinutes } from "@/lib/session/tasks/rules/key-tasks"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
 import { parseUnlistedId, unlistedId } from "@/lib/session/tasks/schema/choices"
@@ -69,8 +68,7 @@ async function placeOfOwner(
 type Planned = { eventId: string; meetingId: string; from: number; now: Date } & Pick<MeetingForm, "owners" | "answers">
 
 /**
- * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, or else half-way
- * to it, and then in the office hours before. If those are over, it is due at the start. An ordinary meeting gets only
+ * Gives the meeting its key tasks, or these their new owners. An ordinary meeting gets only
  * the tasks for which an owner was chosen.
  */
 export async function writeKeyTasks(
@@ -83,7 +81,6 @@ export async function writeKeyTasks(
   const t = wordsFor(officeLocale(), "tasks")
   const { event } = open.value
   const works = worksFor(event, (await officeSettingsOf(tx)).ownDays)
-  const half = Math.max(0, Math.floor((from - toMinutes(now)) / 20) * 10)
   const put: TaskRecord[] = []
   for (const kind of KEY_TASK_KINDS) {
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
@@ -94,12 +91,10 @@ export async function writeKeyTasks(
         ? await resolveOwner(tx, actor, eventId, chosenId)
         : await placeOfOwner(tx, actor, { eventId, answers }, chosenId, eventTraits(event).hasSecretariat)
     if (!place.ok) return place
-    const latest = fromMinutes(from - Math.min(LEAD_MINUTES[kind], half))
-    const due = toMinutes(inOfficeHours(latest, event.zone, works))
-    const leadMinutes = due > toMinutes(now) ? from - due : 0
+    const leadMinutes = fitLeadMinutes(kind, from, now, { zone: event.zone, works })
     const dueAt = fromMinutes(from - leadMinutes).toISOString()
     const fresh = {
-      ...blankTask(newId(), kind, assemblyOf(event)),
+      ...blankTask(newId(), kind),
       meetingId,
       title: t(`kinds.${kind}`),
       priority: 1,

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { openMoreFields } from "@/tests/journeys/steps/more"
 import { pick } from "@/tests/journeys/steps/pick"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
@@ -99,6 +100,8 @@ test("a clerk with the tasks edits tasks, and sees the rest only", async () => {
   await page.getByRole("button", { name: "新建任务" }).click()
   const dialog = page.getByRole("dialog")
   await dialog.getByLabel("任务", { exact: true }).fill("准备签到台的笔")
+  await openMoreFields(page)
+  await dialog.locator("[name=proof]").selectOption("words")
   await axe(page)
   await dialog.getByRole("button", { name: "保存" }).click()
   const row = page.getByRole("listitem").filter({ hasText: "准备签到台的笔", has: page.getByRole("combobox") })

@@ -35,7 +35,8 @@ test.each(TITLES)("%s sets no deadline and stays whole, also beside one", (title
     [`苏波 明天 ${title}`, "01-07 18:00"],
   ] as const) {
     const read = readTaskLine(line, context)
-    expect([dueOfLine(read), read.task.title, read.task.meetingId], line).toEqual([due, title, null])
+    const named = context.meetings.find((meeting) => line.includes(meeting.title))
+    expect([dueOfLine(read), read.task.title, read.task.meetingId], line).toEqual([due, title, named?.id ?? null])
   }
 })
 

@@ -23,6 +23,7 @@ const task = (kind: TaskForRules["kind"], ownerId: string | null = "p1"): TaskFo
   ownerId,
 })
 
+const EARLY = new Date("2026-12-01T00:00Z")
 const calendar = { zone: "Asia/Shanghai", works: () => true }
 
 describe("key tasks of a plenary", () => {
@@ -36,7 +37,9 @@ describe("key tasks of a plenary", () => {
       ["NOTICE", "MATERIALS", "NAME_CARDS"],
     ],
   ])("%s", (_, tasks, kinds) => {
-    expect(missingKeyTasks([plenary, meal, cancelled], tasks, calendar).map((planned) => planned.kind)).toEqual(kinds)
+    expect(missingKeyTasks([plenary, meal, cancelled], tasks, calendar, EARLY).map((planned) => planned.kind)).toEqual(
+      kinds,
+    )
   })
 
   it.each([
@@ -46,12 +49,17 @@ describe("key tasks of a plenary", () => {
     ["18:30", ["2027-01-06 17:30", "2027-01-12 17:30", "2027-01-12 17:30"]],
   ])("of a plenary at %s are due in office hours: a week, eighteen and fourteen hours before", (time, due) => {
     const meeting = { ...plenary, startsAt: instantOf("2027-01-13", time, calendar.zone) }
-    const planned = missingKeyTasks([meeting], [], calendar)
+    const planned = missingKeyTasks([meeting], [], calendar, EARLY)
     expect(planned.map(({ dueAt }) => dueAt && stampOf(dueAt, calendar.zone))).toEqual(due)
   })
 
+  it("are not overdue when they are given late", () => {
+    const [notice] = missingKeyTasks([plenary], [], calendar, new Date("2027-01-07T10:30+08:00"))
+    expect(notice?.dueAt).toEqual(new Date("2027-01-10T09:30+08:00"))
+  })
+
   it("have no due time while the meeting has none", () => {
-    expect(missingKeyTasks([{ ...plenary, startsAt: null }], [], calendar)[0]?.dueAt).toBeNull()
+    expect(missingKeyTasks([{ ...plenary, startsAt: null }], [], calendar, EARLY)[0]?.dueAt).toBeNull()
   })
 })
 

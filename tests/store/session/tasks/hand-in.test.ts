@@ -39,7 +39,7 @@ test("a photograph finishes a task from the personal link, and is kept as it was
 
 test("words need no file", async () => {
   const { owner, addTask } = await plenaryWithStaff()
-  const taskId = await addTask("订车")
+  const taskId = await addTask("订车", { proof: "words" })
   expect(await handIn(owner.link, taskId, new File([], ""), "已订")).toBe("said=taskFinished")
   expect(await stored(taskId)).toEqual({ status: "DONE", files: [] })
 })

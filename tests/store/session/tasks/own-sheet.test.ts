@@ -1,4 +1,4 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test, vi } from "vitest"
 import { POST } from "@/app/p/[link]/forms/[form]/route"
 import { GET } from "@/app/p/[link]/tasks/route"
 import { db } from "@/lib/platform/db"
@@ -49,6 +49,17 @@ test("the sheet gives the meeting's time, and marks a deadline that has moved", 
   expect(await sheet(owner.link)).not.toContain("期限已调整")
   await move("07:30-08:30")
   expect(await sheet(owner.link)).toMatch(/期限已调整.*全会 · 会议时间：1月12日 周二 07:30/)
+})
+
+test("the sheet says that it covers one event, and falls back on a sender that takes replies", async () => {
+  const { owner, addTask } = await plenaryWithStaff()
+  await addTask("订车")
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+  vi.stubEnv("MAIL_FROM", "no-reply@example.org")
+  expect(await sheet(owner.link)).toMatch(/本任务单仅列.*日常联系方式/)
+  vi.stubEnv("MAIL_FROM", "会务 <events@example.org>")
+  expect(await sheet(owner.link)).toContain('href="mailto:events@example.org"')
 })
 
 test("the sheet names the event's contact, or else whoever assigned the task", async () => {

@@ -7,6 +7,7 @@ import { taskPageData } from "@/lib/session/tasks/queries/tasks"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { finishTask } from "@/lib/session/tasks/store/work"
 import { loadUnsentChanges } from "@/lib/workflows/by-hand/queries/unsent-changes"
 import { formChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -125,4 +126,45 @@ it("the form takes an owner without an account, and the next form has its contac
   await correct({ owners: { MATERIALS: id }, contactPhone: "8206" })
   expect((await current()).owners.MATERIALS).toBe(id)
   expect((await formStart(clerk, {})).form.contactPhone).toBe("8206")
+})
+
+async function meetingWithFinishedTask(day: string, data: { area?: string; kind?: string }) {
+  const meeting = await meetingWithTask(day)
+  const { id, eventId } = meeting
+  await db().task.update({ where: { id }, data })
+  const finish = async () => accepted(await finishTask(clerk, { eventId, taskId: id, result: "" }, NOW))
+  await finish()
+  const hall = accepted(await addRoom(clerk, { venue: "机关", layout: "回形", name: `礼堂${day}`, capacity: 30 }))
+  return { ...meeting, finish, hallId: hall.id, stored: () => db().task.findUnique({ where: { id } }) }
+}
+
+it.each([
+  ["2027-05-10", { area: "equipment" }, "OPEN", /^会场已更换，请重新办理 · 调试话筒.*礼堂/],
+  ["2027-05-11", { area: "materials" }, "DONE", /^会议时间或地点已调整.*礼堂/],
+  ["2027-05-12", { kind: "NOTICE" }, "DONE", /^$/],
+])("on %s another room leaves finished work %j %s, and the way back restores it", async (day, data, status, line) => {
+  const { correct, news, hallId, stored } = await meetingWithFinishedTask(day, data)
+  await correct({ roomId: hallId })
+  expect(await stored()).toMatchObject({ status })
+  expect(await news()).toMatch(line)
+  await correct({ roomId })
+  expect(await stored()).toMatchObject({ status: "DONE", doneAt: NOW, doneBy: clerk.name })
+  expect(await news()).toBe("")
+})
+
+it("work that was redone in the new room reopens on the way back", async () => {
+  const { correct, finish, hallId, stored } = await meetingWithFinishedTask("2027-05-13", { area: "cards" })
+  await correct({ roomId: hallId })
+  await finish()
+  await correct({ roomId })
+  expect(await stored()).toMatchObject({ status: "OPEN" })
+})
+
+it("the owner of finished work hears of another day, but not of another hour", async () => {
+  const { correct, news, stored } = await meetingWithFinishedTask("2027-05-17", { area: "cards" })
+  await correct({ from: "10:00", to: "11:00" })
+  expect(await news()).toBe("")
+  await correct({ day: "2027-05-18" })
+  expect(await news()).toContain("5月18日")
+  expect(await stored()).toMatchObject({ status: "DONE" })
 })

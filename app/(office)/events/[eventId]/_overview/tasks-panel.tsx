@@ -17,12 +17,14 @@ const ACTIONS = {
 /** A line for adding a task, and the open tasks that are due first. */
 export async function TasksPanel({
   overview: { event, due, mayPlanTasks },
+  title = "next",
 }: {
+  title?: "next" | "other"
   overview: Pick<Overview, "event" | "due" | "mayPlanTasks">
 }): Promise<ReactElement> {
   const t = await getTranslations("overview.jobs.tasks")
   return (
-    <Panel title={t("next")}>
+    <Panel title={t(title)}>
       {mayPlanTasks ? <TaskLine event={event} /> : null}
       <UntoldOwners eventId={event.id}>
         <WorkList zone={event.zone} now={clock.now()} actions={ACTIONS} tasks={due} />

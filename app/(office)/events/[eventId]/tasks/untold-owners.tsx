@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from "react"
 import { UntoldProvider } from "@/components/session/tasks/untold-note"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { loadUnaddressedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
+import { loadUnaddressedTaskIds, loadUnmailedTaskIds } from "@/lib/session/tasks/queries/unaddressed"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { LineButtons } from "../../../today/untold/line-buttons"
 
@@ -15,9 +15,10 @@ export async function UntoldOwners({
   children: ReactNode
 }): Promise<ReactElement> {
   const actor = await requireActor()
-  const [lines, pendingIds] = await Promise.all([
+  const [lines, pendingIds, unmailedIds] = await Promise.all([
     loadUntoldOwners(actor, clock.now(), eventId),
     loadUnaddressedTaskIds(eventId),
+    loadUnmailedTaskIds(eventId),
   ])
   const buttons = Object.fromEntries(
     lines.map(({ round, participationId, name }) => [
@@ -26,7 +27,7 @@ export async function UntoldOwners({
     ]),
   )
   return (
-    <UntoldProvider buttons={buttons} pendingIds={pendingIds}>
+    <UntoldProvider buttons={buttons} pendingIds={pendingIds} unmailedIds={unmailedIds}>
       {children}
     </UntoldProvider>
   )
