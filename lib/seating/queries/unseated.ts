@@ -26,7 +26,9 @@ export type UnseatedMeeting = {
 
 /** Nobody needs a seat for a meal this short, such as a coffee break. */
 const isBreak = ({ kind, from, to }: MeetingPlan): boolean =>
-  kindRules(kind).meal === "isMeal" && from !== null && to !== null && to - from < 45
+  isMeal({ kind }) && from !== null && to !== null && to - from < 45
+
+const isMeal = ({ kind }: Pick<MeetingPlan, "kind">): boolean => kindRules(kind).meal === "isMeal"
 
 /** People walk about at these, so they get seats only on request. */
 const WITHOUT_FIXED_SEATS = /\b(?:tour|site visit|excursion|buffet)\b|参观|观摩|自助/i
@@ -49,11 +51,9 @@ const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[])
       overlaps({ from: from ?? 0, to: to ?? 0 }, { from: other.from ?? 0, to: other.to ?? 0 }),
   )
 
-/** Nobody has said how the room is furnished, and it would be drawn in rows. A room for meals alone gets tables. */
-function hasGuessedRows({ id, name, hallId, layouts: [usual] }: RoomDto, all: readonly MeetingPlan[]): boolean {
-  if (hallId !== null || !usual || !isUnnamedLayout(usual.layout) || !usualHall(name, "", usual).stage) return false
-  return all.some(({ roomId, cancelled, kind }) => roomId === id && !cancelled && kindRules(kind).meal !== "isMeal")
-}
+/** Nobody has said how the room is furnished, and it would be drawn in rows. */
+const hasGuessedRows = ({ name, hallId, layouts: [usual] }: RoomDto): boolean =>
+  hallId === null && usual !== undefined && isUnnamedLayout(usual.layout) && Boolean(usualHall(name, "", usual).stage)
 
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
@@ -64,8 +64,7 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
   // Guests, staff and the press need not be at a meeting for it to be everybody's.
   const attendees = participants.filter(({ category }) => category === "DEPUTY")
   const meetings = await meetingPlansOf(eventId)
-  const hasTopTable = participants.some(({ rank }) => rank !== null)
-  return meetings.flatMap((meeting) => {
+  const unseated = meetings.flatMap((meeting) => {
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
       return []
@@ -82,8 +81,18 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     const isCommon = meeting.scopes.some(isSignedUp)
       ? isDayLabel(meeting.scopeText) || (coming * 2 > expected.length && !isOneChoice(meeting, meetings))
       : coming === expected.length
-    const isForEverybody =
-      !isOpen && isCommon && !hasFreeSeating(meeting) && (hasTopTable || !hasGuessedRows(room, meetings))
+    const isForEverybody = !isOpen && isCommon && !hasFreeSeating(meeting)
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
   })
+  // Without a top table, an organiser who seats a dinner rarely wants numbered seats at the talks.
+  const seatsMeal = [
+    ...unseated.filter(({ isForEverybody }) => isForEverybody).map(({ meeting }) => meeting),
+    ...meetings.filter(({ id }) => planned.has(id)),
+  ].some(isMeal)
+  if (!seatsMeal || participants.some(({ rank }) => rank !== null)) return unseated
+  const skippedRooms = new Set<string | null>(rooms.filter(hasGuessedRows).map(({ id }) => id))
+  for (const meeting of meetings) if (planned.has(meeting.id) && isMeal(meeting)) skippedRooms.add(meeting.roomId)
+  return unseated.map((entry) =>
+    skippedRooms.has(entry.meeting.roomId) && !isMeal(entry.meeting) ? { ...entry, isForEverybody: false } : entry,
+  )
 }

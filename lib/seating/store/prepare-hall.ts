@@ -51,8 +51,10 @@ export async function prepareHall(
   const needed = meetings.map(
     ({ scopes }) => topTablePeople(people, new Set(resolveScope(scopes, participants, ["CHAIR"])), 0).length,
   )
+  // Without a top table, talks in the room of a dinner get no seats.
+  const seated = people.some(({ rank }) => rank !== null) ? meetings : [meeting]
   await drawUsualHall(tx, actor, room, {
-    isForMeals: meetings.every(({ kind }) => kindRules(kind).meal === "isMeal"),
+    isForMeals: seated.every(({ kind }) => kindRules(kind).meal === "isMeal"),
     atTopTable: Math.min(LONGEST_TOP_TABLE, Math.max(0, ...needed)),
   })
 }

@@ -86,6 +86,30 @@ test("parallel workshops, lunch, a break, a reception and a tour are seated only
 2027-03-16,17:00,18:00,Drinks reception,Atrium,Everyone
 2027-03-16,14:00,15:00,Guided tour,Maritime Museum,Everyone`
   must("schedule", await importScheduleFile(actor, eventId, Buffer.from(schedule), "agenda.csv"))
-  await db().participation.updateMany({ where: { person: { name: "Ida Moss" } }, data: { rank: 1 } })
   expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
+})
+
+test("in a room without a layout, a dinner gets tables and the talks get no numbered seats", async () => {
+  await saveOfficeProfile(NEW_YORK)
+  const actor = await makeUser("host", "ADMINISTRATOR")
+  const details = {
+    title: "Gala day",
+    shortTitle: "",
+    startsOn: "2027-03-23",
+    endsOn: "2027-03-23",
+    zone: NEW_YORK.zone,
+  }
+  const { eventId } = must("event", await createSession(actor, details))
+  const list = "Name,Email\nLea Fox,l@example.org\nMax Orr,m@example.org"
+  must("list", await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+  must("rooms", await importRoomsFile(actor, Buffer.from("Room,Capacity\nOld Barn,120"), "rooms.csv"))
+  const schedule = `Date,Start,End,Session,Room,Attendees
+2027-03-23,9:00,10:00,Opening,Old Barn,Everyone
+2027-03-23,19:00,21:00,Dinner,Old Barn,Everyone`
+  must("schedule", await importScheduleFile(actor, eventId, Buffer.from(schedule), "agenda.csv"))
+  expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
+  expect(must("again", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 0 })
+  expect(await db().seatAssignment.count({ where: { plan: { meeting: { eventId, title: "Dinner" } } } })).toBe(2)
+  const hall = await db().hall.findFirstOrThrow({ where: { name: "Old Barn" } })
+  expect(hall.description).toHaveProperty("sections.0.tables")
 })

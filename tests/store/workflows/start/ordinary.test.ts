@@ -64,8 +64,6 @@ test("a list and a programme become a seated event, and no venue is invented", a
     "Tom Reed",
     "Ann Young",
   ])
-  expect(must("free seating", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 0 })
-  await db().participation.update({ where: { id: ranks?.proposed[0] }, data: { rank: 1 } })
   expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
   must("title", await updateEvent(actor, eventId, { ...details, title: "Forum", shortTitle: "Forun" }))
   expect(await db().event.findUnique({ where: { id: eventId } })).toMatchObject({ shortTitle: "Forum" })

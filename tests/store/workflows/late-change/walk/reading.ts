@@ -65,7 +65,7 @@ const atTime = (day: string, time: string): string => `(${day} || ' ${time}+08')
 
 const PLACES = `SELECT place.id, "eventId", "personId", name, post, email, rank, category, "groupId", duty, "standsForId"
   FROM "Participation" place JOIN "Person" person ON person.id = "personId" JOIN "Event" event ON event.id = "eventId"
-  WHERE event.kind <> 'office' AND category <> 'AUDITOR'`
+  WHERE event.kind <> 'office' AND category <> 'AUDITOR' AND "listedUntil" IS NULL`
 
 const MEETINGS = `SELECT meeting.id, meeting."eventId", code, title, ${span('"startsAt"', '"endsAt"')}, "roomId", room.name AS room,
     ARRAY(SELECT title FROM "AgendaItem" WHERE "meetingId" = meeting.id ORDER BY position) AS agenda,
