@@ -52,7 +52,9 @@ export async function outcomeOf(
   const done = (await act()) as Outcome<unknown>
   const messages = (await db().outboxMessage.findMany()).map(({ payload }) => payload)
   const rounds = done?.ok === false ? [] : spy.mock.settledResults.map(({ value }) => value)
-  const addressed = done?.ok === false ? [] : spy.mock.calls.flatMap(([, , { to }]) => to)
+  // A moved meeting also addresses the organiser as the owner of its tasks, who is then skipped as the author of the change.
+  const addressed =
+    done?.ok === false ? [] : spy.mock.calls.flatMap(([, , { to, key }]) => (key.startsWith("task:") ? [] : to))
   const names = [...new Set([...messages.map(({ name }) => name), ...rounds.flatMap(({ toCall }) => toCall)])]
   expect(addressed, "one message for each person").toHaveLength(names.length)
   return { names: names.sort(), texts: Object.fromEntries(messages.map(({ name, text }) => [name, text])) }
