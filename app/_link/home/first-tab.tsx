@@ -19,6 +19,7 @@ import { changesSince } from "@/lib/session/itineraries/queries/own"
 import { publishedKinds } from "@/lib/session/itineraries/queries/published-hall"
 import { startsOf } from "@/lib/session/itineraries/rules/change-words"
 import { groupChoices } from "@/lib/session/itineraries/rules/choices"
+import { withoutPastChanges } from "@/lib/session/itineraries/rules/diff"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { cardsOfLink, currentCardsOf } from "@/lib/workflows/personal-page/queries"
@@ -57,8 +58,13 @@ function itemsOf({ events, now }: Home, lines: readonly HomeLine[]): Item[] {
   return [...meetings, ...others]
 }
 
-async function changeNotice({ link, delegate, part }: OwnEvent, words: OwnWords, isNamed: boolean): Promise<ReactNode> {
-  const changes = await changesSince(delegate, part, delegate.seenVersion)
+async function changeNotice(
+  { link, delegate, part }: OwnEvent,
+  words: OwnWords,
+  isNamed: boolean,
+  now: Date,
+): Promise<ReactNode> {
+  const changes = withoutPastChanges(await changesSince(delegate, part, delegate.seenVersion), part.entries, now)
   if (changes.length === 0) return null
   const { event, version, entries } = part
   const about = { title: isNamed ? event.shortTitle : "", version: version?.number ?? 0, zone: event.zone }
@@ -90,7 +96,7 @@ async function toDoRows(
     return <ToDoLine key={`${line.href} ${line.text}`} {...{ words, line, asked }} />
   })
   const isNamed = events.filter(({ part }) => part.version).length > 1
-  const changes = await Promise.all(events.map((event) => changeNotice(event, words, isNamed)))
+  const changes = await Promise.all(events.map((event) => changeNotice(event, words, isNamed, home.now)))
   const pressing = lines.filter(({ urgency }) => urgency === "now").length
   // News does not fold away the first notice that waits for an answer.
   const asking = rows.filter((_, at) => messages.length > 0 && at >= pressing && lines[at]?.recipientId).slice(0, 1)

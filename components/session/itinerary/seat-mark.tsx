@@ -17,9 +17,22 @@ export function SeatMark({ drawing, mark, way = [] }: Props) {
         <span
           aria-hidden="true"
           className="absolute block w-full text-center text-[0.8em] text-seal-dark leading-none"
-          style={{ left: 0, top: `${mark.stage.top}%`, marginTop: "-0.5em" }}
+          style={{ left: 0, top: `${mark.stage.top}%`, bottom: 0, marginTop: "-0.5em" }}
         >
-          {mark.stage.name}
+          {/* Stays at the edge of the view that faces the stage. */}
+          <span
+            style={{
+              position: "sticky",
+              display: "inline-block",
+              top: 0,
+              left: 0,
+              right: 0,
+              padding: "0.2em 0.5em",
+              background: "#f3d6d2",
+            }}
+          >
+            {mark.stage.name}
+          </span>
         </span>
       ) : null}
       {way.length > 0 ? (
@@ -52,7 +65,7 @@ export function SeatMark({ drawing, mark, way = [] }: Props) {
           margin: "-0.75em 0 0 -0.75em",
           border: "3px solid #b3261e",
           // On the large plan, #me comes into view in the middle, with the seats around it.
-          scrollMargin: "45vh 140px",
+          scrollMargin: "30vh 140px",
         }}
       />
       <span

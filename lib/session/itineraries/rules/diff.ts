@@ -108,3 +108,17 @@ export function diffSnapshots(
 /** To somebody who has just been added everything is new, so nothing more is a change. */
 export const withSpeeches = (changes: readonly Change[], speeches: readonly Change[]): Change[] =>
   changes[0]?.code === "person_added" ? [...changes] : [...changes, ...speeches]
+
+/** Leaves out the changes and remarks about meetings that are over, by their old time too. */
+export function withoutPastChanges(
+  changes: readonly Change[],
+  entries: readonly ItineraryEntry[],
+  now: Date,
+): Change[] {
+  const pastIds = entries.filter(({ endsAt }) => new Date(endsAt) <= now).map(({ meetingId }) => meetingId)
+  return changes.filter((change) => {
+    if (change.code === "late_change") return !pastIds.some((id) => change.about?.includes(id))
+    if (change.code === "time_changed" && new Date(change.beforeEndsAt) > now) return true
+    return !("meetingId" in change && pastIds.includes(change.meetingId))
+  })
+}

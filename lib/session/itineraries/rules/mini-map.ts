@@ -85,12 +85,13 @@ const SIGNS: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">"
 const words = (x: number, y: number, size: number, fill: string, text: string): string =>
   `<text x="${round(x * UNIT)}" y="${round(y * UNIT + size * 0.36)}" font-size="${size}" fill="${fill}">${text.replace(/[&<>]/g, (sign) => SIGNS[sign] ?? "")}</text>`
 
-/** The numbers of seats and rows and the names of doors, for a drawing large enough to read them. */
+/** The numbers of seats, rows and tables and the names of doors, for a drawing large enough to read them. */
 function namesOn({ geometry, floor, gap }: View): string {
   const onFloor = ({ area }: { area: string }): boolean => area === floor
   const texts = [
     ...geometry.seats.filter(onFloor).map(({ x, y, label }) => words(x, y - gap, 2.6, "#1c1b19", label)),
     ...geometry.rowMarks.filter(onFloor).map(({ x, y, label }) => words(x, y - gap, 3, "#5b564d", label)),
+    ...geometry.tables.filter(onFloor).map(({ x, y, label }) => words(x, y - gap, 5, "#1c1b19", label)),
     ...geometry.doors.filter(onFloor).map(({ x, y, name }) => words(x, y - gap, 3.6, "#2f6b4f", name)),
   ]
   return `<g text-anchor="middle" font-family="sans-serif">${texts.join("")}</g>`

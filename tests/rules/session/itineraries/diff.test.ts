@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest"
 import { wordsFor } from "@/lib/platform/messages"
 import { changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
-import { diffItineraries, diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import { diffItineraries, diffSnapshots, withoutPastChanges } from "@/lib/session/itineraries/rules/diff"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { entry, seat } from "./entries"
 import { snapshot } from "./snapshots"
@@ -164,4 +164,16 @@ describe("what changed between two plans", () => {
     const after = snapshot({ people: ["a", "b"], attend: ["a"] })
     expect([...diffSnapshots(plan, after).keys()]).toEqual(["b"])
   })
+})
+
+test("a change or remark lapses when its meeting is over, at its old time too", () => {
+  const remark = { code: "late_change", words: {}, about: "role CHAIR debate" } as const
+  const changes = [...diffItineraries([{ ...debate, note: "x", endsAt: "2027-01-13T05:00:00.000Z" }], [debate]), remark]
+  const codesAt = (time: string) =>
+    withoutPastChanges(changes, [debate], new Date(`2027-01-13T${time}Z`)).map(({ code }) => code)
+  expect(["03:59", "04:00", "05:00"].map(codesAt)).toEqual([
+    ["time_changed", "note_changed", "late_change"],
+    ["time_changed"],
+    [],
+  ])
 })

@@ -62,3 +62,19 @@ test("a seat on the rostrum does not read as a row of the hall", () => {
     "在主席台第 1 排就座，从台下看位于正中",
   )
 })
+
+test("the large drawing numbers the tables of its floor", () => {
+  const table = {
+    id: "t",
+    area: "0",
+    label: "T7",
+    shape: "round",
+    main: false,
+    x: 4,
+    y: 4,
+    width: 3,
+    height: 3,
+  } as const
+  const isNamedOn = (floor: string) => hallDrawing({ ...hall, tables: [table] }, floor, true).includes(">T7<")
+  expect(["0", "1"].map(isNamedOn)).toEqual([true, false])
+})

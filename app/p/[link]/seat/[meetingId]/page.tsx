@@ -52,7 +52,7 @@ export default async function SeatPage({ params }: Props) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
         tabIndex={0}
         aria-label={t("hallPlan", { seat: seatWords(entry.seat, changes) })}
-        className="overflow-auto border-line-2 border-y bg-white"
+        className="max-h-[55vh] overflow-auto print:max-h-none border-line-2 border-y bg-white"
       >
         <div style={{ width: `${Math.round(hall.width * SEAT)}em`, minWidth: "100%" }}>
           <SeatMark drawing={`${view.drawing}?names`} mark={view.mark} way={seatWay(hall, entry.seat.seatId)} />
