@@ -67,8 +67,11 @@ export async function inviteByMail(tx: Tx, event: EventHead, parts: readonly Par
     if (person && (person.isPlaceholder || !person.route.includes("mail"))) return []
     const locale = languageOfPerson(participationId)
     const { t, words, times } = wording(locale)
-    const fitsNotice = entries.length === 1 && notified.has(participationId) && open.has("mail")
-    return entries.flatMap((entry) => {
+    const fitsNotice =
+      entries.filter(({ cancelled }) => !cancelled).length === 1 && notified.has(participationId) && open.has("mail")
+    return entries.flatMap((scheduled) => {
+      // A new chair is no news to the others, so a mailed entry names none that could go out of date.
+      const entry = { ...scheduled, chairText: "" }
       const before = known.get(participationId + entry.meetingId)
       const email = person?.email ?? before?.email
       const state =

@@ -82,3 +82,11 @@ export const attachEntries = (tx: Tx, eventId: string, now: Date): Promise<numbe
       'calendar', entry.payload->'calendar', 'calendarBefore', entry.payload->'calendarBefore',
       'calendarMail', jsonb_build_object('round', entry.round, 'subject', entry.payload->'subject', 'text', entry.payload->'text'))
     FROM entry WHERE m.id = "noticeId"`
+
+/** For an event without invitations: forgets the new entries that found no room in a notice, so that none becomes a mail of its own. */
+export const dropUnattachedEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
+  tx.$executeRaw`
+    WITH dropped AS (
+      DELETE FROM "OutboxMessage" m WHERE kind = 'calendar' AND payload->'calendarBefore'->>'timing' = ''
+        AND ${isFreeIn(eventId, now)} AND NOT ${IS_IN_DOUBT} AND NOT (${HAS_SIBLING}) RETURNING "orderKey")
+    DELETE FROM "Invitation" WHERE id IN (SELECT "orderKey" FROM dropped)`

@@ -19,7 +19,12 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Tx, transaction } from "@/lib/platform/db"
-import { attachEntries, detachEntries, dropOutdatedEntries } from "@/lib/session/invitations/store/waiting-entries"
+import {
+  attachEntries,
+  detachEntries,
+  dropOutdatedEntries,
+  dropUnattachedEntries,
+} from "@/lib/session/invitations/store/waiting-entries"
 import { loadNews } from "../queries/news"
 import { messageOf } from "../rules/news"
 import type { NewsWords } from "../schema/news"
@@ -108,6 +113,7 @@ async function rewordEvent(tx: Tx, eventId: string, channels: readonly string[],
     await rewordSubject({ tx, event: access.event, now }, subject, some)
   await dropOutdatedEntries(tx, eventId, now)
   await attachEntries(tx, eventId, now)
+  if (!access.event.settings.notices.invitations) await dropUnattachedEntries(tx, eventId, now)
 }
 
 /**
