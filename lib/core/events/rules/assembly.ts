@@ -35,7 +35,7 @@ export type AssemblyTraits = {
   readonly mailsSchedule: boolean
   /** Notices give the number of the published version. */
   readonly mailsVersionNumber: boolean
-  /** A substitute who is new to the directory gets the unit of the person they stand for. */
+  /** A substitute who is new to the directory gets the unit of the person they stand for, unless "organisation and post" is filled in. */
   readonly substituteInheritsUnit: boolean
 }
 

@@ -22,6 +22,7 @@ import { placeOfRole } from "../rules/stand-ins"
 import type { MeetingPlan } from "../schema"
 import { joinGroups } from "./join-groups"
 import { standInAt } from "./stand-in"
+import { unlistedSpeakers } from "./unlisted-speakers"
 
 const say = wordsOf("meetings")
 
@@ -104,4 +105,4 @@ const roles = passingRoles({
     standInAt(writing, placeOfRole(passing.key).meetingId, placeOfRole(passing.key).role, passing),
 })
 
-export const onChange = { roles, groups: joinGroups } satisfies OnChange
+export const onChange = { roles, groups: joinGroups, unlistedSpeakers } satisfies OnChange

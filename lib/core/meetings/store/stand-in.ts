@@ -34,13 +34,16 @@ export async function standInAt(
   })
   const named = namedFor(before, role)
   const inScope = from !== null && named.includes(from.id)
-  if (from ? !inScope && isSame(texts, old) : !isSame(texts, first.texts)) return accept(false)
+  // A successor who has left the list has left the scope with it.
+  const isVacant = from === null || (back && people.every(({ id }) => id !== from.id))
+  const hasRole = from !== null && (inScope || !isSame(texts, old))
+  if (!hasRole && !(isVacant && isSame(texts, first.texts))) return accept(false)
 
   if (from && inScope) {
     const where = { meetingId, role, participationId: from.id }
     if (!to || (back && !first.inScope)) await tx.meetingScope.deleteMany({ where })
     else await tx.meetingScope.updateMany({ where, data: { participationId: to.id } })
-  } else if (to && (from ? !back && from.id !== to.id : first.inScope && !named.includes(to.id)))
+  } else if (to && (from && !back ? from.id !== to.id : first.inScope && !named.includes(to.id)))
     await tx.meetingScope.create({
       data: { meetingId, role, kind: "PERSON", participationId: to.id, position: before.scopes.length },
     })

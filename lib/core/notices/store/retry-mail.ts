@@ -7,6 +7,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { GIVEN_UP } from "../queries/notices"
 import { mailPayload } from "../schema"
 import { eventForNotices, type NoticeRefusal } from "./open"
+import { isFree } from "./take"
 
 export type RetryRefusal = NoticeRefusal | { readonly code: "no_such_message" }
 
@@ -38,6 +39,17 @@ async function readdress(tx: Tx, rows: readonly { id: string; payload: unknown }
         await tx.$executeRaw`UPDATE "OutboxMessage" SET payload = payload || ${patch}::jsonb WHERE id = ${mail.id}`
       }
   }
+}
+
+/** Turns these people's unsent mails to their present addresses, and retries the failed ones that are worded anew when they leave. */
+export async function redirectMail(tx: Tx, participationIds: readonly string[], now: Date): Promise<void> {
+  const rows = await tx.$queryRaw<{ id: string; payload: unknown; isDerived: boolean }[]>`
+    SELECT id, payload, payload->'derived' IS NOT NULL AS "isDerived" FROM "OutboxMessage"
+    WHERE channel = 'mail' AND payload->>'pageOf' = ANY(${participationIds})
+      AND (${isFree(now)} OR "sentAt" IS NULL AND (paused OR "failedAt" IS NOT NULL AND payload->'derived' IS NOT NULL))`
+  await readdress(tx, rows)
+  const ids = rows.filter(({ isDerived }) => isDerived).map(({ id }) => id)
+  await tx.outboxMessage.updateMany({ where: { ...GIVEN_UP, id: { in: ids } }, data: again(now) })
 }
 
 /** 重新发送: sends a failed mail again, or all of the event (`messageId` null). Returns how many. */

@@ -9,6 +9,7 @@ import type { Tx } from "@/lib/platform/db"
 import { participantInput } from "../schema"
 import { BLANK_PERSON } from "../schema/fields"
 import type { PersonChange } from "../schema/step"
+import { LAST_ADDRESS } from "./addresses"
 import type { EditRefusal } from "./edit"
 import { participationData, personData } from "./person-data"
 import { replaceTaskEntry } from "./task-entry"
@@ -63,6 +64,7 @@ export async function bringBack(
     after,
   }))
   await writeAudits(tx, actor, records)
+  await tx.heardFact.deleteMany({ where: { part: LAST_ADDRESS, participationId: { in: ids } } })
   await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, { eventId, ids })
   return accept(null)
 }

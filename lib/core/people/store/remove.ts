@@ -10,6 +10,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { placesWithPast } from "../queries/listing"
 import { groupedPeople } from "../queries/participants"
 import { stillListed } from "../rules/entry-kind"
+import { noteLastAddresses } from "./addresses"
 import type { EditRefusal } from "./edit"
 import { endListing } from "./end-listing"
 import { inParts } from "./in-parts"
@@ -42,6 +43,7 @@ export async function removeParticipants(
   if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: deleted } } })) > 0)
     return refuse({ code: "person_in_register" })
   await absenceListener()?.peopleGo({ tx, actor, now }, input)
+  await noteLastAddresses(tx, input.ids, now)
   await endListing(tx, input.eventId, leaving, now)
   await removeRows(tx, "Participation", deleted)
   const personIds = people.map(({ personId }) => personId)

@@ -10,8 +10,10 @@ import { pastMeetings } from "../queries/listing"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import { needsFrom } from "../rules/needs"
 import type { SubstituteValues } from "../schema/fields"
+import { noteLastAddresses } from "./addresses"
 import { endListing } from "./end-listing"
 import { insertParticipation } from "./insert"
+import { updatePersons } from "./update-persons"
 
 const NOT_IN_DIRECTORY: Prisma.PersonWhereInput = {
   memberships: { none: {} },
@@ -82,7 +84,8 @@ export async function putSubstitute(
       participations: { some: own, every: { id: listed.id } },
       ...NOT_IN_DIRECTORY,
     }
-    await tx.person.updateMany({ where: { ...onlySubstitute, email: "" }, data: { email } })
+    const unreached = await tx.person.findFirst({ where: { ...onlySubstitute, email: "" }, select: { id: true } })
+    if (unreached) await updatePersons(tx, eventId, [{ personId: unreached.id, after: { email } }])
   }
   if (listed)
     await tx.participation.updateMany({
@@ -92,8 +95,8 @@ export async function putSubstitute(
   if (listed) return accept(listed)
   // An attendee must not be able to redirect the mail of somebody in the directory, so another address makes another person.
   const hasOtherEmail = asksSubstituteDetails && email !== "" && email.toLowerCase() !== known?.email.toLowerCase()
-  const data = { name, post, phone, email, unit: substituteInheritsUnit ? person.unit : "" }
-  const former = asksSubstituteDetails ? await findFormerSubstitute(tx, data) : null
+  const data = { name, post, phone, email, unit: substituteInheritsUnit && post === "" ? person.unit : "" }
+  const former = asksSubstituteDetails ? await findFormerSubstitute(tx, { ...data, unit: person.unit }) : null
   const { id: personId } = (hasOtherEmail ? null : known) ?? former ?? (await tx.person.create({ data }))
   const { id } = await insertParticipation(tx, {
     eventId,
@@ -131,6 +134,7 @@ export async function removeSubstitute(tx: Tx, id: string, now: Date): Promise<v
   const hasStoodIn = place.represents.some(({ beginsAt, from }) =>
     meetings.some(({ overAt }) => overAt > (beginsAt ?? from ?? new Date(0))),
   )
+  await noteLastAddresses(tx, [id], now)
   if (hasStoodIn) await endListing(tx, place.eventId, [id], now)
   else await tx.participation.deleteMany({ where: { id } })
 }

@@ -5,6 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import { pastEndSql } from "../queries/past-details"
 import { type DetailsEdit, type Post, type PostHistory, withPost } from "../rules/former-posts"
 import { PERSON_FIELDS } from "../schema/fields"
+import { noteNewAddresses } from "./addresses"
 
 const COLUMNS = Prisma.raw(columnList([...PERSON_FIELDS, "formerPosts"]))
 
@@ -31,7 +32,7 @@ export async function updatePersons(
 ): Promise<void> {
   if (changes.length === 0) return
   const now = clock.now()
-  const values = new Map<string, Partial<Post>>()
+  const values = new Map<string, Partial<Post & { email: string }>>()
   for (const { personId, after } of changes) values.set(personId, { ...values.get(personId), ...after })
   const ids = [...values].flatMap(([id, { unit, post }]) => (unit === undefined && post === undefined ? [] : [id]))
   const stored = ids.length > 0 ? await lockWithPast(tx, ids, eventId, now) : []
@@ -39,6 +40,11 @@ export async function updatePersons(
     const given = values.get(id) ?? {}
     values.set(id, { ...given, ...withPost(person, given, edit, now, endedAt && { listId: eventId, at: endedAt }) })
   }
+  await noteNewAddresses(
+    tx,
+    Array.from(values, ([id, { email }]) => [id, email] as const),
+    now,
+  )
   await tx.$executeRaw`
     UPDATE "Person" person SET (${COLUMNS}) = (SELECT ${COLUMNS} FROM jsonb_populate_record(person, given.value))
     FROM jsonb_each(${JSON.stringify(Object.fromEntries(values))}::jsonb) given WHERE person.id = given.key`

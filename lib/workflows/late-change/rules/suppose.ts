@@ -143,7 +143,7 @@ export function suppose(
   const { name, post } = request?.substitute ?? happened
   const standIn = {
     ...newcomer(NEWCOMER, { name, post, category: subject.category }, subject),
-    unit: eventTraits(before.event).substituteInheritsUnit ? subject.unit : "",
+    unit: eventTraits(before.event).substituteInheritsUnit && post === "" ? subject.unit : "",
     standsForId: subject.id,
   }
   return {

@@ -163,7 +163,7 @@ async function leaveEnds(reporting: Reporting, presenceId: string): Promise<void
   })
 }
 
-/** To the nouns, whoever goes is absent from the whole event. They hear nothing, for their links go with them. */
+/** To the nouns, whoever goes is absent from the whole event. The next version tells them only that they are off the list. */
 async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise<void> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return

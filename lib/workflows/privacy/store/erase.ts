@@ -3,6 +3,7 @@ import { answersFor, personFor } from "@/lib/core/directory/queries/person"
 import { forgetUnusedUnit } from "@/lib/core/directory/store/unused"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { LAST_ADDRESS } from "@/lib/core/people/store/addresses"
 import { forgetPerson } from "@/lib/core/undo-steps/store/erase"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
@@ -109,6 +110,7 @@ async function erase(
     await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes, byRule, without, forgetSubject })
   await eraseMessages(tx, [...who.ids], contacts)
   await tx.heardFact.deleteMany({ where: { participationId: { in: [...who.ids] } } })
+  await tx.heardFact.deleteMany({ where: { part: LAST_ADDRESS, key: { in: [...who.ids] } } })
   await tx.handMessage.deleteMany({ where: { participationId: { in: [...who.ids] } } })
   for (const id of personIds) await forgetPerson(tx, id)
   for (const alias of aliases) {

@@ -26,6 +26,7 @@ import { checkLocked, type StepRefusal } from "./check"
 import { lockEventToRun, lockVersion } from "./lock"
 import { proposeDraft } from "./propose"
 import { followDelegations } from "./regrouped"
+import { askToTellSpeakers, tellRemoved } from "./unlisted"
 import { writeItineraries } from "./write-itineraries"
 
 export type Published = { eventId: string; number: number; affected: number; mails: number }
@@ -120,6 +121,9 @@ export async function publish(
   const publishing = { ...step, versionId, number, answerBy, urgent, addressees, lines, madeBy }
   const affected = (await withoutMakers(writing, addressees.keys(), madeBy)).size
   const mails = addressees.size === 0 ? 0 : await announceVersion(writing, publishing)
+  if (last) await tellRemoved(writing, last.snapshot, plan)
+  // A late change has named them in its preview.
+  if (last && !(version.urgent && version.lateChangeIds.length > 0)) askToTellSpeakers(writing, last.snapshot, plan)
   await inviteByMail(
     tx,
     event,

@@ -56,9 +56,11 @@ const MOVING_ON = /^(_prisma|Audit|ApiChange$|Step$|Occupancy$)/
 /** Every row of every table, without the counters that each change raises. */
 async function everything(): Promise<Record<string, unknown>> {
   const names = [...(await catalogueOf(db())).tables.keys()].filter((name) => !MOVING_ON.test(name))
-  const row = "to_jsonb(stored) - ARRAY['revision', 'draftRevision', 'updatedAt']"
+  // A redo notes the addresses of those removed in new rows.
+  const row = (name: string) =>
+    `to_jsonb(stored) - ARRAY[${name === "HeardFact" ? "'id', 'createdAt'" : "'revision', 'draftRevision', 'updatedAt'"}]`
   const each = names.map(
-    (name) => `SELECT '${name}' AS name, jsonb_agg(${row} ORDER BY ${row}) AS rows FROM "${name}" stored`,
+    (name) => `SELECT '${name}' AS name, jsonb_agg(${row(name)} ORDER BY ${row(name)}) AS rows FROM "${name}" stored`,
   )
   return Object.fromEntries((await sql(each.join(" UNION ALL "))).map(({ name, rows }) => [name, rows]))
 }
