@@ -46,7 +46,8 @@ function meansDay(words: DayWords, iso: string): boolean {
 function readDays(written: string, days: readonly EventDay[]): { named: EventDay[]; rest: string } {
   if (written.length > LONGEST_TICKET || OTHER_SUBJECT.test(written)) return { named: [], rest: written }
   const cursor = new Cursor(plainWhen(written).toLowerCase(), 0)
-  let [isCounted, isNamed] = [false, false]
+  let isCounted = false
+  let isNamed = false
   const readDay = (): EventDay[] | null => {
     const nth = cursor.take(NTH_DAY)?.slice(1).find(Boolean)
     const words = nth ? null : dayWordsAt(cursor)
@@ -66,10 +67,12 @@ function readDays(written: string, days: readonly EventDay[]): { named: EventDay
     )
   }
   const named: EventDay[] = []
-  let [gap, rest] = ["", ""]
+  let gap = ""
+  let rest = ""
   while (cursor.at < cursor.text.length) {
     const found = cursor.attempt(readDay) ?? readNumber()
-    const [last, next] = [named.at(-1), found[0]]
+    const last = named.at(-1)
+    const next = found[0]
     if (last && next && RANGE.test(gap)) named.push(...days.slice(days.indexOf(last), days.indexOf(next)))
     named.push(...found)
     const word = next ? "" : (cursor.take(WORD)?.[0] ?? "")

@@ -54,7 +54,8 @@ export function unitsMeant(word: string, units: readonly string[]): string[] {
 const NEVER_ABBREVIATED = /(?:[镇乡村]|街道|社区)$|(?:[局厅院委]|政府|人大|政协)(?!员会$|办公室$)./u
 
 function isSurelyShortFor(name: string, unit: string): boolean {
-  const [own, other] = [coreOf(name), coreOf(unit)]
+  const own = coreOf(name)
+  const other = coreOf(unit)
   return (
     mayStandFor(name, unit) &&
     !/[（(]/u.test(name) &&

@@ -10,7 +10,8 @@ export function parseOccasion(occasion: string): { meetingId: string; start: Dat
 
 /** How one meeting has moved, as far as that matters to finished work. A first room or time is no move. */
 export function compareOccasions(earlier: string, later: string, zone: Zone): "room" | "day" | null {
-  const [was, is] = [parseOccasion(earlier), parseOccasion(later)]
+  const was = parseOccasion(earlier)
+  const is = parseOccasion(later)
   if (was.meetingId !== is.meetingId || !is.start) return null
   if (was.roomId && is.roomId && was.roomId !== is.roomId) return "room"
   return was.start && dayOf(was.start, zone) !== dayOf(is.start, zone) ? "day" : null
