@@ -4,7 +4,7 @@ import { readDiet } from "@/lib/core/people/rules/import/cells"
 import { DEFAULT_PROFILE } from "@/lib/kernel/office-profile"
 import { setName } from "@/lib/session/documents/rules/chart/names"
 import { fitCard } from "@/lib/session/documents/rules/fit"
-import { blankTask, statusKey } from "@/lib/session/tasks/rules/task"
+import { statusKey, usualProof } from "@/lib/session/tasks/rules/task"
 import { CHINESE_COMPANY, pretendProfile } from "@/tests/support/office-profile"
 
 const person = { id: "a", name: "马兰", sex: "FEMALE", ethnicity: "回族", groupShortName: "", unit: "" } as const
@@ -19,7 +19,7 @@ test.each([
     listedNames([person], { assembly }).get("a"),
     fitCard("Alexandra Featherstonehaugh", undefined, assembly).scale < 0.99,
     setName("Margaret Thompson", { width: 15, height: 15 }, 20, assembly).narrow < 0.99,
-    blankTask("t", "OTHER", assembly).proof,
+    usualProof(assembly),
     statusKey("OPEN", assembly),
   ]).toEqual(expected)
 })
