@@ -193,7 +193,8 @@ async function lostByImport(file: string): Promise<string[]> {
   const again = path.join(mkdtempSync(path.join(folder, "export-")), "again.json")
   const tables = withoutIds(readFileSync(file, "utf8"))
   const { shortTitle } = z.object({ shortTitle: z.string() }).parse(tables.Event?.[0])
-  expect(await huiwu("event", "import", file)).toMatchObject({ code: 0 })
+  const imported = await huiwu("event", "import", file)
+  expect(imported.code, imported.err).toBe(0)
   expect(await huiwu("event", "export", shortTitle, "-o", again)).toMatchObject({ code: 0 })
   // The sheets of an election that is still being counted are imported, but not exported.
   const counted = await ask(database.url, 'SELECT * FROM "CountSheet"')
