@@ -79,6 +79,17 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
   const omitsPersonal =
     shared !== null && open.some(({ news }) => news?.opening?.forGroup && news.opening.hasPersonalPart)
   const way = t(units.length === 0 ? "oneByOne" : isByDelegation ? "byDelegation" : "byUnit")
+  const byUnit =
+    units.length > 0 ? (
+      <details className="border-line-2 border-t">
+        <summary className={SUMMARY}>{t(isByDelegation ? "byDelegation" : "byUnit")}</summary>
+        <ul className="m-0 list-none p-0">
+          {units.map((unit) => (
+            <UnitRow key={unit.unit} round={round} unit={unit} />
+          ))}
+        </ul>
+      </details>
+    ) : null
   const link = page ? null : (
     <Link
       href={peopleAddressOf(round)}
@@ -101,16 +112,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
             <GroupButtons matter={matter} shared={shared} tone={tone} showsText />
             <AddPhoneLink actor={actor} matter={matter} text={shared.text} />
           </div>
-          {units.length > 0 ? (
-            <details className="border-line-2 border-t">
-              <summary className={SUMMARY}>{t(isByDelegation ? "byDelegation" : "byUnit")}</summary>
-              <ul className="m-0 list-none p-0">
-                {units.map((unit) => (
-                  <UnitRow key={unit.unit} round={round} unit={unit} />
-                ))}
-              </ul>
-            </details>
-          ) : null}
+          {byUnit}
         </Panel>
       ) : null}
       <div className="flex min-w-0 flex-col gap-4">
@@ -123,6 +125,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
           {covered.size === open.length ? null : (
             <PeopleList count={singles.length}>{singles.slice(0, limit).map(rowOf)}</PeopleList>
           )}
+          {shared ? null : byUnit}
           {page && others.length > 0 ? (
             <details open={page.isUnfolded} className="border-line-2 border-t">
               <summary className={SUMMARY}>{t("others", { count: peopleIn(others) })}</summary>

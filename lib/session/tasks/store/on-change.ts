@@ -13,7 +13,7 @@ const say = wordsOf("tasks")
 /** Deadlines move with their meetings by themselves. This counts them, and keeps the ids of their owners, whom publishing tells. */
 const deadlines: Responder = {
   title: () => say((t) => t("title")),
-  async answer({ event, moved, before }, tx) {
+  async answer({ event, moved }, tx) {
     const context = await leadContextOf(event, tx)
     const meetings = context.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
     const meetingOf = new Map(meetings.map((meeting) => [meeting.id, meeting]))
@@ -21,9 +21,14 @@ const deadlines: Responder = {
       ...context,
       meetings,
     }).filter(({ meetingId }) => !isCalledOff({ status: "OPEN" }, meetingOf.get(meetingId ?? "")))
-    const owners = before.participants.filter(({ id }) => moving.some(({ ownerId }) => ownerId === id))
+    // An owner need not be an attendee.
+    const owners = await tx.participation.findMany({
+      where: { id: { in: moving.flatMap(({ ownerId }) => ownerId ?? []) } },
+      select: { id: true, person: { select: { name: true } } },
+      orderBy: [{ listNumber: "asc" }, { id: "asc" }],
+    })
     const ids = owners.map(({ id }) => id)
-    const names = owners.map(({ name }) => name)
+    const names = owners.map(({ person }) => person.name)
     const words = say((t, locale) =>
       t("onChange.deadlines.line", { count: moving.length, owners: ids.length, names: listed(names, locale) }),
     )

@@ -44,7 +44,9 @@ export const personText = (line: HandLine, address: string | null, t: Say): stri
     headOf(line.words, t),
     sayTo(line, t),
     askFor(line.words, address ? "link" : "reply", t),
-    address ? t(line.awaitsName ? "text.unitLink" : "text.link", { address }) : "",
+    address
+      ? t(owesName(line) ? "text.unitLink" : line.awaitsName ? "text.unitDetails" : "text.link", { address })
+      : "",
     ...line.words.signature,
   ])
 
@@ -202,7 +204,9 @@ export function groupInvitees(matter: Matter): Map<string, HandMessage[]> {
 export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string })[] {
   return [...groupedBy(matter.open, unitOf)].flatMap(([unit, readers]) => {
     const shared = unit === "" ? null : sharedPart(matter, readers, t("text.title"))
-    if (!shared || (shared.words.body === "" && shared.sentences.length === 0)) return []
+    // What a group's text has left, such as new seats, can still go through a contact.
+    const followsGroup = readers.length > 1 && matter.rest.some(({ how }) => how === "group")
+    if (!shared || (shared.words.body === "" && shared.sentences.length === 0 && !followsGroup)) return []
     const { words } = shared
     const covers = readers.filter((line) => shared.leftFor(line).every(({ factId }) => factId !== OPENING))
     const write = (): string => {

@@ -1,5 +1,6 @@
 import type { AnswerLine } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
@@ -11,11 +12,17 @@ import { situationsIn } from "@/lib/seating/queries/situation"
 import { planInOtherHall } from "@/lib/seating/rules/other-hall"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { engineInput } from "@/lib/seating/rules/situation"
+import { topTableSeats } from "@/lib/seating/rules/top-table"
 import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
 import type { HallLine } from "../schema/lines"
 
 const say = wordsOf("lateChange")
+
+function countAtTop(seats: readonly { seatId: string }[], geometry: Parameters<typeof topTableSeats>[0]): number {
+  const top = topTableSeats(geometry)
+  return seats.filter(({ seatId }) => top.has(seatId)).length
+}
 
 /** The hall that a room without one is offered, and the line that says so. Null: declined, or the room has no layout. */
 function offeredHall({ id, title }: MeetingPlan, room: RoomDto, wanted: (key: string) => boolean) {
@@ -31,8 +38,8 @@ function offeredHall({ id, title }: MeetingPlan, room: RoomDto, wanted: (key: st
 
 /**
  * The seats of meetings that go to another hall. Where every seat in use exists there too, people keep theirs; otherwise
- * everybody is seated again by the same settings. `undrawn`: a line for each that goes to a room without a hall, or from
- * rows to round tables.
+ * everybody is seated again by the same settings. `undrawn`: a line for each that goes to a room without a hall, from
+ * rows to round tables, or to a smaller rostrum.
  */
 export async function hallLines(
   { event, participants, presence, meetings }: Before,
@@ -69,6 +76,11 @@ export async function hallLines(
     }
     const there = { ...plan, seats, holds, reserves: [], closed: [], away: [], hallFrom: null }
     const result = seatHall(engineInput({ ...situation, plan: there }, geometry, event.settings, plan.settings))
+    const count = countAtTop(plan.seats, hall.geometry) - countAtTop(result.seats, geometry)
+    if (count > 0 && !isSmallMeeting(event)) {
+      const words = say((t) => t("place.smallerRostrum", { title: meeting.title, room: room.name, count }))
+      undrawn.push({ key: `rostrum ${meeting.id}`, tone: "warning", words })
+    }
     const seated = situation.attendIds.length - result.unseated.length
     lines.push({ ...about, hall: target.roomName, anew: true, seated, unseated: result.unseated.length })
   }

@@ -6,6 +6,8 @@ import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
+import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
+import { importChain } from "@/lib/session/unit-receipts/store/chain"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
 import { loadQuietlyReseated } from "@/lib/workflows/by-hand/queries/unheard-seats"
@@ -69,6 +71,20 @@ test("a moved meeting and its buses are one text in a clerk's words, which one t
   expect(await waiting()).toBeUndefined()
 })
 
+test("replies in a chain leave what the group's text does not say", async () => {
+  const { s, now, waiting } = await announced(false)
+  const matter = await waiting()
+  const { covers } = await groupTextOf(matter)
+  const withPrivatePart = matter.open.filter((line) => !covers.includes(line)).map(({ name }) => name)
+  expect(withPrivatePart).not.toEqual([])
+  accepted(await copySharedText(s.organiser, { round: matter.round }, now()))
+  const bytes = Buffer.from(matter.open.map(({ name }, at) => `${at + 1}. ${name} 参加`).join("\n"))
+  const input = { eventId: s.eventId, noticeId: null, file: { name: "接龙.txt", bytes }, answers: {} }
+  const { digest } = accepted(await plannedChain(db(), s.organiser, input)).preview
+  accepted(await importChain(s.organiser, { ...input, digest }, now()))
+  expect((await waiting()).open.map(({ name }) => name)).toEqual(withPrivatePart)
+})
+
 test("whoever has missed the first notice gets it with today's facts, and no changes", async () => {
   const { s, waiting, moveTo, textTo } = await announced(false)
   await ontoRostrum(s)
@@ -127,6 +143,18 @@ test("after slips a new seat is told beside the group's text, and each tick and 
   expect(await left()).toEqual([])
   accepted(await untickLines(s.organiser, { round }, now()))
   expect(await left()).toEqual(["推迟"])
+})
+
+test("new seats can still go through a liaison after the group's text", async () => {
+  const { s, waiting, tick, moveTo, print } = await announced()
+  await print({ kind: "slips" })
+  await ontoRostrum(s)
+  await db().seatAssignment.updateMany({ where: { participationId: s.people.赵四 }, data: { seatId: "0/1/3" } })
+  await moveTo("09:30")
+  await tick()
+  const matter = await waiting()
+  const [unit] = unitTexts({ ...matter, open: matter.open.map((line) => ({ ...line, groupName: "一团" })) }, t)
+  for (const name of ["王伟", "赵四"]) expect(unit.text).toMatch(new RegExp(`${name}：.*座`))
 })
 
 test("a seat that somebody never heard of is no news, on the list or in the receipts", async () => {

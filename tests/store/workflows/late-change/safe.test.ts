@@ -193,3 +193,13 @@ it("warns of round tables, and draws no hall for a meeting that keeps its room",
   await db().meeting.update({ where: { id: session.opening }, data: { roomId } })
   expect((await late.desk(moveTo(session.opening, "2027-01-13", "09:00"))).lines.halls).toEqual([])
 })
+
+it("warns when a move takes people off the rostrum", async () => {
+  const roomId = await smallRoom()
+  await db().room.update({ where: { id: roomId }, data: { layouts: [{ layout: "回形", capacity: 24 }] } })
+  const onStage = await db().seatAssignment.count({
+    where: { planId: session.planId, seatId: { startsWith: "stage/" } },
+  })
+  const { lines } = await late.desk(moveTo(session.opening, "2027-01-13", "08:30", { roomId }))
+  expect(problemsOf(lines)).toContainEqual(expect.stringContaining(`比原来少 ${onStage} 人`))
+})

@@ -6,6 +6,7 @@ import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
+import { listingOwners } from "@/lib/session/tasks/store/listing-owners"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
   checkerInput,
@@ -48,7 +49,11 @@ export const nameOwnersAction = formAction(
   ownersInput,
   async (actor, input) => {
     const t = await getTranslations("tasks")
-    return nameOwners(actor, input, Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)])))
+    return listingOwners(nameOwners)(
+      actor,
+      input,
+      Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)])),
+    )
   },
   refresh,
 )

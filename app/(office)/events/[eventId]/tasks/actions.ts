@@ -3,7 +3,6 @@
 import { refresh } from "next/cache"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
-import type { UserActor } from "@/lib/kernel/actor"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
@@ -23,6 +22,7 @@ import {
   templateInput,
   updateTaskInput,
 } from "@/lib/session/tasks/schema"
+import { listingOwners } from "@/lib/session/tasks/store/listing-owners"
 import {
   applyKeyTasks,
   assignOwner,
@@ -33,22 +33,11 @@ import {
   saveAreaLeads,
   updateTask,
 } from "@/lib/session/tasks/store/plan"
-import { listUnaddressedOwners } from "@/lib/session/tasks/store/remind"
 import { applyTemplate, importTemplate, removeTemplate } from "@/lib/session/tasks/store/templates"
 import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
 
-const listingOwners =
-  <Input extends { eventId: string }, Result extends { ok: boolean }>(
-    save: (actor: UserActor, input: Input) => Promise<Result>,
-  ) =>
-  async (actor: UserActor, input: Input): Promise<Result> => {
-    const saved = await save(actor, input)
-    if (saved.ok) await listUnaddressedOwners(input.eventId, clock.now())
-    return saved
-  }
-
 export const createTaskAction = formAction("task.create", createTaskInput, listingOwners(createTask), () => refresh())
-export const updateTaskAction = formAction("task.update", updateTaskInput, updateTask, () => refresh())
+export const updateTaskAction = formAction("task.update", updateTaskInput, listingOwners(updateTask), () => refresh())
 export const assignOwnerAction = formAction("task.assign", assignOwnerInput, listingOwners(assignOwner), () =>
   refresh(),
 )
@@ -73,15 +62,20 @@ export const applyKeyTasksAction = formAction(
   async (actor, input) => {
     const t = await getTranslations("tasks")
     const titles = Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)]))
-    return applyKeyTasks(actor, { ...input, titles })
+    return listingOwners(applyKeyTasks)(actor, { ...input, titles })
   },
   () => refresh(),
 )
 
-export const editTasksAction = timedAction("task.edit", editTasksInput, editTasks, refresh)
-export const handOverAction = timedAction("task.hand_over", handOverInput, handOverTasks, refresh)
-export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, saveAreaLeads, refresh)
-export const applyTemplateAction = timedAction("task.apply_template", applyTemplateInput, applyTemplate, refresh)
+export const editTasksAction = timedAction("task.edit", editTasksInput, listingOwners(editTasks), refresh)
+export const handOverAction = timedAction("task.hand_over", handOverInput, listingOwners(handOverTasks), refresh)
+export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, listingOwners(saveAreaLeads), refresh)
+export const applyTemplateAction = timedAction(
+  "task.apply_template",
+  applyTemplateInput,
+  listingOwners(applyTemplate),
+  refresh,
+)
 export const removeTemplateAction = timedAction("template.delete", removeTemplateInput, removeTemplate, refresh)
 export const previewTemplateAction = formAction("template.preview", templateFileInput, (actor, input) =>
   importUpload(input.file, (file) => encodedTemplatePreview(actor, { ...input, file })),
