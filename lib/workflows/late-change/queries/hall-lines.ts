@@ -76,7 +76,7 @@ export async function hallLines(
     }
     const there = { ...plan, seats, holds, reserves: [], closed: [], away: [], hallFrom: null }
     const result = seatHall(engineInput({ ...situation, plan: there }, geometry, event.settings, plan.settings))
-    const count = countAtTop(plan.seats, hall.geometry) - countAtTop(result.seats, geometry)
+    const count = countAtTop(plan.seats, hall.geometry) - countAtTop(result.assignments, geometry)
     if (count > 0 && !isSmallMeeting(event)) {
       const words = say((t) => t("place.smallerRostrum", { title: meeting.title, room: room.name, count }))
       undrawn.push({ key: `rostrum ${meeting.id}`, tone: "warning", words })
