@@ -2,6 +2,7 @@ import { z } from "zod"
 import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing } from "@/lib/core/contracts/change"
 import { successorOf } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -144,6 +145,37 @@ async function raise(
   const ids = put.map(({ id }) => id)
   await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })
   return accept(ids)
+}
+
+/** Asks the owner of the printed cards to change those of places that have a new holder. Callers check permissions. */
+export async function raiseCardTasksForHolders(writing: Writing, ids: readonly string[]): Promise<Outcome<null>> {
+  const { tx, event, now } = writing
+  const plans = await tx.seatingPlan.findMany({
+    where: { eventId: event.id, meeting: { cancelledAt: null, endsAt: { gt: now } } },
+    select: { id: true, hallFromId: true, meetingId: true, meeting: { select: { startsAt: true } } },
+  })
+  const places = await tx.participation.findMany({
+    where: { id: { in: [...ids] } },
+    select: { id: true, person: { select: { name: true } }, seats: { select: { planId: true, seatId: true } } },
+  })
+  const isOnStage = (seatId: string): boolean => seatId.startsWith("stage/")
+  const tasks: CardTask[] = []
+  for (const { id, person, seats } of places) {
+    const cards = plans.flatMap((plan): CardsToMove[] => {
+      const seat =
+        seats.find(({ planId }) => planId === plan.id) ??
+        seats.find(({ planId, seatId }) => planId === plan.hallFromId && !isOnStage(seatId))
+      if (!seat) return []
+      const moves = [{ participationId: id, from: seat.seatId, to: seat.seatId }]
+      const startsAt = plan.meeting.startsAt?.toISOString() ?? null
+      return [{ meetingId: plan.meetingId, startsAt, onStage: Number(isOnStage(seat.seatId)), moves }]
+    })
+    const all = await cardTasksFor({ event, now, subject: { id, name: person.name }, cards }, "move", new Map(), tx)
+    tasks.push(...all.filter(({ owner }) => owner !== null))
+  }
+  if (tasks.length === 0) return accept(null)
+  const raised = await unnoted(tx, () => raise(writing, tasks))
+  return raised.ok ? accept(null) : raised
 }
 
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */

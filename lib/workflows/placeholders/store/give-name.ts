@@ -21,6 +21,7 @@ import { type Actor, isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
+import { raiseCardTasksForHolders } from "@/lib/session/tasks/store/card-tasks"
 import { answerableBy } from "@/lib/session/unit-receipts/queries/units"
 import { readChainAnswer } from "@/lib/session/unit-receipts/rules/chain/answer"
 import { importChain } from "@/lib/session/unit-receipts/store/chain"
@@ -120,17 +121,14 @@ async function writeNames(
     const subject = { kind: "participation", id, title: after.name }
     await writeAudit(tx, actor, { eventId, action: NAME_GIVEN, subject, before: { name, post }, after })
   }
-  await finishHandOver(
-    writing,
-    names.map(({ participationId }) => participationId),
-    formerIds,
-  )
+  const ids = names.map(({ participationId }) => participationId)
+  await finishHandOver(writing, ids, formerIds)
   for (const reply of replies) await recordNameReply(writing, reply)
-  return accept(null)
+  return raiseCardTasksForHolders(writing, ids)
 }
 
 /**
- * Gives a unit's place a name, or another name; 待定 makes it wait again. Seat, rank and meetings stay, and nobody else is told.
+ * Gives a unit's place a name, or another name; 待定 makes it wait again. Seat, rank and meetings stay, and no other attendee is told.
  * A unit's link fills only its own waiting places. Refusals: not_allowed, replies_closed, place_has_name, given_name_unread,
  * already_listed, holder_has_records.
  */

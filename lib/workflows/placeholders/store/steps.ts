@@ -3,7 +3,7 @@ import { openDraft } from "@/lib/core/events/store/draft"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
-import { accept } from "@/lib/kernel/outcome"
+import { raiseCardTasksForHolders } from "@/lib/session/tasks/store/card-tasks"
 import { finishHandOver, NO_NEEDS, vacate } from "./hand-over"
 
 export const NAME_STEPS: StepRules = {
@@ -35,6 +35,8 @@ export const rowSteps: RowSteps = {
       await writing.tx.participation.update({ where: { id }, data: NO_NEEDS })
     }
     const reversed = await reverse(changes)
-    return reversed.ok ? accept(await finishHandOver(writing, ids, formerIds)) : reversed
+    if (!reversed.ok) return reversed
+    await finishHandOver(writing, ids, formerIds)
+    return raiseCardTasksForHolders(writing, ids)
   },
 }
