@@ -91,7 +91,7 @@ export async function addRequestedPlaces(
     remark: values.remark || request.remark,
   }
   const ids: string[] = []
-  for (const unit of expandUnit(sure[0] ?? typed, units))
+  for (const unit of expandUnit(sure[0] ?? typed, units, request.except))
     for (let at = 0; at < request.count; at++)
       ids.push(
         await addPlaceholder(tx, actor, { ...wanted, unit }, { ...place, rank: ids.length === 0 ? place.rank : null }),

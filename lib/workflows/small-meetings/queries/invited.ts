@@ -18,7 +18,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { readAgendaNames } from "../rules/pasted-names"
-import { isRemarkUnread, settleName, settleUnit } from "../rules/settle-name"
+import { isRemarkUnread, settleName, settleUnit, settleUnrepresented } from "../rules/settle-name"
 import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion, PastedName } from "../schema/people"
 import { ownerQuestions } from "./owner-questions"
@@ -117,8 +117,9 @@ async function pastedPeople(
   const questions: NameQuestion[] = []
   const callsFor = ({ calls }: PastedName): Pick<Invitee, "calls"> => (calls ? { calls } : {})
   for (const pasted of wanted) {
-    // A unit that reads like a person's name is that person if the directory has them.
-    const isPlace = pasted.placeholder && !pasted.doubt && !byName.has(nameKey(pasted.name))
+    // An unknown unit that reads like a person's name is that person if the directory has them.
+    const isPerson = byName.has(nameKey(pasted.name)) && !unitNames.includes(pasted.name)
+    const isPlace = pasted.placeholder && !pasted.doubt && !isPerson
     const settled = isPlace ? settleUnit(pasted.unit, knownUnits, who.answers) : null
     const asked = settled?.question
     if (asked && !questions.some(({ key }) => key === asked.key)) questions.push(asked)
@@ -154,7 +155,16 @@ async function pastedPeople(
       people.push({ key, personId: null, name, unit, post, phone, email, part, ...callsFor(pasted) })
     else if (meant) people.push({ ...known(meant), phone, email, part, ...callsFor(pasted) })
   }
-  return { people, questions, unread }
+  const represented = wanted.flatMap(
+    ({ name, unit }) => byName.get(nameKey(name))?.map((person) => person.unit || unit) ?? [unit],
+  )
+  const further = settleUnrepresented(
+    who.names,
+    unitNames,
+    [...represented, ...people.map(({ unit }) => unit)],
+    who.answers,
+  )
+  return { people: [...people, ...further.people], questions: [...questions, ...further.questions], unread }
 }
 
 const UNRANKED = Number.MAX_SAFE_INTEGER

@@ -1,6 +1,7 @@
 import { matchUnit } from "@/lib/core/names/rules/unit-names"
+import { wordsIn } from "@/lib/core/people/rules/import/line"
 import { AS_NEW, LEFT_OUT } from "../schema"
-import type { NameQuestion, PastedName } from "../schema/people"
+import type { Invited, NameQuestion, PastedName } from "../schema/people"
 
 /** A person of the directory who has the pasted name. */
 export type Namesake = { id: string; name: string; unit: string; post: string; phone: string; email: string }
@@ -47,6 +48,33 @@ export const isRemarkUnread = (pasted: PastedName, namesakes: readonly Namesake[
   pasted.doubt === null &&
   !(pasted.remark === "列席" && pasted.part === "OBSERVER") &&
   ![pasted, ...namesakes].some(({ unit, post, phone }) => (unit + post + phone).includes(pasted.remark))
+
+/**
+ * Asks about each of the directory's `units` that stands in the text and is not `represented`: it was read as the heading or
+ * detail of somebody who works elsewhere. The answer may give it a place.
+ */
+export function settleUnrepresented(
+  text: string,
+  units: readonly string[],
+  represented: readonly string[],
+  answers: Readonly<Record<string, string>>,
+): Pick<Invited, "people" | "questions"> {
+  const words = new Set(text.split(/[\r\n]/).flatMap((line) => wordsIn(line).map((word) => word.text)))
+  const questions = units
+    .filter((unit) => words.has(unit) && !represented.some((other) => overlap(unit, other)))
+    .map((name): NameQuestion => {
+      const key = `unrepresented ${name}`
+      const answer = [name, LEFT_OUT].find((option) => option === answers[key]) ?? ""
+      const candidates = [{ personId: name, name, unit: name, post: "" }]
+      return { key, name, reason: "unrepresented", candidates, mayBeNew: false, answer }
+    })
+  const placeholder = { name: "", phone: "", email: "" }
+  const place = { personId: null, post: "", phone: "", email: "", part: "DEPUTY", placeholder } as const
+  const people = questions
+    .filter(({ name, answer }) => answer === name)
+    .map(({ key, name }) => ({ ...place, key, name, unit: name }))
+  return { people, questions }
+}
 
 /** The unit that holds a pasted place; null while it is unanswered or left out. A candidate's `personId` is the unit's name. */
 export function settleUnit(

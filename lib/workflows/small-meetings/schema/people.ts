@@ -26,7 +26,15 @@ export type PastedName = {
 export type NameQuestion = {
   key: string
   name: string
-  reason: NonNullable<PastedName["doubt"]> | "unknown" | "near" | "several" | "differs" | "account" | "unit"
+  reason:
+    | NonNullable<PastedName["doubt"]>
+    | "unknown"
+    | "near"
+    | "several"
+    | "differs"
+    | "account"
+    | "unit"
+    | "unrepresented"
   candidates: DirectoryPerson[]
   mayBeNew: boolean
   answer: string

@@ -28,6 +28,10 @@ export type SheetPeople = {
 const ASIDE =
   /^(?:[（(][^()（）]*[)）]$|[-—=_*~]{3,}$|[（(]?例如?[\s:：]|(?:会议)?(?:时\s*间|地\s*点|日\s*期)\s*[:：]|\d{4}\s*年[\d\s月日]*$)/u
 
+/** 参会人员名单, the name of a meeting, and the headings of columns. */
+const TITLE =
+  /(?:名[单册]|通知|安排|如下|(?<!代)表|(?<![参到与])会议?|^(?:参[会加]|与会|出席)(?:人员|单位|范围|领导))(?:[(（][^()（）]{0,30}[)）])?[】》:：]?$|^(?:序号|姓\s{0,3}名)(?![:：])|\b(?:list|names?|attendees|participants|meeting|conference):?$/iu
+
 const isLoneUnit = ([word, ...others]: readonly Word[], next: readonly Word[]): boolean =>
   others.length === 0 &&
   (word?.kind === "unit" ? next.some(isNameLike) : word?.kind === "either" && next.filter(isNameLike).length > 2)
@@ -63,19 +67,23 @@ function joined(written: readonly string[]): string[] {
 
 type PlaceLine = { readonly heading: ListHeading | null; readonly parts: readonly LinePart[] }
 
-function readPlaceLine(line: string, isLikely: boolean): PlaceLine | null {
+function readPlaceLine(line: string, isLikely: boolean, units: readonly string[]): PlaceLine | null {
   if (isRemark(line) || ASIDE.test(line) || /[:：]$/u.test(line)) return null
   const [, label = "", rest = ""] = /^([^:：]{2,12})[:：](.+)$/u.exec(line) ?? []
   const heading = headingOf(label.replace(/^(?:参[会加]|出席)(?:单位|人员)?$/u, "出席人员").replace(/单位$/u, ""))
-  const parts = splitPlaceRequests(heading ? rest : line, isLikely)
+  const parts = splitPlaceRequests(heading ? rest : line, isLikely, units)
   return parts.length > 0 ? { heading, parts } : null
 }
 
 /** The lines that ask for places. A lone unit above names without a unit is their heading, unless it ends a run of units. */
-function findPlaceLines(lines: readonly string[], words: readonly (readonly Word[])[]): (PlaceLine | null)[] {
-  const sure = lines.map((line) => readPlaceLine(line, false))
+function findPlaceLines(
+  lines: readonly string[],
+  words: readonly (readonly Word[])[],
+  units: readonly string[],
+): (PlaceLine | null)[] {
+  const sure = lines.map((line) => readPlaceLine(line, false, units))
   const areMostUnits = sure.filter(Boolean).length * 2 > lines.filter(Boolean).length
-  const all = areMostUnits ? lines.map((line) => readPlaceLine(line, true)) : sure
+  const all = areMostUnits ? lines.map((line) => readPlaceLine(line, true, units)) : sure
   return all.map((found, at) => {
     const line = lines[at] ?? ""
     if (!found || found.heading || found.parts.length > 1 || all[at - 1] || /^\d/.test(line)) return found
@@ -95,7 +103,10 @@ class LineReader {
   /** 副团长： on a line of its own holds for the next line only. */
   private label: Record<string, string> = {}
 
-  constructor(private readonly onePerLine: boolean) {}
+  constructor(
+    private readonly onePerLine: boolean,
+    private readonly skipsOnlyTitles: boolean,
+  ) {}
 
   remark(row: number, line: string): void {
     this.remarks.push({ row, text: line })
@@ -112,7 +123,7 @@ class LineReader {
     const heading = headingOf(line)
     if (heading) this.head(heading)
     else if (!first || isRemark(line) || ASIDE.test(line)) this.remark(row, line)
-    else if (!/^\d/u.test(line) && !readLatinLine(line) && isLoneUnit(words, next))
+    else if (!/^\d|[参到]会$/u.test(line) && !readLatinLine(line) && isLoneUnit(words, next))
       this.head({ field: "groupName", value: first.text, stated: null })
     else this.readLabelled(row, line, first, words)
   }
@@ -140,7 +151,8 @@ class LineReader {
       readLatinLine(line)?.map((cells) => ({ cells, problems: [] })) ?? peopleIn(words, this.onePerLine)
     const unsure = found.every(({ problems }) => problems.some(({ code }) => code === "unsure_name"))
     const isSentence = found.length === 0 || (unsure && words.some(({ kind }) => kind === "other"))
-    if (isSentence && this.people.length === 0 && !NUMBERING.test(line)) {
+    const mayBeTitle = !this.skipsOnlyTitles || TITLE.test(line)
+    if (isSentence && mayBeTitle && this.people.length === 0 && !NUMBERING.test(line)) {
       this.remark(row, line)
       return
     }
@@ -166,14 +178,20 @@ class LineReader {
 
 /**
  * The people of a list that has no columns: a name in each line or many, with or without details, below headings of
- * delegations. Every line becomes people, a heading, a remark or an error.
+ * delegations. Every line becomes people, a heading, a remark or an error. With the directory's `units`, a unit without a name
+ * holds a place. Sentences above the first name are remarks; with `skipsOnlyTitles` only titles are.
  */
-export function readNameLines(written: readonly string[], holdsPlaces = false): SheetPeople {
+export function readNameLines(
+  written: readonly string[],
+  { units, skipsOnlyTitles = false }: { units?: readonly string[]; skipsOnlyTitles?: boolean } = {},
+): SheetPeople {
   const lines = joined(written)
   const start = isChain(lines) ? lines.findIndex((line) => /^1\s*[.．、]/u.test(line)) : 0
-  const words = lines.map((line, index) => (index < start ? [] : wordsIn(line)))
-  const places = holdsPlaces ? findPlaceLines(lines, words) : []
-  const reader = new LineReader(hasOnePerLine(lines, words))
+  const withKind = (word: Word): Word =>
+    isNameLike(word) && units?.includes(word.text) ? { ...word, kind: "unit" } : word
+  const words = lines.map((line, index) => (index < start ? [] : wordsIn(line).map(withKind)))
+  const places = units ? findPlaceLines(lines, words, units) : []
+  const reader = new LineReader(hasOnePerLine(lines, words), skipsOnlyTitles)
   for (const [index, line] of lines.entries()) {
     const next = words[index + 1]?.length ? words[index + 1] : words[index + 2]
     if (line === "") continue

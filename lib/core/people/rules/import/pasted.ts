@@ -47,7 +47,7 @@ export function readPasted(
   usual: Category,
   units?: readonly string[],
 ): { entries: Entry[]; unread: string[] } {
-  const read = readNameLines(lines, units !== undefined)
+  const read = readNameLines(lines, { units, skipsOnlyTitles: units !== undefined })
   const context = { groups: [], hasGroups: true }
   const list: PeopleList = {
     ...EVENT_PEOPLE,

@@ -14,11 +14,11 @@ const keptUnder = ({ kept }: PersonRow, pattern: RegExp): string | undefined =>
   kept.find(({ heading }) => pattern.test(heading))?.text
 
 /** The places that a row asks for: in its name, or by a unit beside 待定 or beside no name. */
-function requestIn(row: PersonRow, mayBeBlank: boolean): PlaceRequest | null {
+function requestIn(row: PersonRow, mayBeBlank: boolean, units: readonly string[]): PlaceRequest | null {
   const written = writtenIn(row, "name")
   const isMarked = row.line.problems?.some(({ code }) => code === "place_held") === true
   const unit = row.values.unit?.[0] ?? ""
-  if (isMarked) return readPlaceRequest(written, true)
+  if (isMarked) return readPlaceRequest(written, true, units)
   if (unit === "" && isLine(row)) return null
   const isBlank = written === "" && mayBeBlank && !row.values.sex && !row.values.familyName && !row.values.givenName
   return written !== "" || isBlank ? readPlaceFields(written, unit) : null
@@ -45,13 +45,13 @@ export function entriesWithPlaceholders(
   return entriesOf(rows, usual).flatMap((entry) => {
     const { row, values } = entry
     // Deputies are elected, so a blank name among them is an omission.
-    const request = requestIn(row, usual.assembly !== "congress" || values.category !== "DEPUTY")
+    const request = requestIn(row, usual.assembly !== "congress" || values.category !== "DEPUTY", units)
     if (!request || entry.isAway) return [entry]
     // A cell with commas has given several entries, of which the first stands for the row.
     if (row.problems.some(({ code, field }) => code === "place_held" && field === null)) return []
     row.problems.splice(0, row.problems.length, ...row.problems.filter(({ field }) => field !== "name"))
     row.note(null, "place_held", "note")
-    const meant = expandUnit(request.unit, units)
+    const meant = expandUnit(request.unit, units, request.except)
     if (meant.length === 0) row.note("name", "units_unknown", "error", { value: request.unit })
     const value = keptUnder(row, COUNT_HEADING)
     const count = value === undefined ? request.count : readPlaceCount(value)

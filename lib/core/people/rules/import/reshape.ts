@@ -147,7 +147,9 @@ export function reshapePeople(
   const content = isAddressList || asksForPlaces ? null : columnsByContent(table)
   if (content?.hasHeadings) return null
   const read = (mapping?: Mapping): SheetPeople =>
-    mapping ? inColumns(table, mapping, context) : readNameLines(linesOf(table), context.holdsPlaces)
+    mapping
+      ? inColumns(table, mapping, context)
+      : readNameLines(linesOf(table), context.holdsPlaces ? { units: [] } : {})
   const rowsOf = (people: SheetPeople): Reshaped => asRows(people, table.sheet, context, declared)
   const [first, second] = content?.mappings ?? []
   if (content && first && second && isAlphabetic(first.example)) {
