@@ -46,6 +46,11 @@ export async function AwaitedNames({
           </div>
           {rounds?.has(id) ? <CopyUnitNotice round={rounds.get(id) ?? ""} participationId={id} unit={unit} /> : null}
           <NameField eventId={eventId} participationId={id} unit={unit} replaces={name} />
+          {name ? (
+            <a href={`/events/${eventId}/change?what=details&who=${id}`} className="text-blue text-sm underline">
+              {t("correct")}
+            </a>
+          ) : null}
         </li>
       ))}
     </ul>
