@@ -28,10 +28,10 @@ export async function smallOffice(name: string, names: readonly string[]) {
   const usual = { title: "预算审查座谈会", day: "2027-03-09", from: "10:00", to: "11:30", roomId: room.id, personIds }
   const hold = async (form: object = {}) =>
     accepted(await holdMeeting(admin, holdInput.parse({ ...usual, ...form }), MONDAY))
-  const correct = async (meetingId: string, change: object) => {
+  const correct = async (meetingId: string, change: object, now = MONDAY) => {
     const small = await smallMeetingFor(admin, meetingId)
     const form = { ...(await formOfMeeting(admin, small)), meetingId, revision: small.meeting.revision }
-    accepted(await correctMeeting(admin, { ...form, ...change }, MONDAY))
+    accepted(await correctMeeting(admin, { ...form, ...change }, now))
   }
   return { admin, roomId: room.id, personIds, hold, correct }
 }

@@ -14,7 +14,8 @@ import { LineButtons } from "./line-buttons"
 import { ROW } from "./parts"
 import { SharedTextControls } from "./shared-text"
 
-const unitOf = ({ groupName, unit }: HandMessage): string => [...new Set([groupName, unit])].filter(Boolean).join(" ")
+const unitOf = ({ name, groupName, unit }: HandMessage): string =>
+  [...new Set([groupName, unit])].filter((text) => text !== "" && text !== name).join(" ")
 /** Tells namesakes apart for a screen reader too. */
 const whoIs = (message: HandMessage): string => `${message.name} ${unitOf(message)}`.trim()
 

@@ -25,7 +25,7 @@ export function usualOrder(text: string): string {
 
 /** The posts that stand beside a name: 张伟局长, 主任李娜. */
 export const POST =
-  "(?:副|常务副|总|副总)?(?:[局处科部院校厂所站县市区镇乡村会团组]长|董事长|秘书长|主任|书记|主席|经理|总监|委员|代表|教授|教师|医生|工程师)"
+  "(?:副|常务副|总|副总)?(?:[局处科部院校厂所站县市区镇乡村会团组]长|董事长|秘书长|主任|书记|政委|主席|经理|总监|委员|代表|教授|教师|医生|工程师)"
 const POST_BESIDE = new RegExp(
   `^(?:${POST}\\s*(\\p{Script=Han}{2,3})|(\\p{Script=Han}{2,3}?)\\s*(?:${POST}|先生|女士|同志))$`,
   "u",

@@ -38,8 +38,12 @@ const SUCCESSOR = Prisma.sql`
       AND (e.kind = 'meeting' OR later."meetingId" IS NULL OR later."meetingId" = n."meetingId") END
   ORDER BY later.id DESC LIMIT 1`
 
+/** SQL: when the small meeting ends of which notice `n` or its `paper` tells, even if nobody closes it. */
+const ENDS_AT = Prisma.sql`CASE WHEN e.kind = 'meeting' AND (n.kind = 'PUBLISHED' OR paper.kind <> 'minutes')
+  THEN (SELECT greatest(max("endsAt"), m.due) FROM "Meeting" WHERE "eventId" = e.id HAVING count("endsAt") > 0) END`
+
 /** SQL: when message `m` is no longer worth telling. */
-const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, greatest(m.due + interval '1 day',
+const LAPSES_AT = Prisma.sql`coalesce(${CLOSED_AT}, ${OVER_AT}, ${ENDS_AT}, greatest(m.due + interval '1 day',
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
     ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 
@@ -61,8 +65,8 @@ const KNOWN = Prisma.sql`
       AND (r."readAt" >= m."createdAt" OR m.kind = 'notice' AND m.failure IS NULL AND r."mailedAt" >= m."createdAt"
         OR later.id <> n.id AND r."mailedAt" >= m."createdAt")
   UNION ALL SELECT 'receipt', said."saidAt", 1 FROM "Presence" said, "NoticeRecipient" r
-    WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout} AND said."saidAt" > m."createdAt"
-      AND NOT ${IS_DESK_ABSENCE}
+    WHERE r."noticeId" = n.id AND r."participationId" = place.id AND ${saidAbout}
+      AND said."saidAt" > greatest(m."createdAt", (m.words->>'unheardAt')::timestamptz) AND NOT ${IS_DESK_ABSENCE}
   ORDER BY 3, 2 LIMIT 1`
 
 /** SQL condition: message `m` has yet to be passed on. */

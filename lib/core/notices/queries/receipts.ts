@@ -84,7 +84,8 @@ const ONLY_IN_GROUP = Prisma.sql`(r."readAt" IS NOT NULL AND NOT ${OPENED_SINCE}
   WHERE hand."participationId" = r."participationId" AND hand.how = 'group' AND hand."toldAt" = r."readAt"))`
 
 /** SQL: they answered since the notice, pressed 已知悉 for its version, or were told by telephone, which needs no page. */
-const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) OR r."readAt" IS NOT NULL AND (NOT ${OPENED_SINCE} AND NOT ${ONLY_IN_GROUP}
+const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) AND coalesce(said."seenVersion" >= r.number, true)
+  OR r."readAt" IS NOT NULL AND (NOT ${OPENED_SINCE} AND NOT ${ONLY_IN_GROUP}
   OR EXISTS (SELECT 1 FROM "PersonalLink" page WHERE page."participationId" = r."participationId" AND page."seenVersion" >= r.number)))`
 
 /** The columns of an answer as a receipt shows them. */

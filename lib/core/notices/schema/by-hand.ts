@@ -26,6 +26,8 @@ export const handWords = z.object({
   isFirst: z.boolean().default(false),
   /** It has no text of its own, and is worded from what its reader heard last (`HeardFact`). */
   isDerived: z.boolean().optional(),
+  /** When a reply from a group was entered that does not cover this message. Only a later answer shows that its reader knows. */
+  unheardAt: z.string().optional(),
   /** The corrected text as a whole, for a reader who has missed the paper that this message corrects. */
   fullText: z.string().optional(),
   /** Whom a unit is asked to name, for the list in a group: 县教育局负责同志2人. */

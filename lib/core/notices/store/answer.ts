@@ -43,19 +43,20 @@ export const enterAnswer = (
 ): Promise<Outcome<Answered, AnswerNoticeRefusal>> =>
   inTransaction((tx) => enterAnswerIn(tx, actor, recipientId, fields, now))
 
-/** The same in the caller's transaction. */
+/** The same in the caller's transaction. `seenVersion`: the version that is answered, unless it is the newest. */
 export async function enterAnswerIn(
   tx: Tx,
   actor: Actor,
   recipientId: string,
   fields: AnswerFields,
   now: Date,
+  seenVersion: number | null = null,
 ): Promise<Outcome<Answered, AnswerNoticeRefusal>> {
   const copy = await noticeCopy(tx, recipientId)
   const access = copy && (await eventFor(actor, copy.notice.eventId, tx))
   if (!copy || !access) return refuse({ code: "no_such_notice" })
   if (!maySendNotices(actor, access.membership)) return refuse({ code: "not_allowed" })
-  return answer(tx, actor, copy, fields, null, now)
+  return answer(tx, actor, copy, fields, seenVersion, now)
 }
 
 /** What an answer to a notice is about. Two notices about one meeting, or about the event, ask only once. */

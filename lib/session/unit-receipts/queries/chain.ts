@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto"
 import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
@@ -12,6 +13,7 @@ import { decoded } from "@/lib/kernel/decoded"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
+import { plainLine } from "../rules/chain/entry"
 import { CHAIN, type ChainImportRow } from "../rules/chain/list"
 import type { ChainNotice, ChainWrite } from "../rules/chain/notice"
 import { chainNames } from "../rules/chain/people"
@@ -23,7 +25,15 @@ type Which = { readonly eventId: string; readonly noticeId: string | null }
 export type ChainFile = ImportInput & Which
 
 /** By participation id, the copy that was sent last, and the last that asks for an answer. A later version of the plan need not ask again. */
-type Copies = ReadonlyMap<string, { readonly sentId: string; readonly askingId: string | undefined }>
+type Copies = ReadonlyMap<
+  string,
+  {
+    readonly sentId: string
+    readonly askingId: string | undefined
+    /** The same for all waiting places of a unit, which share one message. */
+    readonly reader: string
+  }
+>
 
 /** The recipients of a notice with their receipts. Null when it has none, or the actor may not enter them. */
 export async function chainNoticeFor(
@@ -70,7 +80,10 @@ export async function chainNoticeFor(
     }
   })
   const copies = new Map(
-    people.map(({ id, recipientId }) => [id, { sentId: recipientId, askingId: askingIds.get(id) }]),
+    people.map(({ id, recipientId, awaitsName, name }) => [
+      id,
+      { sentId: recipientId, askingId: askingIds.get(id), reader: awaitsName ? name : id },
+    ]),
   )
   const event = await tx.event.findUniqueOrThrow({
     where: { id: eventId },
@@ -104,11 +117,24 @@ export async function plannedChain(
     orderBy: { id: "asc" },
   })
   const context = chainNames(notice.people, directory)
-  const judge = (rows: readonly ChainImportRow[]): ReturnType<typeof planChain> =>
-    planChain(rows, { ...notice, directory })
+  // Imported lines are remembered with the user's answers, so an undo forgets them too.
+  const lineKey = ({ number }: ChainImportRow): string =>
+    `line:${createHash("sha256")
+      .update(`${input.noticeId ?? input.eventId}\n${plainLine(lines[number - 1] ?? "")}`)
+      .digest("hex")
+      .slice(0, 20)}`
+  const wasImported = (row: ChainImportRow): boolean => row.source.doubts.chosen(lineKey(row)) !== undefined
+  let newKeys: string[] = []
+  const judge = (rows: readonly ChainImportRow[]): ReturnType<typeof planChain> => {
+    const judged = planChain(rows, { ...notice, directory, wasImported })
+    newKeys = rows.filter((row) => !row.isStopped && row.status !== "skipped" && !wasImported(row)).map(lineKey)
+    return judged
+  }
   const importer = { list: CHAIN, context, judge }
   const planned = await planImport(tx, importer, input, [{ sheet: "", rows: lines.map((line) => [line]), lines }])
-  return planned.ok ? accept({ ...planned.value, copies: notice.copies }) : planned
+  if (!planned.ok) return planned
+  const lasting = new Map([...planned.value.lasting, ...newKeys.map((key) => [key, "imported"] as const)])
+  return accept({ ...planned.value, lasting, copies: notice.copies })
 }
 
 /** The preview, for the way to the browser. A chain has no sheets or headings to choose. */

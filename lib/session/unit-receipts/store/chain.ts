@@ -4,6 +4,7 @@ import type { Counts } from "@/lib/core/imports/schema/preview"
 import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { enterAnswerIn } from "@/lib/core/notices/store/answer"
+import { recordGroupReplies } from "@/lib/core/notices/store/group-replies"
 import { keepStep, unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -18,7 +19,7 @@ type NameWriter = (
   names: ({ participationId: string } & NonNullable<ChainWrite["naming"]>)[],
 ) => Promise<Outcome<unknown>>
 
-/** Enters the answers of a chain as its preview showed them, and notes that its writers know. Refuses as `plannedChain`, `confirmImport` and `enterAnswerIn`. */
+/** Enters the answers of a chain as its preview showed them, and notes what its writers know. Refuses as `plannedChain`, `confirmImport` and `enterAnswerIn`. */
 export const importChain = (
   actor: Actor,
   input: ChainFile & ConfirmInput,
@@ -26,20 +27,34 @@ export const importChain = (
   writeNames?: NameWriter,
 ): Promise<Outcome<Counts>> =>
   inEventAs(actor, input.eventId, maySendNotices, async (tx): Promise<Outcome<Counts>> => {
-    const { eventId } = input
+    const { eventId, noticeId } = input
     const planned = await plannedChain(tx, actor, input)
     if (!planned.ok) return planned
     const { copies } = planned.value
+    const isOfPlan = noticeId === null || (await tx.notice.count({ where: { id: noticeId, kind: "PUBLISHED" } })) > 0
     await keepStep(tx, actor, RECEIPT_STEPS, eventId)
     return confirmImport(tx, actor, planned.value, input, async (all): Promise<Outcome<unknown>> => {
       const writes = all.filter(({ naming }) => !naming)
       const names = all.flatMap(({ participationId, naming }) => (naming ? [{ participationId, ...naming }] : []))
-      for (const { participationId, fields } of writes) {
-        const askingId = copies.get(participationId)?.askingId
-        const entered = fields && askingId ? await enterAnswerIn(tx, actor, askingId, fields, now) : null
+      const ids = writes.map(({ participationId }) => participationId)
+      const behind = await recordGroupReplies(tx, isOfPlan ? ids : [], now)
+      const unread = await tx.noticeRecipient.findMany({
+        where: { participationId: { in: [...behind.keys()] }, readAt: null },
+        select: { id: true },
+      })
+      for (const { participationId: id, fields } of writes) {
+        const askingId = copies.get(id)?.askingId
+        const entered =
+          fields && askingId ? await enterAnswerIn(tx, actor, askingId, fields, now, behind.get(id)) : null
         if (entered && !entered.ok) return entered
       }
-      const sentIds = writes.flatMap(({ participationId }) => copies.get(participationId)?.sentId ?? [])
+      // An answer marks its notice as read, which does not hold for those who have more to hear.
+      await tx.noticeRecipient.updateMany({ where: { id: { in: unread.map(({ id }) => id) } }, data: { readAt: null } })
+      const readersBehind = new Set([...behind.keys()].map((id) => copies.get(id)?.reader))
+      const sentIds = ids
+        .flatMap((id) => copies.get(id) ?? [])
+        .filter(({ reader }) => !readersBehind.has(reader))
+        .map(({ sentId }) => sentId)
       await tx.noticeRecipient.updateMany({ where: { id: { in: sentIds }, readAt: null }, data: { readAt: now } })
       const knowing = await tx.participation.findMany({
         where: { id: { in: writes.filter(({ fields }) => !fields).map(({ participationId }) => participationId) } },

@@ -7,6 +7,7 @@ import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { loadSiblingPlaces } from "@/lib/core/people/queries/placeholders"
 import { actorId } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -65,6 +66,7 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
     UPDATE "OutboxMessage" SET payload = jsonb_set(payload - 'pageOf', '{text}', payload->'subject')
     WHERE payload->>'pageOf' = ${id} AND payload->'calendar'->>'cancelled' = 'true'`
   const next = entries.find(({ cancelled, endsAt }) => !cancelled && new Date(endsAt) > now)
+  const until = next && Math.max(...entries.map(({ endsAt }) => toMinutes(new Date(endsAt))))
   const contact = `${event.settings.contactName} ${event.settings.contactPhone}`.trim()
   const words = (locale: Locale): ToldWords => {
     const t = wordsFor(locale, "placeholders")
@@ -74,7 +76,7 @@ async function tellFormerHolder({ tx, event, now }: Writing, id: string, personI
       title: t("released.title"),
       body: t("released.body", { event: event.title, time }) + contactLine,
       lines: [],
-      whole: { about: releasedFrom(event.id) },
+      whole: { about: releasedFrom(event.id), until },
     }
   }
   await tellPersons(

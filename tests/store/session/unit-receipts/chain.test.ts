@@ -8,6 +8,7 @@ import { db } from "@/lib/platform/db"
 import { plannedChain } from "@/lib/session/unit-receipts/queries/chain"
 import { chainCounts } from "@/lib/session/unit-receipts/rules/chain/counts"
 import { importChain } from "@/lib/session/unit-receipts/store/chain"
+import { copySharedText } from "@/lib/workflows/by-hand/store/tick"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -43,6 +44,8 @@ const standings = async (noticeId: string | null = null) =>
   Object.fromEntries((await receiptRows(db(), session.eventId, noticeId, false)).map((row) => [row.name, row.standing]))
 
 test("a chain becomes receipts and tells its writers; pasted again, only what is new counts", async () => {
+  const [{ round }] = await handMessages(db(), stillWaits(NOW), NOW)
+  accepted(await copySharedText(session.organiser, { round }, NOW))
   const chain = "#接龙\n1. 李龚 参加\n2. 小王 请假，出差\n3. 赵四 收到"
   accepted(await paste(chain, [session.people.王伟, "chainKnows"]))
   expect(await standings()).toMatchObject({
@@ -53,13 +56,14 @@ test("a chain becomes receipts and tells its writers; pasted again, only what is
   })
   expect(await db().presence.count({ where: { reason: "出差", decision: "PENDING" } })).toBe(1)
   const untold = (await handMessages(db(), stillWaits(LATER), LATER)).map(({ name }) => name)
-  expect(untold.filter((name) => name !== "周海燕")).toEqual(["张三"])
+  // The chair has yet to hear of that role.
+  expect(untold.filter((name) => name !== "周海燕")).toEqual(["李龚", "张三"])
   expect(await db().auditEntry.count({ where: { action: { in: ["presence.answer", "receipt.update"] } } })).toBe(3)
   expect(codeOf(await paste(chain))).toBe("nothing_to_import")
   const longer = `${chain}\n4. 张三 参加\n5. 李龚 病假`
   const counts = chainCounts(await preview(inputOf(longer)))
-  expect(counts).toEqual({ attend: 1, leave: 1, substitute: 0, knows: 1, waiting: 1, error: 0 })
-  expect(accepted(await paste(longer, ["chainEntry"]))).toMatchObject({ create: 1, update: 1, unchanged: 2 })
+  expect(counts).toEqual({ attend: 1, leave: 1, substitute: 0, knows: 0, waiting: 1, error: 0 })
+  expect(accepted(await paste(longer, ["chainEntry"]))).toMatchObject({ create: 1, update: 1, unchanged: 1 })
   expect(await standings()).toMatchObject({ 李龚: "asksLeave", 张三: "attends" })
   accepted(await undoNewest(session.organiser))
   expect(await standings()).toMatchObject({ 李龚: "attends", 王伟: "asksLeave", 张三: "unanswered" })

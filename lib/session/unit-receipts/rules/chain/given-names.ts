@@ -4,8 +4,8 @@ import { unitsMeant } from "@/lib/core/names/rules/unit-names"
 import { readGivenName, withoutUnit } from "@/lib/core/people/rules/import/given-name"
 import { kindOfWord, wordsInside } from "@/lib/core/people/rules/import/words"
 import type { Substitute } from "../remarks"
-import { ANSWER_START, readChainAnswer } from "./answer"
-import { type ChainEntry, type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
+import { ANSWER_START, AWAY_REASON, RECEIVED, readChainAnswer, STAYS_AWAY } from "./answer"
+import { type ChainEntry, type ChainNames, ENTRY_NUMBER, maskNames, plainLine, readEntry } from "./entry"
 
 /** The surname in 老赵, 赵总 and 刘主任, or "". */
 export function surnameIn(name: string): string {
@@ -50,10 +50,23 @@ function splitUnit(
   return { written, units, text }
 }
 
+const ACKNOWLEDGES = new RegExp(`${RECEIVED}|(?:[稍随]后|晚[点些]|另行|回头|[待一]会儿?)再?上?报|[待另后再]报`, "gu")
+
+/** The units that 石桥乡蒋涛 收到 may speak for, as in `Naming`. Null if the line says more, or is by somebody on the list. */
+export function readAcknowledgement(line: string, known: ChainNames): readonly string[] | null {
+  const entry = line.replace(/参[会加](?:人员|名单)|谢谢/gu, " ")
+  const rest = entry.replace(ACKNOWLEDGES, " ")
+  if (rest === entry || ANSWER_START.test(rest) || maskNames(rest, known) !== rest) return null
+  const split = splitUnit(rest, known)
+  if (!split) return null
+  const surname = surnameIn(split.text)
+  return surname && isListedIn(split.written, known, (name) => name.startsWith(surname)) ? null : split.units
+}
+
 /** One entry for each person of 东湖街道 姜明 主任、谢兰. Empty unless there are several, and each is a name for a waiting unit. */
 export function splitNamings(line: string, known: ChainNames): string[] {
   const split = splitUnit(line, known)
-  if (!split || split.units.length === 0 || ANSWER_START.test(split.text)) return []
+  if (!split || split.units.length === 0 || ANSWER_START.test(split.text) || readAcknowledgement(line, known)) return []
   const words = split.text
     .split(/[\s、，,；;：:]+/u)
     .filter(Boolean)
@@ -73,8 +86,25 @@ const isListedIn = (written: string, { bearers }: ChainNames, fits: (name: strin
     ([name, people]) => fits(name) && people.some(({ belongs }) => unitsMeant(written, belongs).length > 0),
   )
 
+const POST_IS_AWAY = new RegExp(
+  `^(\\p{sc=Han}{2,12}?) ?(副?(?:\\p{sc=Han}长|主任|书记))(?:${AWAY_REASON}|${STAYS_AWAY.source}){1,3}[ ，,；;]{1,3}(?:改?由|委托|[委改]?派)?(.{2,40})$`,
+  "u",
+)
+
+/** 公安局 局长出差，政委赵刚参加 without its first clause. Null if the post may be that of somebody on the list. */
+function withoutAbsentPost(line: string, known: ChainNames): string | null {
+  const [, unit = "", post, rest = ""] = POST_IS_AWAY.exec(plainLine(line).replace(ENTRY_NUMBER, "")) ?? []
+  if (!post || isListedIn(unit, known, (name) => known.names.has(name) && !rest.includes(name))) return null
+  const entry = `${unit} ${rest}`
+  const namesWhoComes =
+    readNaming(entry, known)?.units.length || isListedIn(unit, known, (name) => known.names.has(name))
+  return namesWhoComes ? entry : null
+}
+
 /** Rewrites 教育局 褚强请假，卫红代 as an entry of 卫红 if the unit was invited, and 褚强 was not. Any other line stays. */
 export function withoutUnlistedAbsentee(line: string, known: ChainNames): string {
+  const shorter = withoutAbsentPost(line, known)
+  if (shorter) return shorter
   const [entry, second] = readEntry(line, known)
   if (!entry || second) return line
   const answer = readChainAnswer(entry.words, new Map())

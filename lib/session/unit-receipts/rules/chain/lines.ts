@@ -2,7 +2,7 @@ import { SHOWN_CHARACTERS } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { ANSWER_START } from "./answer"
 import { type ChainNames, ENTRY_NUMBER, plainLine, readEntry } from "./entry"
-import { readNaming, splitNamings, withoutUnlistedAbsentee } from "./given-names"
+import { readAcknowledgement, readNaming, splitNamings, withoutUnlistedAbsentee } from "./given-names"
 import { type Replacement, readReplacement } from "./replacement"
 
 /** `row`: the line of the paste, from 1. `joins`: the line of the entry that it continues. */
@@ -52,6 +52,7 @@ function rowsOfChain(chain: readonly Line[], known: ChainNames): ChainRow[] {
       ({ name, belongs }) => known.names.has(nameKey(name)) || givesName([...belongs, name].join(" ")),
     ) ||
     givesName(text.length < SHOWN_CHARACTERS ? withoutUnlistedAbsentee(text, known) : text) ||
+    (text.length < SHOWN_CHARACTERS && !/请/u.test(text) && Boolean(readAcknowledgement(text, known)?.length)) ||
     namingsOf(text).length > 0 ||
     replacementIn(text)?.reading === "sure"
   const answers = (line: Line): boolean => ANSWER_START.test(line.text)

@@ -1,6 +1,7 @@
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import type { decideAnswer, Standing } from "@/lib/core/presence/rules/answer"
 import type { AnswerFields, AnswerState } from "@/lib/core/presence/schema"
+import type { ChainImportRow } from "./list"
 
 /** A recipient of the notice with their receipt. `id` is that of the participation. `isAsked`: the notice wants their answer. */
 export type ChainPerson = KnownPerson & {
@@ -22,6 +23,8 @@ export type ChainNotice = {
   readonly noticeId: string
   readonly event: Parameters<typeof decideAnswer>[3]
   readonly people: readonly ChainPerson[]
+  /** True if an earlier import had the same line, with the same number. */
+  readonly wasImported?: (row: ChainImportRow) => boolean
   /** The directory's people whom the chain names, and those of the units that hold places. */
   readonly directory?: readonly Readonly<Record<"id" | "name" | "unit" | "post", string>>[]
 }

@@ -50,7 +50,7 @@ export function chainFinder<Person extends KnownPerson & { readonly awaitsName?:
       ...near(name),
       ...people.filter((person) => surname !== "" && person.name.startsWith(surname) && bears(person, name.slice(1))),
       ...people.filter((person) => surname !== "" && person.name.startsWith(surname)),
-      ...people.filter((person) => name.length > 1 && bears(person, name)),
+      ...people.filter((person) => name.length > 1 && bears(person, name) && (belongs.length === 0 || fits(person))),
     ]
     const possible = bearers.length > 0 ? bearers : resembling()
     const byPhone = owners.filter(

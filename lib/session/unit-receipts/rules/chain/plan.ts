@@ -7,11 +7,11 @@ import { type AnswerFields, type AnswerState, answerFields } from "@/lib/core/pr
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type ChainAnswer, readChainAnswer } from "./answer"
 import { plainLine, readEntry } from "./entry"
-import { type Naming, readNaming } from "./given-names"
+import { type Naming, readAcknowledgement, readNaming } from "./given-names"
 import type { ChainImportRow } from "./list"
 import type { ChainNotice, ChainPerson, ChainWrite } from "./notice"
 import { chainFinder, chainNames } from "./people"
-import { askName, askPersonUnit, askUnit, keyOf } from "./questions"
+import { askName, askPersonUnit, askUnit, keyOf, leavesOutImported, takesOnlyPlace } from "./questions"
 import { mentionsPerson, type Replacement } from "./replacement"
 import { readStatements, type Statement } from "./statements"
 
@@ -96,6 +96,8 @@ function checkAnswer({ row, person }: Read, fields: AnswerFields, { event }: Cha
 
 function writeOf(read: Read, notice: ChainNotice): ChainWrite | undefined {
   const { row, person } = read
+  const isSettled = person.hasRead && !isOpen(person.standing) && read.answer.is !== "unread"
+  if (!isSettled && leavesOutImported(row, notice)) return undefined
   const write = { participationId: person.id, fields: null, replaces: person.presenceId }
   const knows = (): ChainWrite | undefined => {
     if (person.hasRead) return row.settle("unchanged")
@@ -145,6 +147,37 @@ function standingRead(own: readonly Read[]): Read | undefined {
   return standing
 }
 
+/** A unit that only acknowledges knows of the notice, and still owes its names. */
+function acknowledge(row: ChainImportRow, units: readonly string[], notice: ChainNotice): ChainWrite[] {
+  if (leavesOutImported(row, notice)) return []
+  const waiting = groupedBy(
+    notice.people.filter(({ awaitsName }) => awaitsName),
+    ({ name }) => name,
+  )
+  const unit = units.length === 1 ? units[0] : askUnit(row, units.length > 0 ? units : [...waiting.keys()], notice)
+  if (!unit) return []
+  const places = waiting.get(unit) ?? []
+  row.show("name", [unit])
+  row.show("answer", [wordOf("knows")])
+  if (places.length > 0) row.note(null, "chain_acknowledged", "warning")
+  if (places.length === 0 || places.some(({ hasRead }) => hasRead)) return row.settle("unchanged") ?? []
+  row.settle("update", [{ label: wordOf("notice"), from: "", to: wordOf("knows") }])
+  return places.map(({ id }) => ({ participationId: id, fields: null, replaces: null }))
+}
+
+function isFirstOfItsText(row: ChainImportRow, seen: Map<string, number>): boolean {
+  const text = plainLine(row.values.entry ?? "")
+  const [joining] = row.line.problems ?? []
+  const earlier = seen.get(text)
+  if (joining || earlier !== undefined) {
+    row.note(null, joining?.code ?? "reply_twice", "note", joining?.data ?? { row: earlier ?? 0 })
+    row.settle("joined")
+    return false
+  }
+  seen.set(text, row.number)
+  return true
+}
+
 /** Settles the rows of a chain, and returns what they change. */
 export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice): Judged<ChainWrite[]> {
   const known = chainNames(notice.people, notice.directory)
@@ -157,10 +190,21 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     notice.people.filter(({ awaitsName }) => awaitsName),
     ({ name }) => name,
   )
+  const invitedUnits = [...new Set([...freePlaces.keys(), ...notice.people.flatMap(({ placeOf }) => placeOf ?? [])])]
+  const acknowledgements: ChainWrite[] = []
+  const lines = groupedBy(rows, ({ number }) => number)
+  const freeBeforeLine = new Map<number, number>()
+  function isChosen(row: ChainImportRow, { name }: Naming, unit: string): boolean {
+    const free = freeBeforeLine.get(row.number) ?? freePlaces.get(unit)?.length ?? 0
+    freeBeforeLine.set(row.number, free)
+    const all = (lines.get(row.number) ?? []).flatMap(({ values }) => readNaming(values.entry ?? "", known) ?? [])
+    const names = all.filter(({ units }) => units.includes(unit)).map((other) => other.name)
+    return free !== 1 || names.length < 2 || takesOnlyPlace(row, name, names, unit, notice)
+  }
   function nameRow(row: ChainImportRow, naming: Naming): undefined {
     const { units } = naming
     const unit = units.length === 1 ? units[0] : askUnit(row, units.length > 0 ? units : [...freePlaces.keys()], notice)
-    const name = unit && askName(row, naming, unit, notice)
+    const name = unit && isChosen(row, naming, unit) && askName(row, naming, unit, notice)
     if (!unit || !name) return undefined
     const text = naming.text.replace(naming.name, name)
     const isListed = bearers.get(nameKey(name))?.some(({ belongs }) => belongs.includes(unit))
@@ -199,18 +243,6 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     const naming = { text: plainLine(`${name} ${post} ${phone}`), replaces: person.name, personUnit }
     return enterName(row, { name, unit }, person, naming)
   }
-  function isFirstOfItsText(row: ChainImportRow): boolean {
-    const text = plainLine(row.values.entry ?? "")
-    const [joining] = row.line.problems ?? []
-    const earlier = seen.get(text)
-    if (joining || earlier !== undefined) {
-      row.note(null, joining?.code ?? "reply_twice", "note", joining?.data ?? { row: earlier ?? 0 })
-      row.settle("joined")
-      return false
-    }
-    seen.set(text, row.number)
-    return true
-  }
   function readSubstitute(row: ChainImportRow, { absent, coming }: Replacement): Read | undefined {
     const person = find(row, absent, keyOf("person", notice, row))
     if (!person) return undefined
@@ -221,6 +253,11 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
   }
   function readRow({ row, line, replacement }: Statement): Read | undefined {
     if (replacement) return readSubstitute(row, replacement)
+    const units = readAcknowledgement(line, { ...known, awaited: invitedUnits })
+    if (units && units.length + freePlaces.size > 0) {
+      acknowledgements.push(...acknowledge(row, units, notice))
+      return undefined
+    }
     const naming = readNaming(line, known)
     if (naming) return nameRow(row, naming)
     const [entry, second] = readEntry(line, known)
@@ -233,11 +270,12 @@ export function planChain(rows: readonly ChainImportRow[], notice: ChainNotice):
     return { row, person, words: entry.words, answer: namesAnother ? { is: "unread" } : answer }
   }
   const statements = readStatements(
-    rows.filter((row) => !row.isStopped && isFirstOfItsText(row)),
+    rows.filter((row) => !row.isStopped && isFirstOfItsText(row, seen)),
     known,
     notice,
   )
   const reads = statements.flatMap((statement) => readRow(statement) ?? [])
   const standing = [...groupedBy(reads, ({ person }) => person).values()].flatMap((own) => standingRead(own) ?? [])
-  return { writes: [...standing.flatMap((read) => writeOrHandOver(read) ?? []), ...namings.values()], notes: [] }
+  const answers = standing.flatMap((read) => writeOrHandOver(read) ?? [])
+  return { writes: [...answers, ...acknowledgements, ...namings.values()], notes: [] }
 }

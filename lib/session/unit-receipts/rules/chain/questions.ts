@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto"
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { isWanted } from "@/lib/core/imports/rules/row"
 import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import type { ChainNames } from "./entry"
 import type { Naming } from "./given-names"
@@ -22,6 +23,35 @@ export function askUnit(row: ChainImportRow, units: readonly string[], notice: C
   if (answer !== "chainNobody") return answer
   row.note(null, "row_by_user", "note")
   return row.settle("skipped")
+}
+
+/** True if a line was imported before, and so shows nothing new. It is left out unless the user wants it read. */
+export function leavesOutImported(row: ChainImportRow, notice: ChainNotice): boolean {
+  if (!notice.wasImported?.(row) || isWanted(row)) return false
+  row.leaveOut("chain_imported", "note")
+  return true
+}
+
+/** Asks which of the `names` of one line takes the unit's only place. False: the row of `name` waits, or is settled. */
+export function takesOnlyPlace(
+  row: ChainImportRow,
+  name: string,
+  names: readonly string[],
+  unit: string,
+  { noticeId }: ChainNotice,
+): boolean {
+  const answer = row.ask("entry", {
+    key: `place:${noticeId}:${row.number}`,
+    code: "chain_place",
+    data: { value: unit },
+    options: [...names.map((label) => ({ id: label, label })), ...plainOptions("chainNobody")],
+    lasting: [],
+  })
+  if (answer !== undefined && answer !== name) {
+    row.note(null, "row_by_user", "note")
+    row.settle("skipped")
+  }
+  return answer === name
 }
 
 /** The full name that a unit gives. Asks if its directory has only a similar one. Undefined: the row waits, or is settled. */
