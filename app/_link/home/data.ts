@@ -1,5 +1,7 @@
 import type { HomeLine } from "@/components/session/itinerary/person-lines"
 import { delegateByToken, type LinkedDelegate } from "@/lib/core/accounts/store/delegates"
+import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import type { MeetingStates } from "@/lib/core/meeting-state/schema"
 import { NO_STATE } from "@/lib/core/meeting-state/schema"
@@ -24,6 +26,7 @@ export type OwnEvent = OwnDays & {
   readonly part: OwnPart
   readonly stateOf: MeetingStates
   readonly cameTo: ReadonlySet<string>
+  readonly repliesAsStaff: boolean
   readonly leave: readonly Asked[]
   readonly lines: readonly HomeLine[]
 }
@@ -67,17 +70,22 @@ export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: 
   if (!part) return null
   const { zone } = part.event
   const own = ownDays(part.entries, zone, now, stateOf)
+  const isUnscheduledStaff =
+    part.category === "STAFF" && part.version !== null && part.entries.length === 0 && !isSmallMeeting(part.event)
+  const repliesAsStaff =
+    isUnscheduledStaff && !(await isPastReplies(eventId, null, now)) && !(await isCalledOff(eventId))
   const person = {
     eventId,
     participationId,
     now: toMinutes(now),
     meetings: own.ahead,
     hasChoices: own.choices.some(({ away }) => !away),
+    repliesAsStaff,
     stateOf,
   }
   const reader = { address: `/p/${link}`, locale, zone, now }
   const lines = nouns?.length === 0 ? [] : (await linesOfPerson(person, nouns)).map((line) => worded(line, reader))
-  return { ...own, link, delegate, part, stateOf, cameTo, leave, lines }
+  return { ...own, link, delegate, part, stateOf, cameTo, repliesAsStaff, leave, lines }
 }
 
 export async function homeOf(holder: Holder, locale: Locale, now: Date): Promise<Home> {

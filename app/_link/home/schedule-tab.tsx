@@ -28,7 +28,7 @@ async function eventPart(event: OwnEvent, words: OwnWords, now: Date): Promise<R
   const { zone, title } = part.event
   const version = part.version?.number ?? 0
   const mayAnswer = [...ahead, ...choices].some(({ bar }) => !bar)
-  const item = mayAnswer ? planReceipt(inbox) : null
+  const item = mayAnswer || event.repliesAsStaff ? planReceipt(inbox) : null
   const stays = lines.filter(({ section }) => section === "stay")
   return (
     <div key={link} className="flex flex-col gap-3">

@@ -35,14 +35,17 @@ export function AnswerButtons({
   version,
   recipientId,
   leave,
-}: AnswerProps & { recipientId: string }) {
+  offersAttend = true,
+}: AnswerProps & { recipientId: string; offersAttend?: boolean }) {
   return (
     <div className="flex flex-wrap gap-2">
-      <PostForm link={link} name="answer" fields={{ version, recipientId, answer: "ATTEND" }}>
-        <button type="submit" className="link-button link-main">
-          {t("receipt.attend")}
-        </button>
-      </PostForm>
+      {offersAttend ? (
+        <PostForm link={link} name="answer" fields={{ version, recipientId, answer: "ATTEND" }}>
+          <button type="submit" className="link-button link-main">
+            {t("receipt.attend")}
+          </button>
+        </PostForm>
+      ) : null}
       <a href={`/p/${link}?leave=${encodeURIComponent(leave)}`} className="link-button">
         {t("receipt.leave")}
       </a>
@@ -55,6 +58,8 @@ export function ReceiptForms({ item, zone, ...props }: AnswerProps & { item: Inb
   const { t, locale } = props.words
   const by = item.answerBy && dayAndTime(item.answerBy, zone, locale)
   const question = by ? t("receipt.askBy", { time: by }) : t("receipt.ask")
+  // Attending would cancel the substitute in one press, whereas `LeaveLine` asks first. An answer to a notice alone has no such line.
+  const offersAttend = item.standing !== "substituted" || item.asksAbout === "NOTICE"
   return (
     <div className="no-print rounded-lg border border-line bg-white px-4 py-[0.8em]">
       <p className="mt-0 mb-2 flex flex-wrap items-center justify-between gap-x-3">
@@ -62,7 +67,7 @@ export function ReceiptForms({ item, zone, ...props }: AnswerProps & { item: Inb
         <StandingBadge words={props.words} standing={item.standing} />
       </p>
       {item.decisionNote === "" ? null : <p className="mt-0 mb-2">{t("decisionNote", { note: item.decisionNote })}</p>}
-      <AnswerButtons {...props} recipientId={item.recipientId} />
+      <AnswerButtons {...props} recipientId={item.recipientId} offersAttend={offersAttend} />
     </div>
   )
 }

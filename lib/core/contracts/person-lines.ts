@@ -43,6 +43,8 @@ type OwnMeeting = {
 export type PersonNow = {
   /** Open sessions are still to come. They are not among `meetings`. */
   readonly hasChoices?: boolean
+  /** They are staff with no meeting of their own, and the event still takes replies. */
+  readonly repliesAsStaff?: boolean
   readonly eventId: string
   readonly participationId: string
   /** Minutes since the epoch. */

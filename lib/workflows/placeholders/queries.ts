@@ -11,6 +11,8 @@ import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { NAME_GIVEN } from "@/lib/core/people/rules/entry-kind"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -107,12 +109,8 @@ export async function loadCurrentOccasion(...asked: Parameters<typeof occasionFo
 type NamedSeat = { name: string; seat: NonNullable<ItineraryEntry["seat"]>; meeting: string }
 type UnitReceipt = { unit: string; occasion: Occasion; names: string[]; seats: NamedSeat[]; waiting: number }
 
-/** What a unit's link shows after its last name. Null for any other token. */
-export async function loadUnitReceipt(token: string, now: Date): Promise<UnitReceipt | null> {
-  const subject = await receiptByToken(token)
-  const access = subject && (await eventFor(THE_PROGRAM, subject.eventId))
-  if (!subject || !access) return null
-  const { eventId, unit } = subject
+/** A unit's places, and the names given for them, each with its approved substitutes. Callers check permissions. */
+export async function loadReportedPlaces(eventId: string, unit: string, locale: Locale) {
   // The directory may have the reported person under another name of the unit.
   const reported = await db().auditEntry.findMany({
     where: { eventId, action: NAME_GIVEN, before: { path: ["name"], equals: unit } },
@@ -126,15 +124,43 @@ export async function loadUnitReceipt(token: string, now: Date): Promise<UnitRec
       OR: [AWAITS_NAME, { id: { in: await loadNamedIds(eventId) } }],
     },
     orderBy: [{ listNumber: "asc" }, { id: "asc" }],
-    select: { id: true, person: { select: { name: true, isPlaceholder: true } } },
+    select: {
+      id: true,
+      person: { select: { name: true, isPlaceholder: true } },
+      substitutes: {
+        where: { represents: { some: { decision: "APPROVED", endedAt: null } } },
+        orderBy: { id: "asc" },
+        select: { id: true, person: { select: { name: true } } },
+      },
+    },
   })
-  const names = places.flatMap(({ person }) => (person.isPlaceholder ? [] : person.name))
+  const t = wordsFor(locale, "placeholders")
+  const names = places.flatMap(({ person: { name, isPlaceholder }, substitutes }) => {
+    if (isPlaceholder) return []
+    const others = substitutes.map(({ person }) => person.name)
+    return others.length > 0 ? t("represented", { name, substitutes: listed(others, locale) }) : name
+  })
+  return { places, names }
+}
+
+/** What a unit's link shows after its last name. Null for any other token. */
+export async function loadUnitReceipt(
+  token: string,
+  now: Date,
+  locale: Locale = officeLocale(),
+): Promise<UnitReceipt | null> {
+  const subject = await receiptByToken(token)
+  const access = subject && (await eventFor(THE_PROGRAM, subject.eventId))
+  if (!subject || !access) return null
+  const { eventId, unit } = subject
+  const { places, names } = await loadReportedPlaces(eventId, unit, locale)
+  const people = places.flatMap((place) => [place, ...place.substitutes])
   // Written notices are now for the people themselves, and a larger event's notice only announces a version.
-  const found = await loadCurrentOccasion(access.event, { units: [unit], members: places }, now, "PUBLISHED")
+  const found = await loadCurrentOccasion(access.event, { units: [unit], members: people }, now, "PUBLISHED")
   const occasion = isSmallMeeting(access.event) ? found : { ...found, notice: null }
   const plan = (await latestPublished(db(), eventId))?.snapshot
-  const itineraries = plan && itinerariesOf(plan, new Set(places.map(({ id }) => id)))
-  const seats = places.flatMap(({ id, person: { name } }): NamedSeat[] => {
+  const itineraries = plan && itinerariesOf(plan, new Set(people.map(({ id }) => id)))
+  const seats = people.flatMap(({ id, person: { name } }): NamedSeat[] => {
     const next = itineraries
       ?.get(id)
       ?.find(({ seat, cancelled, away, endsAt }) => seat && !cancelled && !away && new Date(endsAt) > now)

@@ -18,7 +18,7 @@ import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
 import { awaitsConfirming, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
 import { answerableBy, headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
-import { loadCurrentOccasion } from "@/lib/workflows/placeholders/queries"
+import { loadCurrentOccasion, loadReportedPlaces } from "@/lib/workflows/placeholders/queries"
 import { NameForms } from "./name-forms"
 import { OccasionCard } from "./occasion-card"
 import { HeadPart, LinesForm, MemberForm, MemberList, NoticeReplyForm, type UnitPlace, UploadForm } from "./parts"
@@ -76,6 +76,12 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
         />
       </>,
     )
+  // A liaison sees the named people in the list of members.
+  const reported =
+    members.length > 0 || places.length === 0
+      ? []
+      : await Promise.all(own.units.map((unit) => loadReportedPlaces(eventId, unit, words.locale)))
+  const givenNames = reported.flatMap(({ names }) => names)
   const hasMoved = members.some((other) => awaitsConfirming(other, marks))
   return linkPage(
     { ...frame, title },
@@ -83,7 +89,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
       {seen}
       {headPart}
       <OccasionCard {...{ words, occasion, hasMoved }} />
-      {occasion.isOver ? null : <NameForms {...{ at, words, places }} />}
+      {occasion.isOver ? null : <NameForms {...{ at, words, places }} givenNames={givenNames} />}
       {(await openNoticesOf(eventId, members, clock.now())).map((notice) => (
         <NoticeReplyForm key={notice.id} {...{ at, words, notice }} />
       ))}

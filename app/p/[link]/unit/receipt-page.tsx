@@ -9,10 +9,10 @@ import { OccasionCard } from "./occasion-card"
 
 /** The read-only page of a unit that has given all its names. */
 export async function receiptPage(token: string): Promise<Response> {
-  const receipt = await loadUnitReceipt(token, clock.now())
+  const words = await ownWords()
+  const receipt = await loadUnitReceipt(token, clock.now(), words.locale)
   if (!receipt) return gonePage()
   const { unit, occasion, names, seats, waiting } = receipt
-  const words = await ownWords()
   const t = wordsFor(words.locale, "placeholders")
   const { contactName, contactPhone } = occasion.event.settings
   const contact = `${contactName} ${contactPhone}`.trim()

@@ -44,9 +44,12 @@ export const lines: PersonLines["lines"] = (found, person) =>
     .parse(found)
     .flatMap((own) => [...newsLines(own.news, person.now), ...noticeLines(own.notices, person)])
 
-function noticeLines(all: z.output<typeof notices>, { now, plan, meetings, hasChoices }: PersonNow): PersonLine[] {
+function noticeLines(
+  all: z.output<typeof notices>,
+  { now, plan, meetings, hasChoices, repliesAsStaff }: PersonNow,
+): PersonLine[] {
   // Nobody needs to say that they come to what is over, to what they are excused from, or twice to the same.
-  const isOver = plan !== null && meetings.length === 0 && !hasChoices
+  const isOver = plan !== null && meetings.length === 0 && !hasChoices && !repliesAsStaff
   const isExcused = meetings.length > 0 && meetings.every(({ away }) => away)
   const questionOf = ({ id, about, meetingId }: (typeof all)[number]): string =>
     about === "EVENT" ? about : (about === "MEETING" && meetingId) || id

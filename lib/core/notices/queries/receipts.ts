@@ -79,9 +79,9 @@ export const REACH = Prisma.sql`CASE
   WHEN r."readAt" IS NOT NULL OR ${OPENED_SINCE} THEN 'seen'
   WHEN r."mailedAt" IS NOT NULL OR ${UNIT_WAS_TOLD} THEN 'mailed' ELSE 'none' END`
 
-/** SQL: all that reached them is a text in their group. */
+/** SQL: all that reached them is a text in their group, or one handed to somebody who is to pass it on. */
 const ONLY_IN_GROUP = Prisma.sql`(r."readAt" IS NOT NULL AND NOT ${OPENED_SINCE} AND EXISTS (SELECT FROM "HandMessage" hand
-  WHERE hand."participationId" = r."participationId" AND hand.how = 'group' AND hand."toldAt" = r."readAt"))`
+  WHERE hand."participationId" = r."participationId" AND hand.how IN ('group', 'via') AND hand."toldAt" = r."readAt"))`
 
 /** SQL: they answered since the notice, pressed 已知悉 for its version, or were told by telephone, which needs no page. */
 const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) AND coalesce(said."seenVersion" >= r.number, true)

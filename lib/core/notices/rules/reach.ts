@@ -4,7 +4,7 @@
  */
 export type Reach = "seen" | "mailed" | "none"
 
-/** The same as it is shown, where `seen` is kept for those who said that they know, and the others have `viewed` their page. A text in the group is only a message. */
+/** The same as it is shown, where `seen` is kept for those who said that they know, and the others have `viewed` their page. A text in the group or to a liaison is only a message. */
 export type ShownReach = Reach | "viewed"
 type Reached = { readonly reach: Reach; readonly acknowledged: boolean; readonly onlyInGroup: boolean }
 

@@ -1,7 +1,7 @@
 import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
-import { isSmallMeeting } from "@/lib/core/events/schema"
+import { eventSettings, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -73,7 +73,7 @@ async function seatsToReturn(
   const version = await db().planVersion.findFirst({
     where: { eventId, status: { in: ["PROPOSED", "CHECKED", "PUBLISHED"] } },
     orderBy: { number: { sort: "desc", nulls: "first" } },
-    select: { ...PLAN_KEY, event: { select: { kind: true } } },
+    select: { ...PLAN_KEY, event: { select: { kind: true, settings: true } } },
   })
   if (!version) return []
   const plan = await storedPlan(db(), version)
@@ -86,6 +86,7 @@ async function seatsToReturn(
     .filter(({ id, cancelled, startsAt }) => !cancelled && !closedIds.includes(id) && new Date(startsAt ?? 0) > now)
     .sort((a, b) => Date.parse(a.startsAt ?? "") - Date.parse(b.startsAt ?? ""))
   const t = wordsFor(locale, "lateChange.seatToReturn")
+  const direct = String(publishesDirectly({ ...version.event, settings: eventSettings.parse(version.event.settings) }))
   return [...names].flatMap(([who, name]): WaitingItem[] => {
     const isOwn = ({ participationId }: { participationId: string }): boolean => participationId === who
     const isDrafted = (id: string): boolean => drafted.some((seat) => isOwn(seat) && seat.plan.meetingId === id)
@@ -108,9 +109,9 @@ async function seatsToReturn(
         due: new Date(first.startsAt ?? 0),
         kind: t("kind"),
         sentence: t("sentence", { name }),
-        detail: t(`details.${next}`, { meetings: listed(titles, locale) }),
+        detail: t(`details.${next}`, { meetings: listed(titles, locale), direct }),
         href: toSeat ? `/events/${eventId}/seating/${toSeat.id}` : publishing,
-        button: t(`buttons.${next}`),
+        button: t(`buttons.${next}`, { direct }),
         marks: toSeat ? "seating" : "publish",
         eventId,
       },

@@ -5,6 +5,7 @@ import { saveChannel } from "@/lib/core/channels/store"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { putMember } from "@/lib/core/events/store/members"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
+import { shownReach } from "@/lib/core/notices/rules/reach"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { putNewsAway } from "@/lib/core/notices/store/by-hand"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
@@ -148,6 +149,8 @@ it("copying tells nobody; opening the link, an answer or the unit's contact does
   const [matter] = await list()
   expect(await unitsOf(matter)).toMatchObject([{ unit: "教育局", text: expect.stringContaining("余波、方正") }])
   accepted(await tick({ round: matter.round, unit: "教育局", how: "via" }))
+  const handed = (await receiptRows(db(), eventId, null, false)).find(({ name }) => name === "方正")
+  expect([handed.reach, shownReach(handed)]).toEqual(["seen", "mailed"])
   expect(await untold()).toEqual([])
 
   await db().person.updateMany({ where: { name: "黎桂莉" }, data: { name: "余波", unit: "财政局" } })

@@ -93,6 +93,11 @@ test("a seat that was taken and given back by hand is named until it has been se
   expect(await leave.today()).toMatchObject([{ ...line, href: `/events/${eventId}/seating/${opening}` }])
   await move(null, "0/0/1")
   expect(await leave.today()).toMatchObject([{ ...line, href: `/events/${eventId}/publish`, button: "送审" }])
+  const where = { id: eventId }
+  const { settings } = await db().event.findUniqueOrThrow({ where })
+  await db().event.update({ where, data: { settings: { ...settings, secondCheck: false } } })
+  expect(await leave.today()).toMatchObject([{ button: "发布", detail: expect.stringContaining("尚未发布") }])
+  await db().event.update({ where, data: { settings } })
   await published(leave)
   expect([await leave.hasPublishedSeat(), await leave.today()]).toEqual([true, []])
 })

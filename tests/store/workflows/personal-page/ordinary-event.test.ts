@@ -23,6 +23,7 @@ import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { publishDraft } from "@/lib/workflows/publishing/store/publish"
+import { approveSubstitute } from "@/tests/support/approve-substitute"
 import { freshDatabase } from "@/tests/support/database"
 import { jar } from "@/tests/support/framework/headers"
 import { LONDON } from "@/tests/support/office-profile"
@@ -116,7 +117,9 @@ test("open sessions are a choice and free time, except for their chair, and thei
   const link = await linkOf(ada)
   expect(await read(home, link)).toContain("<h2>13:00 Lunch")
   expect(await read(home, await linkOf(alan))).toContain("<h2>10:00 Maps")
-  expect(await read(home, `${link}?tab=schedule`)).toMatch(/Choose one.*Maps.*Open to all.*Coins.*Open to all.*Lunch/s)
+  expect(await read(home, `${link}?tab=schedule`)).toMatch(
+    /Parallel sessions.*Maps.*Open to all.*Coins.*Open to all.*Lunch/s,
+  )
   const entries = (await read(calendar, link)).split("BEGIN:VEVENT").slice(1)
   expect(entries.map((entry) => entry.includes("TRANSP:TRANSPARENT"))).toEqual([true, true, false])
   expect(entries.map((entry) => entry.includes("VALARM"))).toEqual([false, false, true])
@@ -139,6 +142,25 @@ test("somebody with only open sessions is still asked to reply", async () => {
   await db().meeting.deleteMany({ where: { eventId, title: "Lunch" } })
   await publish()
   expect(await read(home, await linkOf(ada))).toMatch(/I will attend.*are open to all/s)
+})
+
+test("an approved substitute can be withdrawn, but not cancelled with one press", async () => {
+  const { eventId, organiser, ada, publish, linkOf } = await conference("Substitute")
+  await publish()
+  await approveSubstitute(organiser, eventId, ada.id, "Sam Reed")
+  const link = await linkOf(ada)
+  expect(await read(home, link)).toMatch(/<summary[^>]*>Withdraw/)
+  expect(await read(home, `${link}?tab=schedule`)).not.toContain("I will attend")
+})
+
+test("staff without a session can give the reply that their notice asks for", async () => {
+  const { eventId, ada, publish, linkOf } = await conference("Staff")
+  await db().meeting.deleteMany({ where: { eventId, title: { not: "Lunch" } } })
+  await db().participation.update({ where: { id: ada.id }, data: { category: "STAFF" } })
+  await publish()
+  const link = await linkOf(ada)
+  for (const search of ["", "?tab=schedule"]) expect(await read(home, link + search)).toContain("I will attend")
+  expect(await read(home, `${link}?leave=choose`)).toContain('name="reason"')
 })
 
 test("the public programme has one listed link, shows the published sessions without names, and ends", async () => {

@@ -11,6 +11,7 @@ import { giveName, importChainWithNames } from "@/lib/workflows/placeholders/sto
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import { previewInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { approveSubstitute } from "@/tests/support/approve-substitute"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, MONDAY, refusalOf, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 
@@ -104,6 +105,16 @@ it("asks in a chain whether an unknown unit reports the directory's person", asy
   await paste("1. 环保局 秦岚", 1)
   expect(await db().person.count({ where: { name: "秦岚" } })).toBe(1)
   expect(await page()).toContain("已报人员：秦岚")
+})
+
+it("shows a unit who is counted while a place waits, and later who stands in", async () => {
+  const { eventId, id, places, give, page } = await announce("石桥乡2人")
+  const [, other] = await places()
+  accepted(await giveName(office.admin, { eventId, participationId: other.id, text: "蒋涛" }, MONDAY))
+  expect(await page()).toMatch(/已报人员：蒋涛.*give-name/s)
+  await give("吴明")
+  await approveSubstitute(office.admin, eventId, id, "钱进")
+  expect(await page()).toContain("吴明（委托钱进出席）")
 })
 
 it("shows the clash of a reported namesake", async () => {
