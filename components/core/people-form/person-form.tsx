@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useRef, useState } from "react"
+import { type ReactNode, useRef, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
@@ -27,10 +27,11 @@ type Props = {
   /** Once the event is published: shows what adding the person brings, before anything is saved. */
   onPreview?: ((input: ParticipantInput) => void) | undefined
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
+  children?: ReactNode
 }
 
 /** The form to add, change or delete a person of the event. */
-export function PersonForm({ eventId, person, groups, inUse, save, onPreview, remove }: Props) {
+export function PersonForm({ eventId, person, groups, inUse, save, onPreview, remove, children }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const router = useRouter()
@@ -89,6 +90,7 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
           </MoreFields>
         </div>
       </Panel>
+      {children}
       <div className="flex flex-wrap gap-2">
         <Button type="submit" tone="primary" busy={saving.busy}>
           {t(onPreview ? "form.preview" : "form.save")}

@@ -65,6 +65,7 @@ const KEYED: Readonly<Record<string, { names: readonly string[]; values: readonl
   tables: { names: ["audit.fields", "tables.settings"], values: ["tables.settings"] },
   localQuorum: { names: ["attendance.body"], values: ["attendance.share"] },
   ownDays: { names: [], values: ["audit.ownDays"] },
+  keptColumns: { names: [], values: [] },
   shortTexts: { names: [], values: [] },
   strokeOverrides: { names: [], values: [] },
 }

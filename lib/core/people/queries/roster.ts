@@ -8,6 +8,7 @@ import { db } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { displayNames } from "../rules/display-names"
 import { stillListed } from "../rules/entry-kind"
+import { type KeptField, listKeptFields } from "../rules/kept-fields"
 import { maskedPhone } from "../rules/masked-phone"
 import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
@@ -99,9 +100,11 @@ export async function rosterPersonFor(
   actor: Actor,
   eventId: string,
   id: string,
-): Promise<(Omit<Roster, "rows"> & { person: RosterRow; columns: RosterColumn[] }) | null> {
+): Promise<(Omit<Roster, "rows"> & { person: RosterRow; columns: RosterColumn[]; keptFields: KeptField[] }) | null> {
   const roster = await rosterFor(actor, eventId, id)
   const found = roster?.rows.filter((person) => person.id === id) ?? []
   const [person] = await withHanging(eventId, found)
-  return roster && person ? { ...roster, person, columns: columnsInUse(roster.rows) } : null
+  return roster && person
+    ? { ...roster, person, columns: columnsInUse(roster.rows), keptFields: listKeptFields(person, roster.rows) }
+    : null
 }

@@ -13,3 +13,6 @@ const stepV1 = z.object({
 export const peopleStep = frozenFormat(stepV1)
 export type PersonChange = Newest<typeof peopleStep>["people"][number]
 export type SentValues = z.output<typeof values>
+
+/** Stands before the heading of a further column of the list, to make it a field of a step. */
+export const KEPT_PREFIX = "keptColumns."

@@ -1,5 +1,6 @@
 import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -19,7 +20,8 @@ import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
 import { insertParticipation } from "./insert"
-import { keepListed, keepPatch } from "./keep"
+import { keepListed, keepPatch, keepPeople } from "./keep"
+import { writeKeptColumns } from "./kept-columns"
 import { participationData, personData } from "./person-data"
 import { type AmbiguousUnit, addRequestedPlaces } from "./placeholders"
 import { askAboutVote, watchGroups } from "./regrouped"
@@ -199,11 +201,16 @@ export async function patchPeople(
  * createParticipant, no_such_person, and details_elsewhere: the person's own details belong to another event too, whose
  * people the actor may not edit.
  */
-export const updateParticipant = (actor: Actor, input: PatchInput) =>
+export const updateParticipant = (actor: Actor, input: PatchInput & { keptColumns?: KeptColumns }) =>
   inTransaction(async (tx) => {
     await askAboutVote(tx, input.eventId, [input.id], input.patch)
     if (input.patch.groupId !== undefined) await watchGroups(tx, actor, input.eventId)
-    return patchParticipant(tx, actor, input)
+    const patched = await patchParticipant(tx, actor, input)
+    if (patched.ok && input.keptColumns?.length) {
+      const change = await writeKeptColumns(tx, actor, input, input.keptColumns)
+      if (change) await keepPeople(tx, actor, input.eventId, "person_changed", [change])
+    }
+    return patched
   })
 
 type PatchInput = { eventId: string; id: string; patch: ParticipantPatch }

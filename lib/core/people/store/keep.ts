@@ -7,7 +7,7 @@ import type { Tx } from "@/lib/platform/db"
 import type { GroupedPerson } from "../queries/participants"
 import type { ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
-import type { PersonChange, SentValues } from "../schema/step"
+import { KEPT_PREFIX, type PersonChange, type SentValues } from "../schema/step"
 
 /** The value of a field as it is sent. */
 export const sentValue = (person: GroupedPerson, field: string): SentValues[string] =>
@@ -75,7 +75,7 @@ export const keepListed = (
     ),
   )
 
-function keepPeople(
+export function keepPeople(
   tx: Tx,
   actor: Actor,
   eventId: string,
@@ -83,7 +83,9 @@ function keepPeople(
   people: readonly PersonChange[],
 ): Promise<MadeStep> {
   const parts = ({ before, after }: PersonChange): string[] => (before && after ? Object.keys(after) : [])
-  const fields = [...new Set(people.flatMap(parts))]
+  const fields = [
+    ...new Set(people.flatMap(parts).map((field) => (field.startsWith(KEPT_PREFIX) ? "keptColumns" : field))),
+  ]
   return recordUndoStep(tx, actor, {
     eventId,
     area: "people",

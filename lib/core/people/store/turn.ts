@@ -4,6 +4,7 @@ import { referringTables } from "@/lib/core/undo-steps/store/remove-rows"
 import type { StoredStep, Turn } from "@/lib/core/undo-steps/store/turn"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
 import { stillListed } from "../rules/entry-kind"
@@ -12,6 +13,7 @@ import { type PersonChange, peopleStep, type SentValues } from "../schema/step"
 import { bringBack } from "./bring-back"
 import { type EditRefusal, patchPeople, twinOf } from "./edit"
 import { sentValue } from "./keep"
+import { readKeptValues, writeKeptColumns } from "./kept-columns"
 import { watchGroups } from "./regrouped"
 import { removeParticipants } from "./remove"
 
@@ -47,6 +49,12 @@ async function turnPeople(
   const ids = changes.map(({ id }) => id)
   const listed = stillListed(await groupedPeople(eventId, tx, ids))
   const people = new Map(listed.map((person) => [person.id, person]))
+  const ofColumns = changes.find(({ id, after }) => people.has(id) && readKeptValues(after).length > 0)
+  if (ofColumns) {
+    const { id, name, before, after } = ofColumns
+    const written = await writeKeptColumns(tx, actor, { eventId, id }, readKeptValues(after), action)
+    return isSame(written?.before ?? null, before) ? accept(null) : refuse({ code: "changed_since", id, title: name })
+  }
   for (const change of changes) {
     const stray = strayed(change, people.get(change.id))
     if (stray) return refuse(stray)

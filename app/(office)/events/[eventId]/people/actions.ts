@@ -47,7 +47,12 @@ export const createParticipantAction = formAction(
 export const giveNameAction = timedAction("people.giveName", giveNameInput, followingAbsences(giveName), () =>
   refresh(),
 )
-const update = inEvent.extend({ id: idInput, patch: participantPatch })
+const keptCell = z.object({ heading: z.string().min(1).max(1000), text: z.string().trim().max(10_000) })
+const update = inEvent.extend({
+  id: idInput,
+  patch: participantPatch,
+  keptColumns: z.array(keptCell).max(200).optional(),
+})
 export const updateParticipantAction = formAction("people.update", update, followingAbsences(updateParticipant), () =>
   refresh(),
 )

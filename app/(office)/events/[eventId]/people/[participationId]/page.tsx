@@ -82,11 +82,18 @@ export default async function PersonPage({ params }: { params: Params }) {
       />
       {access ? <PeriodsPanel actor={actor} access={access} participationId={person.id} className="mb-4" /> : null}
       {mayEdit ? (
-        <EditPerson key={person.id} eventId={eventId} person={person} groups={groups} inUse={found.columns} />
+        <EditPerson
+          key={person.id}
+          eventId={eventId}
+          person={person}
+          groups={groups}
+          inUse={found.columns}
+          keptFields={found.keptFields}
+        />
       ) : (
         <ReadOnly person={person} assembly={assemblyOf(found.event)} back={`/events/${eventId}/people`} />
       )}
-      {person.keptColumns ? (
+      {person.keptColumns && !mayEdit ? (
         <Panel padded className="mt-4" title={t("import.keptColumns")}>
           <FactList rows={person.keptColumns.map(({ heading, text }) => [heading, text] as const)} />
         </Panel>
