@@ -1,6 +1,7 @@
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { withoutPendingPeople } from "./pending-people"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
 function replaced<T extends { readonly id: string }>(
@@ -81,9 +82,10 @@ export type Touched = {
 /**
  * The published plan with late changes. Of the meetings they touch it takes from the draft who comes and who sits where;
  * time and room only where the changes are about these, and the words of chair and agenda with another chair or speaker.
- * Meetings that were never published stay so.
+ * Meetings that were never published stay so, as do the sign-ups and removals of other people.
  */
-export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
+export function withLateChanges(published: PlanSnapshot, wholeDraft: PlanSnapshot, touched: Touched): PlanSnapshot {
+  const draft = withoutPendingPeople(published, wholeDraft, touched)
   const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
   const meetings = published.meetings.flatMap(
     ({ away: _, open: _open, notOpenTo: _notOpenTo, calls: oldCalls, ...old }) => {

@@ -4,6 +4,9 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { updateMeetingInput } from "@/lib/core/meetings/schema"
 import { applySignUps } from "@/lib/core/meetings/store/attendees"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { rosterPersonFor } from "@/lib/core/people/queries/roster"
+import { updateParticipant } from "@/lib/core/people/store/edit"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { seatEverybody, withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
@@ -15,6 +18,7 @@ import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishDraft } from "@/lib/workflows/publishing/store/publish"
 import { createSession } from "@/lib/workflows/start/store/session"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
@@ -60,6 +64,12 @@ async function conference(isListFirst = true) {
     actor,
     eventId,
     add,
+    event,
+    async applyAndPublish(number: number) {
+      accepted(await withSeatsFollowing(applySignUps)(actor, { eventId }))
+      const input = { eventId, draftRevision: (await event()).draftRevision, number, answerBy: null }
+      accepted(await publishDraft(actor, input, NOW))
+    },
     gaps: () => signUpChangesFor(actor, eventId),
     async schedule(name: string) {
       const { snapshot } = await latestPublished(db(), eventId)
@@ -137,4 +147,59 @@ test("narrowing a session frees seats, but a mistyped audience does not", async 
   }
   expect(await seatsFor("Mpas")).toBe(4)
   expect(await seatsFor("Maps")).toBe(2)
+})
+
+const idOf = async (name: string): Promise<string> =>
+  (await db().participation.findFirstOrThrow({ where: { person: { name } } })).id
+
+test.each([
+  { what: "substitute", name: "Sam Lee", scope: "event" },
+  { what: "leave", scope: "event" },
+  { what: "joins", name: "Sam Lee", category: "DEPUTY" },
+])("a late change ($what) and its undo publish nobody else's sign-up, switch or removal", async (happened) => {
+  const { actor, eventId, event, add, schedule, applyAndPublish } = await conference()
+  const others = async () => {
+    const { snapshot } = await latestPublished(db(), eventId)
+    return snapshot.people
+      .filter(({ name }) => name !== "Ann Young" && name !== "Sam Lee")
+      .map(({ id, name }) => [name, itinerariesOf(snapshot).get(id)])
+  }
+  const published = await others()
+  await add(
+    `${PEOPLE.replace("Reed,Both days,Maps", "Reed,Both days,Coins").replace("Friday only,,No", "Both days,,Yes")}\nZoe Park,Both days,Coins,Yes`,
+  )
+  accepted(await deleteParticipants(actor, { eventId, ids: [await idOf("Eve Hill")] }))
+  accepted(await withSeatsFollowing(applySignUps)(actor, { eventId }))
+  const change = changeInput.parse({ eventId, happened: { ...happened, who: await idOf("Ann Young") } })
+  const { shown } = await workOut(await event(), change, NOW)
+  const { changeId } = accepted(await confirmChange(actor, { ...change, shown, publish: true, ahead: "" }, NOW))
+  expect(await others()).toEqual(published)
+  accepted(await undoChange(actor, { eventId, changeId }, NOW))
+  expect(await others()).toEqual(published)
+  await applyAndPublish(4)
+  for (const name of ["Zoe Park", "Tom Reed"])
+    expect(await schedule(name)).toEqual(["Keynote", "Coins", "Panel", "Dinner", "Closing plenary"])
+})
+
+test("a person's sign-up answers are edited, undone, redone and applied", async () => {
+  const { actor, eventId, schedule, gaps, applyAndPublish } = await conference()
+  const id = await idOf("Tom Reed")
+  const keptColumns = [
+    { heading: "Workshop", text: "Coins" },
+    { heading: "Dinner", text: "" },
+  ]
+  accepted(await updateParticipant(actor, { eventId, id, patch: {}, keptColumns }))
+  expect((await rosterPersonFor(actor, eventId, id)).keptFields).toContainEqual({
+    heading: "Workshop",
+    text: "Coins",
+    choices: ["Coins", "Maps"],
+  })
+  expect(await db().auditEntry.count({ where: { action: "people.update", subjectId: id } })).toBe(1)
+  const stepId = String((await db().step.findFirstOrThrow({ orderBy: { id: "desc" } })).id)
+  accepted(await undoOrRedo(actor, { eventId, stepId, redo: false }))
+  expect(await gaps()).toEqual(NO_GAPS)
+  accepted(await undoOrRedo(actor, { eventId, stepId, redo: true }))
+  await applyAndPublish(2)
+  expect(await schedule("Tom Reed")).toEqual(["Keynote", "Coins", "Panel", "Closing plenary"])
+  expect(await db().seatAssignment.count({ where: { participationId: id } })).toBe(0)
 })
