@@ -18,6 +18,7 @@ import { type Readiness, readinessOf } from "../rules/readiness"
 import { loadToldIds, stepOf } from "./addressees"
 import { unpublishedChanges } from "./late-told"
 import { regroupedIn, whatWillFollow } from "./regrouped"
+import { loadRemovedPeople } from "./removed"
 
 type PersonChange = { participationId: string; name: string; groupName: string; changes: Change[] }
 
@@ -74,6 +75,8 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
   const reading = { tx: db(), event, now: clock.now() }
   const following = await whatWillFollow(reading, regrouped)
   const step = await stepOf(reading, { before, after, changeIds, following: following.told })
+  const toldIds = await loadToldIds(reading, step, open ? [open.authorId, actorId(actor)] : [actorId(actor)])
+  const removed = before ? await loadRemovedPeople(reading, before, after) : []
   return {
     event,
     mayRun: mayRunEvent(actor, membership),
@@ -83,7 +86,7 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
     published,
     history,
     next: compare(step, published?.number ?? null, null),
-    toTell: (await loadToldIds(reading, step, open ? [open.authorId, actorId(actor)] : [actorId(actor)])).size,
+    toTell: toldIds.size + removed.filter(({ route }) => route.length > 0).length,
     follows: merged(following.parts),
     releases: await openReleases(eventId),
   }

@@ -119,9 +119,11 @@ export async function publish(
   const urgent = version.urgent && touchesSoon(step, version.meetingIds, now)
   const madeBy = last ? [version.authorId, actorId(actor)] : []
   const publishing = { ...step, versionId, number, answerBy, urgent, addressees, lines, madeBy }
-  const affected = (await withoutMakers(writing, addressees.keys(), madeBy)).size
-  const mails = addressees.size === 0 ? 0 : await announceVersion(writing, publishing)
-  if (last) await tellRemoved(writing, last.snapshot, plan)
+  const listedCount = (await withoutMakers(writing, addressees.keys(), madeBy)).size
+  const listedMails = addressees.size === 0 ? 0 : await announceVersion(writing, publishing)
+  const removedMails = last ? await tellRemoved(writing, last.snapshot, plan) : 0
+  const affected = listedCount + removedMails
+  const mails = listedMails + removedMails
   // A late change has named them in its preview.
   if (last && !(version.urgent && version.lateChangeIds.length > 0)) askToTellSpeakers(writing, last.snapshot, plan)
   await inviteByMail(

@@ -1,54 +1,31 @@
-import { openChannels } from "@/lib/core/channels/queries"
-import { hasOpenChannel, routeOf } from "@/lib/core/channels/rules"
-import { channelOrder } from "@/lib/core/channels/schema"
 import type { Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { unlistedSpeakerLines } from "@/lib/core/meetings/store/unlisted-speakers"
-import type { Recipient } from "@/lib/core/notices/queries/mail-writer"
 import { loadMailWriter } from "@/lib/core/notices/queries/mail-writer"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { enqueue } from "@/lib/core/notices/store/outbox"
 import { roundStart } from "@/lib/core/notices/store/tell-people"
-import { LAST_ADDRESS, lastAddress } from "@/lib/core/people/store/addresses"
-import { groupedBy } from "@/lib/kernel/grouped"
+import { LAST_ADDRESS } from "@/lib/core/people/store/addresses"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { findRemovedIds, isAhead, loadRemovedPeople } from "../queries/removed"
 
 const say = wordsOf("undo")
 
-/** The people whom `after` drops, without those who are still on the list in another row. Forgets their addresses. */
-async function takeRemovedPeople(
-  { tx, event }: Writing,
-  before: PlanSnapshot,
-  after: PlanSnapshot,
-): Promise<Recipient[]> {
-  const staying = new Set(after.people.map(({ id }) => id))
-  const ids = before.people.map(({ id }) => id).filter((id) => !staying.has(id))
-  if (ids.length === 0) return []
-  const rows = await tx.$queryRaw<{ id: string; personId: string; value: unknown }[]>`
-    WITH taken AS (DELETE FROM "HeardFact" WHERE part = ${LAST_ADDRESS} AND "participationId" = ANY(${ids}) RETURNING *)
-    SELECT DISTINCT ON ("participationId") "participationId" AS id, key AS "personId", value FROM taken WHERE NOT EXISTS (
-      SELECT FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
-      WHERE "eventId" = ${event.id} AND "listedUntil" IS NULL AND NOT "tasksOnly" AND (person.id = key
-        OR person.name = value->>0 AND lower(email) = lower(value->>1) AND (email <> '' OR phone = value->>2)))
-    ORDER BY "participationId", taken.id DESC`
-  const open = await openChannels(tx)
-  return rows.map(({ id, personId, value }) => {
-    const [name, email, phone, chosen] = lastAddress.parse(value)
-    const route = routeOf(open, { email, phone }, chosen && channelOrder.parse(chosen))
-    return { id, personId, name, email, phone, isPlaceholder: false, route: hasOpenChannel(open, route) ? route : [] }
-  })
-}
-
-/** Tells those whom a version takes off the list. 待通知 holds only listed people, so the user is shown whom no channel reaches. */
-export async function tellRemoved(writing: Writing, before: PlanSnapshot, after: PlanSnapshot): Promise<void> {
+/**
+ * Tells those whom a version takes off the list, forgets their addresses, and returns the number of messages.
+ * 待通知 holds only listed people, so the user is shown whom no channel reaches.
+ */
+export async function tellRemoved(writing: Writing, before: PlanSnapshot, after: PlanSnapshot): Promise<number> {
   const { tx, event, now } = writing
-  const people = await takeRemovedPeople(writing, before, after)
-  if (people.length === 0 || !before.meetings.some((meeting) => isAhead(meeting, now))) return
+  const people = await loadRemovedPeople(writing, before, after)
+  const ids = findRemovedIds(before, after)
+  if (ids.length > 0) await tx.heardFact.deleteMany({ where: { part: LAST_ADDRESS, participationId: { in: ids } } })
+  if (people.length === 0) return 0
   const reached = people.filter(({ route }) => route.length > 0)
   const writeMail = await loadMailWriter(tx, event)
   const words = (locale: Locale): ToldWords => {
@@ -66,24 +43,11 @@ export async function tellRemoved(writing: Writing, before: PlanSnapshot, after:
     payload: writeMail(person, "change", words),
   }))
   await enqueue(tx, messages, now)
-  const lines = Array.from(
-    groupedBy(people, ({ route }) => (route.length > 0 ? "sent" : "toCall")),
-    ([way, some]) =>
-      say((t, locale) =>
-        t("tell.removed", {
-          way,
-          names: listed(
-            some.map(({ name }) => name),
-            locale,
-          ),
-        }),
-      ),
-  )
-  askFirst(tx, [{ title: say((t) => t("tell.title")), lines }])
+  const names = people.filter(({ route }) => route.length === 0).map(({ name }) => name)
+  const line = say((t, locale) => t("tell.removed", { names: listed(names, locale) }))
+  if (names.length > 0) askFirst(tx, [{ title: say((t) => t("tell.title")), lines: [line] }])
+  return reached.length
 }
-
-const isAhead = ({ cancelled, endsAt }: SnapshotMeeting, now: Date): boolean =>
-  !cancelled && endsAt !== null && new Date(endsAt) > now
 
 const placing = (meeting?: SnapshotMeeting): string =>
   [meeting?.startsAt, meeting?.endsAt, meeting?.roomId, meeting?.cancelled].join()

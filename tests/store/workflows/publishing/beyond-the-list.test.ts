@@ -18,6 +18,7 @@ import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { mailNewAddresses } from "@/lib/workflows/publishing/store/new-addresses"
 import { publishDraft } from "@/lib/workflows/publishing/store/publish"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
@@ -157,4 +158,12 @@ test("two quick moves make one mail, and a switch of sessions brings the new cal
   await raiseDraft(db(), eventId)
   accepted(await publish())
   expect(await toTom()).toMatchObject([{ calendar: { title: "Beavers" } }])
+})
+
+test("a removed person who is mailed is counted, and needs no second confirmation", async () => {
+  const { admin, eventId, publish, idOf } = await forum()
+  accepted(await deleteParticipants(admin, { eventId, ids: [await idOf("Tom Reed")] }))
+  expect((await publishPageData(admin, eventId)).toTell).toBe(1)
+  expect(await asEdit({ revision: null, own: [] }, publish)).toMatchObject({ value: { affected: 1, mails: 1 } })
+  expect(await sent()).toMatchObject([{ to: "tom@example.org" }])
 })
