@@ -41,7 +41,8 @@ export async function loadTaskStates(
     const row = rowOf.get(task.id)
     if (!row) continue
     // A task of the office has no event or meeting to say what it is for.
-    const label = [task.title, eventId === OFFICE_ID ? task.standard : row.meeting].filter(Boolean).join(" · ")
+    const purpose = eventId === OFFICE_ID ? task.standard : row.meeting
+    const label = purpose && !task.title.includes(purpose) ? `${task.title} · ${purpose}` : task.title
     const isOver = task.status === "DONE" || hasLapsed(task, closedIds)
     states.set(task.id, {
       ...task,

@@ -10,7 +10,7 @@ import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep } from "../rules/addressees"
-import { changeSentences, type FactChange, hasOwnWording } from "../rules/change-sentences"
+import { changeSentences, type FactChange, findNewTableSeat, hasOwnWording } from "../rules/change-sentences"
 import { expectedAt, isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
 import { EVENT_DAYS, factKeyOf, type HeardVersion, hasOtherDays } from "../rules/plan-facts"
 import type { NewsLine, Opening } from "../schema/news"
@@ -84,7 +84,8 @@ function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, lo
   return (key, version, fact, locale) => {
     const { participationId, changes, after } = fact
     const meeting = key === INVITATION ? after.meetings[0] : after.meetings.find(({ id }) => key.endsWith(id))
-    const same = JSON.stringify([locale, version, changes, hasOwnWording(meeting, participationId) && participationId])
+    const isPersonal = hasOwnWording(meeting, participationId) || findNewTableSeat(fact) !== undefined
+    const same = JSON.stringify([locale, version, changes, isPersonal && participationId])
     const line = known.get(same) ?? {
       factId: factId({ part: PLAN_PART, key }),
       ...changeSentences(fact, wording(locale)),

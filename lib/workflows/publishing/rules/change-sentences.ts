@@ -6,7 +6,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, shortDay, timeOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { changeWords, seatWords } from "@/lib/session/itineraries/rules/change-words"
-import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import type { Change, PlanSnapshot, SeatLabel, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { NewsLine } from "../schema/news"
 import { placeIn, whenWords } from "./meeting-notice"
 
@@ -67,6 +67,13 @@ const roleIn = ({ chair, speak, serve }: SnapshotMeeting, id: string): string =>
 export const hasOwnWording = (meeting: SnapshotMeeting | undefined, id: string): boolean =>
   meeting !== undefined &&
   (roleIn(meeting, id) !== "ATTEND" || (meeting.calls ?? []).some(({ participationId }) => participationId === id))
+
+/** The person's seat at a table, in a meeting that is new to them. */
+export function findNewTableSeat({ participationId, changes, after }: FactChange): SeatLabel | undefined {
+  const added = changes.find((change) => change.code === "meeting_added")
+  const plan = added && after.seating.find(({ meetingId }) => meetingId === added.meetingId)
+  return plan?.seats.find((seat) => seat.at === "table" && seat.participationId === participationId)
+}
 
 const OF_MEETING = [
   "time_changed",
@@ -143,6 +150,8 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
     }
   }
   const rest = changes.map(sentenceOf).filter(Boolean)
+  const seat = findNewTableSeat(fact)
+  if (seat) rest.push(sentenceOf({ code: "seat_given", meetingId, title: is.title, seat }))
   const joined = (sentences: string[]): string =>
     sentences.reduce((first, second) => t("changes.both", { first, second }))
   const moves = isMoved || has("room_changed")

@@ -23,6 +23,7 @@ const plan = (meetings: object[]) =>
     event: { zone: "UTC", title: "E" },
     rooms: ["A", "B"].map((id) => ({ id, name: id, venueName: "" })),
     meetings,
+    seating: [],
   }) as unknown as PlanSnapshot
 
 function sentences(edit: object, change: object, locale: Locale, others: object[] = []) {
@@ -130,4 +131,23 @@ test.each([
   const fact = { participationId: "p", changes, before: plan(before), after: plan(after) }
   const wording = { locale: "zh-CN", t: wordsFor("zh-CN", "notices"), changes: wordsFor("zh-CN", "changes") }
   expect(changeSentences(fact, wording).forGroup).toBe(expected)
+})
+
+test("somebody who is added to a dinner is told their own table", () => {
+  const seats = ["other", "p"].map((participationId, index) => ({
+    participationId,
+    section: "",
+    row: `${index + 8}`,
+    label: "10",
+    at: "table",
+  }))
+  const before = plan([MEETING])
+  const after = { ...before, seating: [{ meetingId: "m", seats }] } as PlanSnapshot
+  const fact = { participationId: "p", changes: [{ code: "meeting_added", meetingId: "m" } as Change], before, after }
+  const { text } = changeSentences(fact, {
+    locale: "en",
+    t: wordsFor("en", "notices"),
+    changes: wordsFor("en", "changes"),
+  })
+  expect(text).toMatch(/^Please attend M .* Your seat .*Table 9, seat 10/i)
 })
