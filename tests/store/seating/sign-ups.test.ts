@@ -111,5 +111,5 @@ test("in a room without a layout, a dinner gets tables and the talks get no numb
   expect(must("again", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 0 })
   expect(await db().seatAssignment.count({ where: { plan: { meeting: { eventId, title: "Dinner" } } } })).toBe(2)
   const hall = await db().hall.findFirstOrThrow({ where: { name: "Old Barn" } })
-  expect(hall.description).toHaveProperty("sections.0.tables")
+  expect(hall.description).toHaveProperty("sections.0.layout.kind", "round")
 })
