@@ -49,8 +49,8 @@ async function held() {
   const placeOf = (name: string) => db().participation.findFirstOrThrow({ where: { eventId, person: { name } } })
   const [present, absent] = [await placeOf("邵建勋"), await placeOf("聂远航")]
   const came = { participationIds: [present.id], kind: "IN", way: "paper", time: "09:50", reason: "签到表" } as const
-  const turn = async (to: string, time: string) =>
-    accepted(await changeMeetingState(clerk, { ...input, to, reason: "补假", time: "11:30" }, at(day, time)))
+  const turn = async (to: string, time: string, end = "11:30") =>
+    accepted(await changeMeetingState(clerk, { ...input, to, reason: "补假", time: end }, at(day, time)))
   const leave = async (scope: string, time: string) => {
     const happened = { what: "leave", who: absent.id, scope, reason: "住院", approvedBy: "主任" }
     const asked = changeInput.parse({ eventId, happened })
@@ -109,12 +109,12 @@ test("nobody is called to a meeting that is over", async () => {
   ])
 })
 
-test("nobody is left to be told of a meeting that is closed", async () => {
+test("nobody is left to be told of a meeting that is over or closed", async () => {
   const { eventId, day, turn } = await held()
-  const untold = async () => (await untoldFor(clerk, at(day, "11:40"), eventId)).people
-  expect(await untold()).toBe(2)
-  await turn("closed", "11:35")
-  expect(await untold()).toBe(0)
+  const untold = async (time: string) => (await untoldFor(clerk, at(day, time), eventId)).people
+  expect([await untold("11:20"), await untold("11:40")]).toEqual([2, 0])
+  await turn("closed", "11:15", "11:10")
+  expect(await untold("11:20")).toBe(0)
 })
 
 test("the page of a past meeting claims no attendance that was not recorded", async () => {
@@ -156,11 +156,11 @@ test.each([
     accepted(await signLetter(signer, { eventId, letterId, revision: 0 }, NOW))
     accepted(await sendLetter(clerk, { eventId, letterId, revision: 0 }, NOW))
   }
-  const untold = async () => (await untoldFor(clerk, at(day, "11:40"), eventId)).matters.map(({ title }) => title)
+  const untold = async () => (await untoldFor(clerk, at(day, "11:20"), eventId)).matters.map(({ title }) => title)
   await send("meeting")
   expect(await untold()).toHaveLength(2)
   const { revision } = (await smallMeetingFor(clerk, meetingId)).meeting
-  if (fate === "closed") await turn("closed", "11:35")
+  if (fate === "closed") await turn("closed", "11:15", "11:10")
   else if (fate === "called off") accepted(await callOffMeeting(clerk, { meetingId, revision }, NOW))
   else await send("cancelled")
   const titles = await untold()
