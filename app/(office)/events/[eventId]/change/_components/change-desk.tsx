@@ -5,6 +5,7 @@ import { useTranslations } from "next-intl"
 import { useOptimistic, useState, useTransition } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { EmptyState } from "@/components/ui/panel"
+import { PendingBar } from "@/components/ui/pending-bar"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
@@ -97,6 +98,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const mailed = (recipients?.mailed ?? 0) + Number(recipients?.mailsNewcomer === true && words.email.trim() !== "")
   return (
     <div aria-busy={waiting}>
+      {waiting ? <PendingBar /> : null}
       <section className="mb-4 grid gap-3 rounded-lg border border-line bg-white p-4">
         <div>
           <Segmented
