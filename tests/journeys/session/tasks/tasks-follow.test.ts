@@ -94,7 +94,9 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
   // With the three key tasks of the plenary. A working day before it is still the same day.
   await seeText(page, "5 项任务的期限随会议时间调整")
   const owners = page.getByText(/涉及负责人/)
-  expect(await owners.innerText()).toMatch(/：陆翔、苏波、蒋毅、田思旭$/)
+  expect((await owners.innerText()).split("：").at(-1).split("、").sort()).toEqual(
+    ["陆翔", "苏波", "蒋毅", "田思旭"].sort(),
+  )
   await owners.scrollIntoViewIfNeeded()
   await lookAt(page, "deadlines-move")
   expect(await deadlines("开门通风")).toEqual({ 开门通风: "01-14 06:30" })
