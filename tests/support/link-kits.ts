@@ -112,7 +112,7 @@ export async function stageLinkKits(): Promise<Record<KitName | "home", string>>
   const [{ path: neighbours }] = await requestsFor(desk, { since: now })
 
   const { owner, addTask } = await plenaryWithStaff()
-  await addTask("订车")
+  await addTask("订车", { proof: "words" })
   return {
     home,
     neighbours,
