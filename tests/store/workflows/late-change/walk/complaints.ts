@@ -253,8 +253,13 @@ export async function wronglyTold(
 }
 
 export function closedDiffers(reading: Reading, start: Reading): Complaint[] {
-  const closedOf = (of: Reading): unknown => [of.closedRows, of.closedRolls]
-  return isDeepStrictEqual(closedOf(reading), closedOf(start)) ? [] : [{ text: "the closed meeting differs" }]
+  const closedOf = (of: Reading): unknown[] => [of.closedRows, of.closedRolls]
+  if (isDeepStrictEqual(closedOf(reading), closedOf(start))) return []
+  const former = closedOf(start).flat(2)
+  const changed = closedOf(reading)
+    .flat(2)
+    .find((row, at) => !isDeepStrictEqual(row, former[at]))
+  return [{ text: `the closed meeting differs: ${JSON.stringify(changed)}` }]
 }
 
 /** A known limit (docs/design/publishing.md): an undo gives a ride its times, vehicle and driver back, but works its trip out anew. */

@@ -199,7 +199,12 @@ export async function readOffice(): Promise<Reading> {
   )
   const closedRolls = []
   for (const { eventId, id: meetingId } of tables.meetings.filter(({ closed }) => closed))
-    closedRolls.push((await readRoll({ eventId, meetingId }, now)).people.filter(({ expected }) => expected))
+    closedRolls.push(
+      (await readRoll({ eventId, meetingId }, now)).people
+        .filter(({ expected }) => expected)
+        // A corrected name also shows in past meetings.
+        .map(({ name: _, ...person }) => person),
+    )
   // Whoever may vote is read as the door and the head count have it.
   for (const { eventId, meetingId } of tables.elections) {
     const voters = (await readRoll({ eventId, meetingId }, now)).people.filter(({ member, away }) => member && !away)
