@@ -51,9 +51,11 @@ const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[])
       overlaps({ from: from ?? 0, to: to ?? 0 }, { from: other.from ?? 0, to: other.to ?? 0 }),
   )
 
-/** Nobody has said how the room is furnished, and it would be drawn in rows. */
-const hasGuessedRows = ({ name, hallId, layouts: [usual] }: RoomDto): boolean =>
-  hallId === null && usual !== undefined && isUnnamedLayout(usual.layout) && Boolean(usualHall(name, "", usual).stage)
+/** Nobody has said how the room is furnished. Its seats would be guessed rows, or the tables drawn for a meal. */
+const hasGuessedSeats = ({ name, hallId, layouts: [usual] }: RoomDto, hasSeatedMeal: boolean): boolean =>
+  usual !== undefined &&
+  isUnnamedLayout(usual.layout) &&
+  (hallId === null ? Boolean(usualHall(name, "", usual).stage) : hasSeatedMeal)
 
 /** The meetings without a plan that could have one, whether or not their room has been drawn. Callers check permissions. */
 export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting[]> {
@@ -85,13 +87,15 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
   })
   // Without a top table, an organiser who seats a dinner rarely wants numbered seats at the talks.
-  const seatsMeal = [
-    ...unseated.filter(({ isForEverybody }) => isForEverybody).map(({ meeting }) => meeting),
-    ...meetings.filter(({ id }) => planned.has(id)),
-  ].some(isMeal)
+  const mealRooms = new Set(
+    meetings.filter((meeting) => planned.has(meeting.id) && isMeal(meeting)).map(({ roomId }) => roomId),
+  )
+  const seatsMeal =
+    mealRooms.size > 0 || unseated.some(({ meeting, isForEverybody }) => isForEverybody && isMeal(meeting))
   if (!seatsMeal || participants.some(({ rank }) => rank !== null)) return unseated
-  const skippedRooms = new Set<string | null>(rooms.filter(hasGuessedRows).map(({ id }) => id))
-  for (const meeting of meetings) if (planned.has(meeting.id) && isMeal(meeting)) skippedRooms.add(meeting.roomId)
+  const skippedRooms = new Set<string | null>(
+    rooms.filter((room) => hasGuessedSeats(room, mealRooms.has(room.id))).map(({ id }) => id),
+  )
   return unseated.map((entry) =>
     skippedRooms.has(entry.meeting.roomId) && !isMeal(entry.meeting) ? { ...entry, isForEverybody: false } : entry,
   )

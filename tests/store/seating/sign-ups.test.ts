@@ -6,6 +6,7 @@ import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
+import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { seatEverybody, withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
 import { createSession } from "@/lib/workflows/start/store/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -112,4 +113,26 @@ test("in a room without a layout, a dinner gets tables and the talks get no numb
   expect(await db().seatAssignment.count({ where: { plan: { meeting: { eventId, title: "Dinner" } } } })).toBe(2)
   const hall = await db().hall.findFirstOrThrow({ where: { name: "Old Barn" } })
   expect(hall.description).toHaveProperty("sections.0.layout.kind", "round")
+})
+
+test("in a room with a layout, the talks get seats although its dinner was seated first", async () => {
+  await saveOfficeProfile(NEW_YORK)
+  const actor = await makeUser("steward", "ADMINISTRATOR")
+  const details = {
+    title: "Prize day",
+    shortTitle: "",
+    startsOn: "2027-03-30",
+    endsOn: "2027-03-30",
+    zone: NEW_YORK.zone,
+  }
+  const { eventId } = must("event", await createSession(actor, details))
+  must("list", await importRosterFile(actor, eventId, Buffer.from("Name\nNia Poe\nOwen Ray"), "people.csv"))
+  must("rooms", await importRoomsFile(actor, Buffer.from("Room,Capacity,Layout\nLoft,40,Banquet"), "rooms.csv"))
+  const schedule = `Date,Start,End,Session,Room,Attendees
+2027-03-30,9:00,10:00,Opening,Loft,Everyone
+2027-03-30,19:00,21:00,Dinner,Loft,Everyone`
+  must("schedule", await importScheduleFile(actor, eventId, Buffer.from(schedule), "agenda.csv"))
+  const dinner = await db().meeting.findFirstOrThrow({ where: { eventId, title: "Dinner" } })
+  must("dinner", await createAndArrangePlan(actor, eventId, dinner.id))
+  expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 1 })
 })

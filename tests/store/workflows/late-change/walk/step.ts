@@ -27,6 +27,8 @@ export type Done = {
   readonly inDraft?: boolean
   /** Somebody is away, and gets their seat back only after the undo. Otherwise the seats go back first. */
   readonly isAway?: boolean
+  /** The undo is a return from leave, which gives the former seats back itself. */
+  readonly undoSeatsAgain?: boolean
 }
 
 export type Step = {

@@ -57,6 +57,7 @@ async function byReceipt({ token, eventId, second }: Scene, { personId }: Place,
   return {
     about: [personId],
     ...AWAY,
+    undoSeatsAgain: true,
     undo: () => byApi(token, "POST /receipts", { personId, eventId, answer: "ATTEND" }),
   }
 }

@@ -104,8 +104,9 @@ export class Walk {
       const done = await take({ ...office, reading: before, pick: pickerOf(this.random), number: 10 + this.count++ })
       // Only seats and chairs may wait for the version.
       if (done.isAway) await this.judge(heldInVain(await readOffice()))
+      if (done.undoSeatsAgain) await unseatAbsent(office)
       const reseat = await inHistory(office, async () => {
-        if (done.isAway) await unseatAbsent(office)
+        if (done.isAway && !done.undoSeatsAgain) await unseatAbsent(office)
         await this.publish(done)
       })
       this.standing.push({ ...done, name, kind, before, reseat })
@@ -121,8 +122,8 @@ export class Walk {
     return inDraft ? publishDraft(this.office) : publishUrgent(this.office)
   }
 
-  private async undo({ isAway, undo, reseat }: Taken): Promise<void> {
-    for (const part of isAway ? [undo, reseat] : [reseat, undo]) await part()
+  private async undo({ isAway, undoSeatsAgain, undo, reseat }: Taken): Promise<void> {
+    for (const part of isAway && !undoSeatsAgain ? [undo, reseat] : [reseat, undo]) await part()
   }
 
   /** A second correction of the small meeting moves as few people as it can, so it need not restore the seats. */
