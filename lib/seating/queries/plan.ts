@@ -20,9 +20,9 @@ import { explainInfeasible } from "../rules/feasible/explain"
 import { movesBetween } from "../rules/moves"
 import { planInOtherHall } from "../rules/other-hall"
 import { seatHall } from "../rules/seat-hall"
-import { keptSeats } from "../rules/shared-hall"
+import { arrangedSeats } from "../rules/shared-hall"
 import { awayIdsOf, engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
-import type { SeatingNote, SeatingPlanDto, SeatingSeat, SeatingSettings, SeatMove, Unseated } from "../schema"
+import type { SeatingNote, SeatingPlanDto, SeatingSettings, SeatMove, Unseated } from "../schema"
 import type { ConstraintVerdict } from "../schema/constraint"
 import type { Infeasible } from "../schema/infeasible"
 import { historyOf } from "./history"
@@ -154,9 +154,7 @@ export async function arrangePreview(
   const { plan, hall, participants } = situation
   const input = engineInput(situation, hall.geometry, access.event.settings, settings)
   const result = seatHall(input)
-  const gone = new Set(result.voidLocks)
-  const kept = keptSeats(plan, input).filter((seat) => !gone.has(seat.participationId))
-  const after: SeatingSeat[] = [...kept, ...result.assignments.map((assignment) => ({ ...assignment, locked: false }))]
+  const after = arrangedSeats(plan, input, result).all
   const moves = movesBetween(plan.seats, after)
   const nameOf = new Map(participants.map((person) => [person.id, person.name]))
   return {

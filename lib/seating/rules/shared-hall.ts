@@ -1,5 +1,5 @@
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import type { SeatHallInput, SeatingSeat, SeatMove } from "../schema"
+import type { SeatHallInput, SeatHallResult, SeatingSeat, SeatMove } from "../schema"
 import type { MoveRefusal } from "../schema/refusals"
 import { attendingOf } from "./attending"
 import { stagePeople } from "./stage-people"
@@ -129,4 +129,16 @@ export function keptSeats(
   const { away } = plan
   const followed = sharedSeats({ ...plan.hallFrom, seats }, { seats: locked, attendIds, geometry, away })
   return [...new Map([...followed, ...locked].map((seat) => [seat.participationId, seat])).values()]
+}
+
+/** The whole plan after the engine has run: the kept seats that are still valid, and the new assignments. */
+export function arrangedSeats(
+  plan: Parameters<typeof keptSeats>[0],
+  input: SeatHallInput,
+  result: SeatHallResult,
+): Record<"kept" | "placed" | "all", SeatingSeat[]> {
+  const gone = new Set(result.voidLocks)
+  const kept = keptSeats(plan, input).filter((seat) => !gone.has(seat.participationId))
+  const placed = result.assignments.map((assignment) => ({ ...assignment, locked: false }))
+  return { kept, placed, all: [...kept, ...placed] }
 }

@@ -3,9 +3,9 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
 import { seatHall } from "../rules/seat-hall"
-import { keptSeats } from "../rules/shared-hall"
+import { arrangedSeats } from "../rules/shared-hall"
 import { engineInput } from "../rules/situation"
-import type { ArrangeInput, SeatingSeat } from "../schema"
+import type { ArrangeInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
 import { openPlan } from "./open"
@@ -32,17 +32,15 @@ export async function arrangeSeats(
   const { situation, hall, plan, event } = opened.value
   const input = engineInput(situation, hall.geometry, event.settings, fields.settings)
   const result = seatHall(input)
-  const placed: SeatingSeat[] = result.assignments.map((assignment) => ({ ...assignment, locked: false }))
-  const gone = new Set(result.voidLocks)
-  const kept = keptSeats(plan, input).filter((seat) => !gone.has(seat.participationId))
+  const { kept, placed, all } = arrangedSeats(plan, input, result)
   await tx.seatAssignment.deleteMany({
     where: { planId: plan.id, participationId: { notIn: kept.map((seat) => seat.participationId) } },
   })
   await writeSeats(tx, plan.id, placed)
   const data = planData(plan, fields.settings, result)
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
-  const moves = movesBetween(plan.seats, [...kept, ...placed])
+  const moves = movesBetween(plan.seats, all)
   await auditMoves(tx, actor, opened.value, "seating.arrange", moves, { settings: fields.settings })
   await keepWhole(tx, actor, opened.value, "seating.arrange", moves, data)
-  return accept({ seated: placed.length + kept.length, unseated: result.unseated.length })
+  return accept({ seated: all.length, unseated: result.unseated.length })
 }

@@ -6,6 +6,7 @@ import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import { assignEverybody } from "@/lib/core/meetings/store/attendees"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db } from "@/lib/platform/db"
 import { seatingSituations } from "../queries/situation"
 import { unseatedMeetings } from "../queries/unseated"
 import { fillInMoves, sessionsToFillIn } from "../rules/change/fill-in"
@@ -41,7 +42,7 @@ export const withSeatsFollowing =
     const saved = await save(actor, input)
     const access = saved.ok ? await eventFor(actor, input.eventId) : null
     if (!access || !seatsByGivenRank(access.event.settings)) return saved
-    const edited = (await meetingPlansOf(input.eventId)).find(({ id }) => id === input.meetingId)
+    const [edited] = input.meetingId ? await meetingPlansOf(input.eventId, db(), input.meetingId) : []
     const attendees = edited?.scopes.filter(({ role }) => role === "ATTEND")
     // An emptied or mistyped field must not clear the plan.
     if (attendees && (attendees.length === 0 || attendees.some(({ kind }) => kind === "TEXT"))) return saved

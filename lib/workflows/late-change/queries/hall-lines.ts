@@ -11,7 +11,7 @@ import type { Tx } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import { planInOtherHall } from "@/lib/seating/rules/other-hall"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
-import { keptSeats } from "@/lib/seating/rules/shared-hall"
+import { arrangedSeats } from "@/lib/seating/rules/shared-hall"
 import { engineInput } from "@/lib/seating/rules/situation"
 import { topTableSeats } from "@/lib/seating/rules/top-table"
 import type { Before } from "../rules/suppose"
@@ -78,8 +78,7 @@ export async function hallLines(
     const there = { ...plan, seats, holds, reserves: [], closed: [], away: [], hallFrom: null }
     const input = engineInput({ ...situation, plan: there }, geometry, event.settings, plan.settings)
     const result = seatHall(input)
-    const kept = keptSeats(there, input).filter(({ participationId }) => !result.voidLocks.includes(participationId))
-    const count = countAtTop(plan.seats, hall.geometry) - countAtTop([...kept, ...result.assignments], geometry)
+    const count = countAtTop(plan.seats, hall.geometry) - countAtTop(arrangedSeats(there, input, result).all, geometry)
     if (count > 0 && !isSmallMeeting(event)) {
       const words = say((t) => t("place.smallerRostrum", { title: meeting.title, room: room.name, count }))
       undrawn.push({ key: `rostrum ${meeting.id}`, tone: "warning", words })
