@@ -2,7 +2,10 @@ import { confirmUrgentAction } from "@/app/(office)/events/[eventId]/change/acti
 import { undoOrRedoAction } from "@/app/(office)/events/[eventId]/history/actions"
 import { checkAction, proposeAction, publishAction } from "@/app/(office)/events/[eventId]/publish/actions"
 import { arrangeAction, moveAction } from "@/app/(office)/events/[eventId]/seating/actions"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { applyMoves } from "@/lib/seating/store/move"
+import { accepted } from "../../publishing/flow"
 import { findingsOf, type Line } from "./named"
 import type { Session } from "./office"
 import { press, send } from "./ways"
@@ -33,7 +36,7 @@ const plansOf = (findings: readonly Line[]) =>
   })
 
 /** Takes the seats of those who do not come, as the findings name them. */
-export async function unseatAbsent(session: Session): Promise<void> {
+export async function unseatAbsent(session: Session, { isUndoable }: { isUndoable: boolean }): Promise<void> {
   const { organiser, eventId } = session
   const absent = (await blockersOf(session)).filter(({ code }) => code === "not_attending")
   for (const { id: planId, meetingId, assignments } of await plansOf(absent)) {
@@ -41,7 +44,8 @@ export async function unseatAbsent(session: Session): Promise<void> {
     const moves = assignments
       .filter(({ participation }) => own.some(({ text }) => text.includes(participation.person.name)))
       .map(({ participationId, seatId }) => ({ participationId, from: seatId, to: null }))
-    await press(organiser, moveAction, { eventId, planId, moves })
+    if (isUndoable) await press(organiser, moveAction, { eventId, planId, moves })
+    else accepted(await applyMoves(THE_PROGRAM, { eventId, planId, moves }))
   }
 }
 

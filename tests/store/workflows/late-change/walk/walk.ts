@@ -104,9 +104,9 @@ export class Walk {
       const done = await take({ ...office, reading: before, pick: pickerOf(this.random), number: 10 + this.count++ })
       // Only seats and chairs may wait for the version.
       if (done.isAway) await this.judge(heldInVain(await readOffice()))
-      if (done.undoSeatsAgain) await unseatAbsent(office)
+
       const reseat = await inHistory(office, async () => {
-        if (done.isAway && !done.undoSeatsAgain) await unseatAbsent(office)
+        if (done.isAway) await unseatAbsent(office, { isUndoable: !done.undoSeatsAgain })
         await this.publish(done)
       })
       this.standing.push({ ...done, name, kind, before, reseat })
