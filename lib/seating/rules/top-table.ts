@@ -13,7 +13,8 @@ export const seatsByGivenRank = ({ eventType = "congress" }: Pick<SeatingCustoms
 /**
  * Who of the attendees, given in order of rank, belongs at a top table of `seats`: the chairs and everybody with a rank, even if they
  * do not fit. Ranks for everybody, or for most of a large audience,
- * order the whole room instead, so then only the first belong there. The same holds with `hostsByRank`.
+ * order the whole room instead, so then only the first belong there. The same holds with `hostsByRank`, where
+ * ranks are only the order of the list, so observers stay in the audience.
  */
 export function topTablePeople(
   attendees: readonly Participant[],
@@ -21,7 +22,9 @@ export function topTablePeople(
   seats: number,
   { hostsByRank }: Pick<SeatingSettings, "hostsByRank"> = {},
 ): Participant[] {
-  const ranked = attendees.filter(({ id, rank }) => rank !== null && !chairs.has(id))
+  const ranked = attendees.filter(
+    ({ id, rank, category }) => rank !== null && !chairs.has(id) && !(hostsByRank && category === "OBSERVER"),
+  )
   const ordersWholeRoom =
     hostsByRank ||
     attendees.every(({ rank, category }) => rank !== null || category === "STAFF") ||

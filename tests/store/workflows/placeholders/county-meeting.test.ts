@@ -49,7 +49,7 @@ it("names whom a group's text tells, and reaches both places of a unit", async (
   expect(await post()).toContain("通知对象：郑立新。")
 })
 
-it("keeps units out of the leaders' row, and announces a new room without seats", async () => {
+it("keeps units and observers out of the leaders' row, and announces a new room without seats", async () => {
   const { eventId, meetingId, matters, post, places } = await announce("各局主要负责人")
   const besideChair = async (): Promise<string[]> => {
     const { people, seating } = (await latestPublished(db(), eventId)).snapshot
@@ -75,6 +75,10 @@ it("keeps units out of the leaders' row, and announces a new room without seats"
   expect(await besideChair()).toEqual(LEADERS)
   expect(await post()).not.toContain("座位")
   expect(await matters()).toEqual([])
+  await db().person.create({ data: { name: "苏婷", post: "科员" } })
+  await office.correct(meetingId, { names: "列席：苏婷" })
+  expect(await besideChair()).toEqual(LEADERS)
+  expect(await db().seatAssignment.count({ where: { participation: { eventId, category: "OBSERVER" } } })).toBe(1)
 })
 
 it.each(["褚强局长出差，卫红副局长代会", "褚强请假，卫红代"])(
