@@ -36,7 +36,7 @@ const plansOf = (findings: readonly Line[]) =>
   })
 
 /** Takes the seats of those who do not come, as the findings name them. */
-export async function unseatAbsent(session: Session, { isUndoable }: { isUndoable: boolean }): Promise<void> {
+export async function unseatAbsent(session: Session, { isUndoable = true } = {}): Promise<void> {
   const { organiser, eventId } = session
   const absent = (await blockersOf(session)).filter(({ code }) => code === "not_attending")
   for (const { id: planId, meetingId, assignments } of await plansOf(absent)) {
