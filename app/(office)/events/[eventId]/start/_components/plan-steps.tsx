@@ -69,7 +69,7 @@ export async function BlockersStep({ guide: { event, blockers, meetings, checked
 export async function SeatsStep({ guide: { event, seats, undrawnRooms } }: { guide: Guide }) {
   const t = await getTranslations("start.seats")
   const toDraw = undrawnRooms.length > 0 && (
-    <div className="flex flex-wrap gap-x-3 gap-y-1 text-sm">
+    <div className="flex flex-wrap gap-x-3 gap-y-2 text-sm">
       {t("undrawn")}
       {undrawnRooms.map(({ id, name }) => (
         <Link key={id} href={`/venues/rooms/${id}`} className="text-blue">
