@@ -1,27 +1,55 @@
+import { z } from "zod"
 import type { Told, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
-import { PLAN_PART } from "@/lib/core/notices/schema/heard"
+import { type HeardValue, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { ABOUT_RETURN } from "@/lib/core/presence/rules/remarks"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
+import { awayOnlyIn, beforeLeavePart } from "../rules/leave"
 import { factKeyOf, isSeatChange } from "../rules/plan-facts"
 
 const say = wordsOf("changes")
 
-function returningIn(before: PlanSnapshot, after: PlanSnapshot): Set<string> {
-  const ids = before.meetings.flatMap(({ id, away = [] }) => {
-    const still = new Set(
-      after.meetings.find((meeting) => meeting.id === id)?.away?.map(({ participationId }) => participationId),
-    )
-    return away.map(({ participationId }) => participationId).filter((personId) => !still.has(personId))
-  })
-  return new Set(ids)
+/** One person's part of a published version. */
+type OwnVersion = {
+  readonly number: number
+  readonly entries: readonly ItineraryEntry[]
+  readonly changes: readonly Change[]
+}
+
+/** The changes of a meeting that somebody has missed, each with the version that they know. `versions`: newest first. */
+function findMissed(
+  entry: ItineraryEntry,
+  versions: readonly OwnVersion[],
+  notes: readonly HeardValue[],
+  keyOf: (change: Change) => string,
+): { change: Change; heard: number }[] {
+  const isOfMeeting = (item: object): boolean => "meetingId" in item && item.meetingId === entry.meetingId
+  const lastTold =
+    versions.find((version) => !version.entries.find(isOfMeeting)?.away || version.changes.some(isOfMeeting)) ??
+    versions.at(-1)
+  const firstMissed = lastTold && versions[versions.indexOf(lastTold) - 1]
+  if (!lastTold || !firstMissed) return []
+  const since = (number: number): Change[] =>
+    diffItineraries(versions.find((version) => version.number <= number)?.entries.filter(isOfMeeting) ?? [], [entry])
+  const meetingKey = `meeting ${entry.meetingId}`
+  const sharedSince = (number: number): Change[] => since(number).filter((change) => keyOf(change) === meetingKey)
+  const note = notes.find(({ part, key }) => part === beforeLeavePart(firstMissed.number) && key === meetingKey)
+  const believed = z.number().array().optional().parse(note?.value) ?? [lastTold.number]
+  const outdated = believed.find((number) => sharedSince(number).length > 0)
+  // If this version restores what they know, comparing its change with that leaves nothing to tell.
+  const shared = sharedSince(outdated ?? Infinity)
+  const personal = since(lastTold.number).filter((change) => keyOf(change) !== meetingKey)
+  return [
+    ...shared.map((change) => ({ change, heard: outdated ?? believed[0] ?? lastTold.number })),
+    ...personal.map((change) => ({ change, heard: lastTold.number })),
+  ]
 }
 
 /** People on leave hear nothing of the meetings that they miss. These lines catch up with those who return. Callers check permissions. */
@@ -30,9 +58,10 @@ export async function loadMissedOnLeave(
   before: PlanSnapshot,
   after: PlanSnapshot,
 ): Promise<Told[]> {
-  const returning = returningIn(before, after)
+  const returning = awayOnlyIn(before, after)
   if (returning.size === 0) return []
   const unaware = await loadUnawareOfSeats(tx, [...returning])
+  const keyOf = (change: Change): string => factKeyOf(change, event, after)
   const lines: Told[] = []
   for (const [id, entries] of itinerariesOf(after, returning)) {
     const rows = await tx.itinerary.findMany({
@@ -45,17 +74,13 @@ export async function loadMissedOnLeave(
       entries: entriesFormat.open(row.entries),
       changes: changesFormat.open(row.changes),
     }))
+    const notes = await tx.heardFact.findMany({ where: { participationId: id, round: "" } })
     for (const entry of entries.filter(({ away, endsAt }) => !away && new Date(endsAt) > now)) {
-      const isOfMeeting = (item: object): boolean => "meetingId" in item && item.meetingId === entry.meetingId
-      const heard =
-        versions.find((version) => !version.entries.find(isOfMeeting)?.away || version.changes.some(isOfMeeting)) ??
-        versions.at(-1)
-      if (!heard || heard === versions[0]) continue
-      for (const change of diffItineraries(heard.entries.filter(isOfMeeting), [entry])) {
+      for (const { change, heard } of findMissed(entry, versions, notes, keyOf)) {
         // A seat that they get is news of the version itself.
         if (isSeatChange(change) && (change.code !== "seat_withdrawn" || unaware.has(id))) continue
         const words = say((t, locale) => changeWords(change, t, event.zone, locale))
-        lines.push({ id, words, part: PLAN_PART, about: factKeyOf(change, event, after), heard: heard.number })
+        lines.push({ id, words, part: PLAN_PART, about: keyOf(change), heard })
       }
     }
   }
@@ -93,7 +118,7 @@ export async function loadReturnLines(
   after: PlanSnapshot,
   remarks: readonly Told[],
 ): Promise<Told[]> {
-  const returning = returningIn(before, after)
+  const returning = awayOnlyIn(before, after)
   for (const { id, about } of remarks) if (about === ABOUT_RETURN) returning.delete(id)
   if (returning.size === 0) return []
   const returned = new Set((await loadUnpublishedReturns(reading, before)).map(({ id }) => id))

@@ -22,6 +22,7 @@ import { touchesSoon } from "../rules/addressees"
 import { withoutParticipants } from "../rules/limited"
 import { announceVersion } from "./announce"
 import { followVersion } from "./at-once"
+import { saveUntoldBeforeLeave } from "./before-leave"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockEventToRun, lockVersion } from "./lock"
 import { proposeDraft } from "./propose"
@@ -120,6 +121,7 @@ export async function publish(
   const madeBy = last ? [version.authorId, actorId(actor)] : []
   const publishing = { ...step, versionId, number, answerBy, urgent, addressees, lines, madeBy }
   const listedCount = (await withoutMakers(writing, addressees.keys(), madeBy)).size
+  if (last) await saveUntoldBeforeLeave(writing, last.snapshot, plan, number)
   const listedMails = addressees.size === 0 ? 0 : await announceVersion(writing, publishing)
   const removedMails = last ? await tellRemoved(writing, last.snapshot, plan) : 0
   const affected = listedCount + removedMails

@@ -1,12 +1,10 @@
 import type { Arrangement } from "@/lib/core/contracts/arrangement"
 import type { Answer, EventState, Told, Writing } from "@/lib/core/contracts/change"
-import { handMessages, waitedUntil } from "@/lib/core/notices/queries/by-hand"
-import { loadHeard } from "@/lib/core/notices/queries/heard"
+import { loadUntold } from "@/lib/core/notices/queries/untold"
 import { storedArrangement } from "@/lib/core/notices/schema/arrangement"
 import { INVITATION } from "@/lib/core/notices/schema/heard"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
-import { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
 import {
@@ -47,20 +45,6 @@ function limitedTo(plan: PlanSnapshot, ids: ReadonlySet<string>): PlanSnapshot {
   return { ...plan, meetings, people: plan.people.filter(({ id }) => ids.has(id)) }
 }
 
-/** The keys of the facts of which a change still waits for this person. */
-async function loadUntoldKeys({ tx, now }: Writing, id: string): Promise<Set<string>> {
-  const byHand = await handMessages(tx, Prisma.sql`m."participationId" = ${id} AND ${waitedUntil(now)}`, now)
-  const queued = await tx.outboxMessage.findMany({
-    where: { sentAt: null, failedAt: null, dedupeKey: { contains: id } },
-    select: { round: true },
-  })
-  const heard = await loadHeard(
-    tx,
-    [...byHand, ...queued].map(({ round }) => ({ round, participationId: id })),
-  )
-  return new Set(heard.get(id)?.map(({ key }) => key))
-}
-
 type OwnArrangements = {
   readonly noun: string
   readonly before: readonly Arrangement[]
@@ -90,7 +74,7 @@ async function compareForAbsentee(
     const startsAt = start ? new Date(start) : fromMinutes(at)
     return isLeaving || awayFrom(presence, id, meetingId ? { meetingId, startsAt } : startsAt)
   })
-  const untold = await loadUntoldKeys(writing, id)
+  const untold = new Set((await loadUntold(tx, id, now)).map(({ key }) => key))
   // A first notice that is told during the leave has none of them.
   const known = missed.filter(({ key }) => !untold.has(key) && !untold.has(INVITATION)).map(({ was }) => was)
   if (known.length > 0) await keepAnswers(writing, place, { id, name: "" }, { [noun]: known })

@@ -6,7 +6,7 @@ import { forgetDatabase } from "@/tests/support/forget-database"
 import { KINDS } from "./week/cast"
 import { makeOffice, type Office } from "./week/office"
 import { Oracle } from "./week/oracle"
-import { BEFORE_SESSION, SECOND_DAYS, shorten, stepsOf } from "./week/seeds"
+import { BEFORE_SESSION, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
 import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
@@ -62,6 +62,13 @@ it("can take every step, understands sentences of every kind, and finds no fault
 })
 
 it.each(Object.entries(SECOND_DAYS))("yesterday stays and all counts agree: %s", async (_, steps) => {
+  const { faults, taken, log } = await live(steps)
+  expect(faults, log.join("\n")).toEqual([])
+  expect(taken).toEqual(steps)
+})
+
+it.each([1, 3])("a change that still waited when leave began is told on return (seed %i)", async (seed) => {
+  const steps = UNTOLD_BEFORE_LEAVE.map((name, n): Step => [name, 100 * seed + n])
   const { faults, taken, log } = await live(steps)
   expect(faults, log.join("\n")).toEqual([])
   expect(taken).toEqual(steps)

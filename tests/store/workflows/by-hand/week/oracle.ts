@@ -124,8 +124,9 @@ class Person {
       // Nobody expects their old seat in another room.
       if (key === SMALL_MEETING && values.place && this.believed(key).some(({ place }) => place !== values.place))
         this.update(`seat at ${key}`, { isLost: true })
-      // Seats and rides go with their meeting, and all of the session goes with leave.
-      const isGone = (known: string): boolean => (key === "leave" ? isOfSession(known) : known.endsWith(key))
+      // Seats and rides go with their meeting, and all of the session goes with leave. A lost bed is told in words.
+      const isGone = (known: string): boolean =>
+        key === "leave" ? isOfSession(known) && known !== "bed" : known.endsWith(key)
       if (isLoss || key === "leave")
         for (const known of [...this.beliefs.keys()].filter(isGone)) this.update(known, { isLost: true })
       else if (!isFirstNotice(sentence) || key in truth.people[this.name])
@@ -208,7 +209,8 @@ export class Oracle {
   check(truth: Truth, waiting: readonly Message[], isOutboxEmpty: boolean): void {
     for (const name of [...truth.onLeave, ...truth.unpublished]) {
       const { beliefs, repeatable } = this.people.get(name)
-      for (const key of [...beliefs.keys()].filter(isOfSession)) repeatable.add(key)
+      const seats = PLENARIES.map((title) => `seat at ${title}`)
+      for (const key of [...beliefs.keys(), ...seats].filter(isOfSession)) repeatable.add(key)
     }
     for (const message of waiting) {
       this.checkSentences(message, truth)

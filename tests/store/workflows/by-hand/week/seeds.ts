@@ -59,6 +59,16 @@ export const SECOND_DAYS: Readonly<Record<string, readonly Step[]>> = {
   ]),
 }
 
+export const UNTOLD_BEFORE_LEAVE: readonly StepName[] = [
+  "tell everybody",
+  "move and publish",
+  "leave at the desk",
+  "tell everybody",
+  "withdraw leave",
+  "publish",
+  "tell everybody",
+]
+
 /** About thirty steps over seven days. Half of the weeks begin with everybody told, and all end so. */
 export function stepsOf(seed: number): Step[] {
   const random = randomOf(seed)
