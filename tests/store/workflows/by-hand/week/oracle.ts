@@ -153,6 +153,10 @@ function isTrueFor(name: string, { key, values, old, isLoss }: Statement, truth:
   return mayBeNamed && common !== undefined && agrees(values, { ...common, place: common.place ?? values.place })
 }
 
+/** A ride that its reader will not take anyway may be cancelled under the time that they heard before the last. */
+const cancelsUnusedRide = (name: string, { key, isLoss }: Statement, { onLeave, common, now }: Truth): boolean =>
+  isLoss && kindOf(key) === "bus" && (onLeave.includes(name) || common[key]?.until <= now)
+
 export class Oracle {
   readonly faults: Fault[] = []
   /** The kinds of which a sentence was understood. */
@@ -232,7 +236,11 @@ export class Oracle {
         if (key === SMALL_MEETING && message.covers?.includes(name) && !message.text.includes(name))
           complain("the group's text does not name them")
         if (!isTrueFor(name, statement, truth)) complain(`for them ${key} is ${show(truth.people[name][key])}`)
-        else if (message.way !== "group" && !person.believed(key).some((belief) => agrees(old, belief)))
+        else if (
+          message.way !== "group" &&
+          !cancelsUnusedRide(name, statement, truth) &&
+          !person.believed(key).some((belief) => agrees(old, belief))
+        )
           complain(`has heard ${[...new Set(person.believed(key).map(show))].join(" or ")} of ${key}`)
       }
     }
