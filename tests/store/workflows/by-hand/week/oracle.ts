@@ -108,7 +108,11 @@ class Person {
       const keys = new Set([...this.beliefs.keys(), ...Object.keys(truth.people[this.name])])
       for (const key of [...keys].filter((own) => isOfSession(own) && kindOf(own) !== "seat")) {
         const fact = truth.people[this.name][key]
+        const copied = this.believed(key).filter(({ isLost }) => !isLost)
         this.update(key, { ...fact, isLost: !fact })
+        // A group's text names no bedroom or bus, so it corrects none that a copied text has named.
+        if (fact && message.way === "group" && ["bed", "bus"].includes(kindOf(key)))
+          this.beliefs.set(key, [fact, ...copied.map(({ place }) => ({ ...fact, place }))])
       }
       // The handbook also has the meetings that somebody on leave misses.
       const index = DEPUTIES.indexOf(this.name)
