@@ -21,7 +21,6 @@ import { byApi, fromPhone, press } from "./ways"
 
 const LEAVE = { scope: "event", reason: "住院", approvedBy: "李秋实" }
 const AWAY = { inDraft: true, isAway: true }
-const AWAY_UNTIL_RETURN = { ...AWAY, undoSeatsAgain: true }
 const REFUSED = { decision: "REFUSED", note: "须出席" }
 export const YESTERDAY = "2027-01-11"
 
@@ -57,7 +56,8 @@ async function byReceipt({ token, eventId, second }: Scene, { personId }: Place,
   await byApi(token, `POST /receipts/${id}/decisions`, { decision: "APPROVED", decidedBy: second.name })
   return {
     about: [personId],
-    ...AWAY_UNTIL_RETURN,
+    ...AWAY,
+    undoSeatsAgain: true,
     undo: () => byApi(token, "POST /receipts", { personId, eventId, answer: "ATTEND" }),
   }
 }
@@ -71,11 +71,7 @@ async function askedByPhone(
   await fromPhone(who.id, "leave", { scope, reason: "住院", version: "0" })
   const presenceId = await requestOf(who)
   await approve(presenceId)
-  return {
-    about: [who.personId],
-    ...AWAY_UNTIL_RETURN,
-    undo: () => fromPhone(who.id, "withdraw-leave", { presenceId }),
-  }
+  return { about: [who.personId], ...AWAY, undo: () => fromPhone(who.id, "withdraw-leave", { presenceId }) }
 }
 
 /** Follows the button of a line on Today to the desk, and confirms there without typing anything. */
