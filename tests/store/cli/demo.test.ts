@@ -49,7 +49,7 @@ import { guestChanges, guestsAt } from "@/lib/logistics/lodging/rules/hotel-list
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { visitList } from "@/lib/logistics/visits/queries/list"
 import { clock, followClock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { closeDb, db } from "@/lib/platform/db"
 import { appointmentsFor, closuresFor } from "@/lib/schedule/bookings/queries/appointments"
 import { pendingApprovals } from "@/lib/schedule/bookings/queries/approvals"
 import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
@@ -63,7 +63,7 @@ import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
-import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { searchFor } from "@/lib/workflows/search/queries/search"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { todayFor } from "@/lib/workflows/today/queries/today"
@@ -277,22 +277,40 @@ test("nothing waits to be sent, and loading again changes nothing", async () => 
   expect(await db().event.count()).toBe(events)
 })
 
+/** The links of what waits for the organiser, of two searches and of all findings. */
+async function shown() {
+  const actor = as("ORGANISER")
+  const orderBy = { id: "asc" } as const
+  const words = [
+    await db().vehicle.findFirstOrThrow({ orderBy }),
+    (await db().veteran.findFirstOrThrow({ include: { person: true }, orderBy: { personId: "asc" } })).person,
+  ]
+  const paths = (await waitingFor(actor, clock.now())).map(({ href }) => href)
+  for (const { name } of words) paths.push(...(await searchFor(actor, null, name)).map(({ href }) => href))
+  for (const { id } of await db().event.findMany({ where: { kind: "event" }, select: { id: true }, orderBy })) {
+    forgetFindings(id)
+    const { event } = await eventFor(as("ADMINISTRATOR"), id)
+    paths.push(...(await findingStream(event)).findings.map(({ mendPath }) => `/${mendPath}`))
+  }
+  return paths
+}
+
+test("what waits, is found or is checked has the same order under every query plan", async () => {
+  const [{ name }] = await db().$queryRaw`SELECT current_database()::text AS name`
+  const reconnectWith = async (setting) => {
+    await db().$executeRawUnsafe(`ALTER ROLE CURRENT_USER IN DATABASE "${name}" ${setting}`)
+    await closeDb()
+  }
+  const usual = await shown()
+  for (const method of ["hashagg", "sort", "seqscan", "nestloop", "hashjoin"]) {
+    await reconnectWith(`SET enable_${method} = off`)
+    expect.soft(await shown(), method).toEqual(usual)
+    await reconnectWith(`RESET enable_${method}`)
+  }
+})
+
 test("with all areas off, nothing that waits, is found or is checked leads to them; switched on again, all is as before", async () => {
   const actor = as("ORGANISER")
-  const events = await db().event.findMany({ where: { kind: "event" }, select: { id: true } })
-  const words = [
-    await db().vehicle.findFirstOrThrow(),
-    (await db().veteran.findFirstOrThrow({ include: { person: true } })).person,
-  ]
-  const shown = async () => {
-    const paths = (await waitingFor(actor, clock.now())).map(({ href }) => href)
-    for (const { name } of words) paths.push(...(await searchFor(actor, null, name)).map(({ href }) => href))
-    for (const { id } of events) {
-      const { event } = await eventFor(as("ADMINISTRATOR"), id)
-      paths.push(...(await findingStream(event)).findings.map(({ mendPath }) => `/${mendPath}`))
-    }
-    return paths
-  }
   const optional = (paths) => [
     ...new Set(
       paths.flatMap(

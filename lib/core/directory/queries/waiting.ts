@@ -18,6 +18,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   const taking = await db().eventBody.groupBy({
     by: ["eventId"],
     where: { eventId: { in: ids }, body: keptBodies(actor) },
+    orderBy: { eventId: "asc" },
   })
   const t = wordsFor(locale, "directory")
   const items: WaitingItem[] = []

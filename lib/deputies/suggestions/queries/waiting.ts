@@ -19,6 +19,7 @@ export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
     where: { ...where, proposal: { not: "agenda" } },
     _count: true,
     _min: { handedInAt: true },
+    orderBy: { state: "desc" },
   })
   if (groups.length === 0 || !(await atDesk(actor))) return []
   const t = wordsFor(locale, "suggestions")
@@ -26,6 +27,7 @@ export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
   const { ownDays } = await officeSettingsOf()
   const intakes = await db().suggestionIntake.findMany({
     where: { id: { in: groups.map(({ intakeId }) => intakeId) } },
+    orderBy: { id: "asc" },
   })
   const common = { kind: t("waiting.kind"), button: t("waiting.open"), marks: "suggestionDesk" }
   const piles = intakes.flatMap((intake) =>
