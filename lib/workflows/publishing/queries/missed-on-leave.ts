@@ -12,7 +12,7 @@ import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { awayOnlyIn, beforeLeavePart } from "../rules/leave"
-import { factKeyOf, isSeatChange } from "../rules/plan-facts"
+import { factKeyOf, isSeatChange, meetingKeyOf } from "../rules/plan-facts"
 
 const say = wordsOf("changes")
 
@@ -38,7 +38,7 @@ function findMissed(
   if (!lastTold || !firstMissed) return []
   const since = (number: number): Change[] =>
     diffItineraries(versions.find((version) => version.number <= number)?.entries.filter(isOfMeeting) ?? [], [entry])
-  const meetingKey = `meeting ${entry.meetingId}`
+  const meetingKey = meetingKeyOf(entry.meetingId)
   const sharedSince = (number: number): Change[] => since(number).filter((change) => keyOf(change) === meetingKey)
   const note = notes.find(({ part, key }) => part === beforeLeavePart(firstMissed.number) && key === meetingKey)
   const believed = z.number().array().optional().parse(note?.value) ?? [lastTold.number]

@@ -23,6 +23,7 @@ import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { FACT_SOURCES } from "@/lib/workflows/nouns/answers/fact-sources"
 import type { VersionStep } from "../rules/addressees"
 import { standingRemarks } from "../rules/news"
+import { meetingKeyOf } from "../rules/plan-facts"
 import type { News, NewsLine, NewsWords, Opening } from "../schema/news"
 import { arrangedInUse } from "./first-lines"
 import { loadPlanNews, type PlanBeliefs } from "./plan-news"
@@ -119,7 +120,7 @@ const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Local
   (differences.get(id) ?? []).map((difference) => {
     const { key, news, meetingId, forGroup, besideGroup } = difference
     const word = (sentence: Sentence): string => say({ sentence, news }, locale)
-    const ofMeeting = factId({ part: PLAN_PART, key: `meeting ${meetingId}` })
+    const ofMeeting = factId({ part: PLAN_PART, key: meetingKeyOf(meetingId) })
     return {
       factId: factId({ part: noun, key }),
       text: say(difference, locale),

@@ -24,12 +24,18 @@ const OWN_FACTS: Partial<Record<Change["code"], string>> = {
 
 export const isSeatChange = ({ code }: Change): boolean => OWN_FACTS[code] === "seat"
 
+/** The key of what all who attend a meeting share: its time, room and title. */
+export const meetingKeyOf = (meetingId: string): string => `meeting ${meetingId}`
+export const isMeetingKey = (key: string): boolean => key.startsWith(meetingKeyOf(""))
+
 /** The key of the fact that a change of the plan is about. */
 export function factKeyOf(change: Change, event: EventHead, plan: PlanSnapshot): string {
   if (!("meetingId" in change)) return INVITATION
   const own = OWN_FACTS[change.code]
   if (own) return `${own} ${change.meetingId}`
-  return isSmallMeeting(event) && change.meetingId === plan.meetings[0]?.id ? INVITATION : `meeting ${change.meetingId}`
+  return isSmallMeeting(event) && change.meetingId === plan.meetings[0]?.id
+    ? INVITATION
+    : meetingKeyOf(change.meetingId)
 }
 
 /** What is stored for somebody who has these changes in the `plan` with this `number`. */

@@ -74,7 +74,7 @@ async function compareForAbsentee(
     const startsAt = start ? new Date(start) : fromMinutes(at)
     return isLeaving || awayFrom(presence, id, meetingId ? { meetingId, startsAt } : startsAt)
   })
-  const untold = new Set((await loadUntold(tx, id, now)).map(({ key }) => key))
+  const untold = new Set((await loadUntold(tx, [id], now)).get(id)?.map(({ key }) => key))
   // A first notice that is told during the leave has none of them.
   const known = missed.filter(({ key }) => !untold.has(key) && !untold.has(INVITATION)).map(({ was }) => was)
   if (known.length > 0) await keepAnswers(writing, place, { id, name: "" }, { [noun]: known })
