@@ -80,6 +80,8 @@ export type Truth = {
   readonly onLeave: readonly string[]
   /** Whose leave, or its withdrawal, is not in the published plan yet. */
   readonly unpublished: readonly string[]
+  /** The meetings and rides that people get back once the withdrawal of their leave is published. */
+  readonly regained: Record<string, Facts>
 }
 
 /** A text and who gets it. `covers`: those for whom a group's text claims to say everything. */

@@ -54,6 +54,8 @@ class Person {
   readonly repeatable = new Set<string>()
   /** The meetings that they know they chair. */
   readonly chaired = new Set<string>()
+  /** Every belief that a later text has replaced. */
+  readonly former = new Map<string, readonly Belief[]>()
 
   constructor(readonly name: string) {}
 
@@ -62,6 +64,7 @@ class Person {
   }
 
   update(key: string, news: Belief): void {
+    this.former.set(key, [...(this.former.get(key) ?? []), ...this.believed(key)])
     this.beliefs.set(
       key,
       this.believed(key).map((belief) => ({ ...belief, ...news })),
@@ -105,9 +108,10 @@ class Person {
     const isInvited = (message.covers ?? message.readers).includes(this.name) || !truth.onLeave.includes(this.name)
     if (!this.hasFirstNotice && isFirstNotice(message.text) && isInvited) {
       this.hasFirstNotice = true
-      const keys = new Set([...this.beliefs.keys(), ...Object.keys(truth.people[this.name])])
+      const facts = { ...truth.regained[this.name], ...truth.people[this.name] }
+      const keys = new Set([...this.beliefs.keys(), ...Object.keys(facts)])
       for (const key of [...keys].filter((own) => isOfSession(own) && kindOf(own) !== "seat")) {
-        const fact = truth.people[this.name][key]
+        const fact = facts[key]
         const copied = this.believed(key).filter(({ isLost }) => !isLost)
         this.update(key, { ...fact, isLost: !fact })
         // A group's text names no bedroom or bus, so it corrects none that a copied text has named.
@@ -117,7 +121,7 @@ class Person {
       // The handbook also has the meetings that somebody on leave misses.
       const index = DEPUTIES.indexOf(this.name)
       for (const key of index < 0 ? [] : [...PLENARIES, DEBATES[index % 2]])
-        if (!truth.people[this.name][key]) this.update(key, { ...truth.common[key], isLost: true })
+        if (!facts[key]) this.update(key, { ...truth.common[key], isLost: true })
       // A personal notice links to the seats, which its reader may have looked at.
       for (const [key, fact] of Object.entries(message.way === "group" ? {} : truth.people[this.name]))
         if (kindOf(key) === "seat" && isOfSession(key)) this.beliefs.set(key, [...this.believed(key), fact])
@@ -157,7 +161,7 @@ function isTrueFor(name: string, { key, values, old, isLoss }: Statement, truth:
   return mayBeNamed && common !== undefined && agrees(values, { ...common, place: common.place ?? values.place })
 }
 
-/** A ride that its reader will not take anyway may be cancelled under the time that they heard before the last. */
+/** A ride that its reader will not take anyway may be cancelled under a time that they heard earlier. */
 const cancelsUnusedRide = (name: string, { key, isLoss }: Statement, { onLeave, common, now }: Truth): boolean =>
   isLoss && kindOf(key) === "bus" && (onLeave.includes(name) || common[key]?.until <= now)
 
@@ -235,6 +239,7 @@ export class Oracle {
       for (const statement of person.read(message, truth)) {
         const { key, sentence, old } = statement
         this.kindsRead.add(kindOf(key))
+        const earlier = cancelsUnusedRide(name, statement, truth) ? (person.former.get(key) ?? []) : []
         const complain = (why: string): void =>
           void this.faults.push({ rule: "untrue", detail: `${name} reads (${message.way}) "${sentence}", but ${why}` })
         if (key === SMALL_MEETING && message.covers?.includes(name) && !message.text.includes(name))
@@ -242,8 +247,7 @@ export class Oracle {
         if (!isTrueFor(name, statement, truth)) complain(`for them ${key} is ${show(truth.people[name][key])}`)
         else if (
           message.way !== "group" &&
-          !cancelsUnusedRide(name, statement, truth) &&
-          !person.believed(key).some((belief) => agrees(old, belief))
+          ![...person.believed(key), ...earlier].some((belief) => agrees(old, belief))
         )
           complain(`has heard ${[...new Set(person.believed(key).map(show))].join(" or ")} of ${key}`)
       }

@@ -20,6 +20,7 @@ function factAt(start: Date | string | number, end: typeof start, place?: string
 export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   const now = +clock.now()
   const people = Object.fromEntries(PEOPLE.map((name): [string, Facts] => [name, {}]))
+  const regained = structuredClone(people)
   const common: Facts = {}
   const places = await db().participation.findMany({ select: { id: true, ...NAME.select } })
   const names = new Map(places.map(({ id, person }) => [id, person.name]))
@@ -40,9 +41,10 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
       if (id === eventId && from > now)
         for (const who of [...meeting.attend, ...away])
           if (away.includes(who) !== onLeave.includes(names.get(who))) unpublished.add(names.get(who))
+      const returning = away.map((who) => names.get(who)).filter((name) => !onLeave.includes(name))
+      for (const name of returning) regained[name][title] = common[title]
       // A return that is never published leaves the ride home undecided too.
-      if (id === eventId && until + 60 * MINUTE > now)
-        for (const who of away) if (!onLeave.includes(names.get(who))) unpublished.add(names.get(who))
+      if (id === eventId && until + 60 * MINUTE > now) for (const name of returning) unpublished.add(name)
       const coming = [...meeting.attend, ...meeting.chair].filter((who) => !away.includes(who))
       for (const who of coming) factsOf(who)[title] = { ...common[title], isChair: meeting.chair.includes(who) }
       for (const seat of seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? [])
@@ -51,8 +53,10 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
         for (const [leg, start] of Object.entries({ to: from - before * MINUTE, from: until + after * MINUTE })) {
           const key = `bus ${leg} ${title}`
           common[key] = factAt(start, start + minutes * MINUTE)
-          for (const { participationId } of bus.riders)
-            if (coming.includes(participationId)) factsOf(participationId)[key] = { ...common[key], place: bus.name }
+          const ride = { ...common[key], place: bus.name }
+          for (const { participationId: who } of bus.riders)
+            if (coming.includes(who)) factsOf(who)[key] = ride
+            else if (returning.includes(names.get(who))) regained[names.get(who)][key] = ride
         }
     }
   }
@@ -74,5 +78,5 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
   })
   for (const { at: start, trip, request } of pickUps)
     for (const { person } of request.riders) people[person.name].car = factAt(start, trip.endsAt, trip.vehicle.plate)
-  return { now, people, common, onLeave, unpublished: [...unpublished] }
+  return { now, people, common, onLeave, regained, unpublished: [...unpublished] }
 }
