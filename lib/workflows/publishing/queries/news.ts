@@ -120,7 +120,7 @@ const linesOf = ({ noun, differences, say }: NounNews, id: string, locale: Local
   (differences.get(id) ?? []).map((difference) => {
     const { key, news, meetingId, forGroup, besideGroup } = difference
     const word = (sentence: Sentence): string => say({ sentence, news }, locale)
-    const ofMeeting = factId({ part: PLAN_PART, key: meetingKeyOf(meetingId) })
+    const ofMeeting = factId({ part: PLAN_PART, key: meetingKeyOf(meetingId ?? "") })
     return {
       factId: factId({ part: noun, key }),
       text: say(difference, locale),
