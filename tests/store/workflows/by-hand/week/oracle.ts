@@ -50,7 +50,7 @@ class Person {
   readonly texts: string[] = []
   /** Several beliefs for one key: a text was copied and may or may not have been heard. */
   readonly beliefs = new Map<string, readonly Belief[]>()
-  /** What may be told again after leave, even if it is as it was. */
+  /** What may be told again, as after leave, even if it is as it was. */
   readonly repeatable = new Set<string>()
   /** The meetings that they know they chair. */
   readonly chaired = new Set<string>()
@@ -181,9 +181,15 @@ export class Oracle {
   /** `truth`: as it was when the text was worded. */
   hear(message: Message, truth: Truth): void {
     for (const person of message.readers.map((name) => this.people.get(name))) {
+      const keys = person.read(message, truth).map(({ key }) => key)
+      // A ride or meal that only one copied text has named is corrected in private, also after the group's text.
+      const copied = keys.filter(
+        (key) => ["bus", "meal"].includes(kindOf(key)) && new Set(person.believed(key).map(show)).size > 1,
+      )
       person.hear(message, truth)
       for (const title of chairedIn(message, person.name)) person.chaired.add(title)
-      for (const { key } of person.read(message, truth)) person.repeatable.delete(key)
+      for (const key of keys) person.repeatable.delete(key)
+      if (message.way === "group") for (const key of copied) person.repeatable.add(key)
     }
   }
 
