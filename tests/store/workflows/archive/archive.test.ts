@@ -161,7 +161,9 @@ test("a session across New Year is filed under its closing year, with annexes in
 test("an event's lessons are listed, and those that are kept become tasks of the next one, once", async () => {
   const { eventId, organiser, opening } = await smallSession("lessons")
   const fields = { standard: "", meetingId: null, ownerId: null, helperIds: [], dueAt: null, priority: 2 }
-  accepted(await createTask(organiser, createTaskInput.parse({ ...fields, eventId, title: "准备雨伞" })))
+  accepted(
+    await createTask(organiser, createTaskInput.parse({ ...fields, eventId, title: "准备雨伞", proof: "words" })),
+  )
   const done = { dueAt: at("2027-01-10", "18:00"), doneAt: at("2027-01-12", "09:00"), status: "DONE" } as const
   await db().task.updateMany({ where: { meetingId: opening, kind: "NOTICE" }, data: { ...done, title: "发出通知" } })
   await db().incident.create({ data: { eventId, title: "停电", place: "大礼堂", reportMinutes: 10 } })
