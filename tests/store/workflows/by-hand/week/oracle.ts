@@ -90,8 +90,8 @@ class Person {
   }
 
   /** What a text says to this person. In a group they skip other people's names, meetings and buses. */
-  read({ way, text }: Message, { people }: Truth): Statement[] {
-    const facts = people[this.name]
+  read({ way, text, covers }: Message, { people, regained }: Truth): Statement[] {
+    const facts = { ...(covers?.includes(this.name) && regained[this.name]), ...people[this.name] }
     const rides = Object.keys(facts).filter((key) => kindOf(key) === "bus")
     const isOwn = ({ key, names, values }: Statement): boolean => {
       if (names.length > 0) return names.includes(this.name)
