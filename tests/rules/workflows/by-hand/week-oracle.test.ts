@@ -37,7 +37,7 @@ function lodgedIn(place: string): Truth {
   const people = Object.fromEntries(
     PEOPLE.map((name) => [name, name === GUEST ? { bed: { place, from: 1, until: 2 } } : {}]),
   )
-  return { now: 0, people, common: {}, onLeave: [], unpublished: [] }
+  return { now: 0, people, common: {}, onLeave: [], unpublished: [], regained: {} }
 }
 
 it.each([
