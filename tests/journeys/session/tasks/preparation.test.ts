@@ -9,6 +9,7 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { clock } from "@/lib/platform/clock"
 import { closeDb } from "@/lib/platform/db"
+import { finishNoticeTasks } from "@/lib/session/tasks/store/auto-finish"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { rows, sample } from "@/tests/journeys/steps/database"
@@ -255,10 +256,12 @@ test("the file of an event gives the same findings on an empty installation", as
   chmodSync(folder, 0o711)
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = path.join(folder, "event.zip")
-  writeFileSync(file, await (await page.request.get(`/api/events/${eventId}/documents/event-file`)).body())
   process.env.DATABASE_URL = product().databaseUrl
   const stopped = vi.spyOn(clock, "now").mockReturnValue(new Date(EVE))
   onTestFinished(() => stopped.mockRestore())
+  // The server does this every five minutes, which must not change the event after its export.
+  await finishNoticeTasks(clock.now())
+  writeFileSync(file, await (await page.request.get(`/api/events/${eventId}/documents/event-file`)).body())
   const { event } = (await eventFor(OPERATOR, eventId)) as EventAccess
   const open = (await findingStream(event).finally(closeDb)).findings.filter(({ waived }) => !waived)
   const again = path.join(folder, "again.json")
