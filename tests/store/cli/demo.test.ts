@@ -288,7 +288,6 @@ async function shown() {
   const paths = (await waitingFor(actor, clock.now())).map(({ href }) => href)
   for (const { name } of words) paths.push(...(await searchFor(actor, null, name)).map(({ href }) => href))
   for (const { id } of await db().event.findMany({ where: { kind: "event" }, select: { id: true }, orderBy })) {
-    forgetFindings(id)
     const { event } = await eventFor(as("ADMINISTRATOR"), id)
     paths.push(...(await findingStream(event)).findings.map(({ mendPath }) => `/${mendPath}`))
   }
@@ -300,6 +299,7 @@ test("what waits, is found or is checked has the same order under every query pl
   const reconnectWith = async (setting) => {
     await db().$executeRawUnsafe(`ALTER ROLE CURRENT_USER IN DATABASE "${name}" ${setting}`)
     await closeDb()
+    for (const { id } of await db().event.findMany({ select: { id: true } })) forgetFindings(id)
   }
   const usual = await shown()
   for (const method of ["hashagg", "sort", "seqscan", "nestloop", "hashjoin"]) {
