@@ -2,7 +2,7 @@ import { expect } from "vitest"
 import type { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { runningPid } from "@/lib/platform/postgres/server"
 import { cloneDatabase } from "./clone-database"
-import { killWhileRunning, runScript, said } from "./crash"
+import { killProcess, killWhileRunning, runScript, said } from "./crash"
 import { type WholeState, wholeState } from "./whole-state"
 
 /** A script that writes, tried on copies of a prepared database. */
@@ -118,7 +118,7 @@ export async function killDatabase(
       await said(run, /ready/)
       await new Promise((resolve) => setTimeout(resolve, moment))
       const back = recovered()
-      process.kill(runningPid(server.place) ?? 0, "SIGKILL")
+      killProcess(runningPid(server.place))
       const ended = await run.ended
       await back
       const side = sideOf(await wholeState(url), whole, `seed ${seed}, database killed after ${Math.round(moment)} ms`)

@@ -24,6 +24,12 @@ export function runScript(
   return runOf(child)
 }
 
+/** Kills a process. Throws without an id, because the id 0 would kill the whole test run. */
+export function killProcess(pid: number | null | undefined): void {
+  if (!pid) throw new Error("The process to kill is not running.")
+  process.kill(pid, "SIGKILL")
+}
+
 /** Collects what a started process prints, and tells when it has ended. */
 export function runOf(child: ChildProcess): Run {
   let text = ""

@@ -5,7 +5,7 @@ import path from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { placeOf } from "@/lib/platform/postgres/place"
 import { runningPid } from "@/lib/platform/postgres/server"
-import { type Run, runOf, runScript, said } from "@/tests/support/crash"
+import { killProcess, type Run, runOf, runScript, said } from "@/tests/support/crash"
 import { freePort } from "@/tests/support/free-port"
 
 const data = mkdtempSync(path.join(tmpdir(), "huiwu-launch-"))
@@ -51,7 +51,7 @@ test("a first start prints a claim link; a killed database comes back under the 
     body: { status: "ok", database: "ok", version: expect.any(String), schema: expect.any(String) },
   })
 
-  process.kill(runningPid(placeOf(data)) ?? 0, "SIGKILL")
+  killProcess(runningPid(placeOf(data)))
   await said(run, /The database is back/)
   // Each of the pool's dead connections costs at most one question.
   const answers = [await health(), await health(), await health()]

@@ -11,6 +11,7 @@ import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { runningPid } from "@/lib/platform/postgres/server"
 import { refuseTrouble } from "@/lib/platform/trouble"
+import { killProcess } from "@/tests/support/crash"
 import { expectConsole } from "@/tests/support/quiet"
 
 let data: string
@@ -31,43 +32,52 @@ const save = async (name: string): Promise<string> => {
   return outcome.ok ? "saved" : outcome.refusal.code
 }
 
+/** A save waits ten seconds for the database; its timers may fire slightly early (milliseconds). */
+const SHORTEST_WAIT = 9900
+
 test("the database is killed twice under load: whatever was said to be saved is there, once", async () => {
   expectConsole(/transaction.again/)
-  const server = await startEmbedded(data)
-  await migrate(server.url)
-  process.env.DATABASE_URL = server.url
+  let restarts = 0
+  const server = await startEmbedded(data, { onRecovered: () => restarts++ })
+  const answers: { name: string; code: string; ms: number }[] = []
+  const namesWith = (wanted: string) => answers.filter(({ code }) => code === wanted).map(({ name }) => name)
+  const moreSaves = async () => {
+    const before = namesWith("saved").length
+    await expect.poll(() => namesWith("saved").length, { timeout: 120_000 }).toBeGreaterThan(before + 32)
+  }
   let over = false
-  const told = new Map<string, string>()
   const office = async (clerk: number): Promise<void> => {
     for (let count = 0; !over; count++) {
       const name = `${clerk}-${count}`
-      told.set(name, await save(name))
+      const began = performance.now()
+      const code = await save(name)
+      answers.push({ name, code, ms: performance.now() - began })
     }
   }
-  const offices = Array.from({ length: 8 }, (_, clerk) => office(clerk))
-  for (let round = 0; round < 2; round++) {
-    await pause(700)
-    process.kill(runningPid(server.place) ?? 0, "SIGKILL")
-    const before = told.size
-    while (told.size < before + 16) await pause(50)
+  try {
+    await migrate(server.url)
+    process.env.DATABASE_URL = server.url
+    const offices = Array.from({ length: 8 }, (_, clerk) => office(clerk))
+    await moreSaves()
+    for (let round = 1; round <= 2; round++) {
+      killProcess(runningPid(server.place))
+      await expect.poll(() => restarts, { timeout: 180_000 }).toBe(round)
+      await moreSaves()
+    }
+    over = true
+    await Promise.all(offices)
+    const stored = (await db().venue.findMany()).map(({ name }) => name)
+    const unsure = namesWith("perhaps_saved")
+    expect(new Set(stored).size, "twice").toBe(stored.length)
+    expect(stored.filter((name) => !unsure.includes(name)).sort()).toEqual(namesWith("saved").sort())
+    // On a busy disk, recovery takes longer than a save waits. That is the only valid reason for a refusal.
+    const refused = answers.filter(({ code }) => code !== "saved" && code !== "perhaps_saved")
+    expect(refused.filter(({ code, ms }) => code !== "database_away" || ms < SHORTEST_WAIT)).toEqual([])
+  } finally {
+    over = true
+    await closeDb()
+    await server.stop()
   }
-  over = true
-  await Promise.all(offices)
-  const there = (await db().venue.findMany()).map(({ name }) => name)
-  const saved = [...told].filter(([, said]) => said === "saved").map(([name]) => name)
-  const unsure = [...told].filter(([, said]) => said === "perhaps_saved").map(([name]) => name)
-  expect(new Set(there).size, "twice").toBe(there.length)
-  expect(
-    saved.filter((name) => !there.includes(name)),
-    "lost",
-  ).toEqual([])
-  expect(
-    there.filter((name) => !saved.includes(name) && !unsure.includes(name)),
-    "not told",
-  ).toEqual([])
-  expect(saved.length + unsure.length, "answers other than saved").toBe(told.size)
-  await closeDb()
-  await server.stop()
 })
 
 test("without a free connection people wait until there is one", async () => {

@@ -8,7 +8,7 @@ import { migrate } from "@/lib/platform/migrate"
 import { type Embedded, startEmbedded } from "@/lib/platform/postgres/embedded"
 import { placeOf } from "@/lib/platform/postgres/place"
 import { runningPid, stopServer } from "@/lib/platform/postgres/server"
-import { runScript, said } from "@/tests/support/crash"
+import { killProcess, runScript, said } from "@/tests/support/crash"
 
 let data: string
 
@@ -55,7 +55,7 @@ describe("the database process is killed", () => {
     process.env.DATABASE_URL = server.url
     await db().venue.create({ data: { name: "礼堂" } })
     const before = runningPid(server.place)
-    process.kill(before ?? 0, "SIGKILL")
+    killProcess(before)
     await back
     expect(runningPid(server.place)).not.toBe(before)
     // Connections of the old server are found dead one by one, each costs at most one failed question.
@@ -79,7 +79,7 @@ describe("the database process is killed", () => {
     client.on("error", () => undefined)
     await client.connect()
     const { rows } = await client.query<{ pid: number }>("SELECT pg_backend_pid() AS pid")
-    process.kill(rows[0]?.pid ?? 0, "SIGKILL")
+    killProcess(rows[0]?.pid)
     await back
     expect(runningPid(server.place)).toBe(pid)
     await server.stop()
