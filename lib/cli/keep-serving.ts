@@ -73,6 +73,8 @@ export async function keepServing(keep: Keep, patience = PATIENCE): Promise<void
   for (let starts = 0, inARow = 0; !asked; starts++) {
     const began = performance.now()
     const child = keep.start()
+    // A failed spawn, e.g. at the process limit, would otherwise end the launcher.
+    child.on("error", (error) => console.error(error.message))
     try {
       const up = await Promise.race([keep.ready(child, starts === 0), signalled.then(() => null)])
       if (up === false && starts === 0)

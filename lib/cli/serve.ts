@@ -139,8 +139,9 @@ export async function ready(child: ChildProcess, place: Place, timeouts?: Timeou
 const gone = (child: ChildProcess): boolean => child.exitCode !== null || child.signalCode !== null
 
 function signal(child: ChildProcess, name: NodeJS.Signals): void {
+  if (child.pid === undefined) return
   try {
-    process.kill(-(child.pid ?? 0), name)
+    process.kill(-child.pid, name)
   } catch {
     child.kill(name)
   }

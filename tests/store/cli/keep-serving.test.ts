@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process"
 import { once } from "node:events"
 import { setTimeout as pause } from "node:timers/promises"
-import { afterEach, expect, test, vi } from "vitest"
+import { afterEach, expect, onTestFinished, test, vi } from "vitest"
 import { type Keep, keepServing } from "@/lib/cli/keep-serving"
 import { expectConsole } from "@/tests/support/quiet"
 
@@ -55,6 +55,29 @@ test("a web server that was killed is started again, also when a start fails in 
   await done
   expect(running.map(({ signalCode, exitCode }) => signalCode ?? exitCode)).toEqual(["SIGKILL", 3, "SIGTERM"])
   expect(onReady).toHaveBeenCalledTimes(1)
+})
+
+test("a restart that cannot spawn a process is retried, and sends no signal to the launcher's own group", async () => {
+  expectConsole(/starting it again|The web server is back|ENOENT/)
+  const kill = vi.spyOn(process, "kill").mockImplementation((pid, name) => {
+    return running.find((child) => child.pid === -pid)?.kill(name as NodeJS.Signals) ?? true
+  })
+  onTestFinished(() => kill.mockRestore())
+  const programs = [process.execPath, "/no/such/node", process.execPath]
+  const { done, stop } = servers([], {
+    start: () => {
+      const child = spawn(programs.shift() ?? "", ["-e", LIVES], { stdio: "ignore" })
+      if (child.pid) running.push(child)
+      return child
+    },
+    ready: (child) => pause(0, child.pid !== undefined),
+    onReady: async () => void running[0]?.kill("SIGKILL"),
+  })
+  await until(() => complaints().includes("The web server is back"))
+  stop()
+  await done
+  expect(kill.mock.calls.map(([pid]) => -pid)).toEqual(running.map(({ pid }) => pid))
+  expect(complaints()).toContain("spawn /no/such/node ENOENT")
 })
 
 test("a web server that does not start at all is given up in words", async () => {
