@@ -168,9 +168,10 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
         expect(matters[0].open[0].news.opening.body).toContain(text)
       }
       const informed = await db().participation.findMany({ where: { person: { name: "孟春华" } } })
-      expect(
-        await db().heardFact.count({ where: { participationId: { in: informed.map((place) => place.id) } } }),
-      ).toBe(0)
+      const facts = await db().heardFact.findMany({ where: { participationId: { in: informed.map(({ id }) => id) } } })
+      // From 0.5.0, a fact stays as a record after it was told.
+      const hasRecords = releasesAfter("70fa522fa").includes(release)
+      expect(facts.filter(({ toldAt }) => !hasRecords || toldAt === null)).toEqual([])
     })
 
     it("can redo and undo its steps", async () => {
@@ -226,4 +227,10 @@ describe.each(releasesAfter("e991d55"))("the event files of %s", (release) => {
     await emptyDatabase()
     for (const file of files) expect(await lostByImport(file)).toEqual([])
   })
+
+  if (releasesAfter("70fa522fa").includes(release))
+    it("include an English conference, which is imported with all its rows", async () => {
+      await emptyDatabase()
+      expect(await lostByImport(fileOf(release, "conference-event.json"))).toEqual([])
+    })
 })

@@ -42,6 +42,7 @@ const IN_CHINESE: readonly string[] = [
   ),
   ...[
     "links?who=all",
+    "catering?version=1&meeting=[meetingId]",
     "attendance?paper=statistics&meeting=[meetingId]",
     "attendance?paper=reconciliation&meeting=[meetingId]",
     "absences?paper=statistics&period=2026",

@@ -13,6 +13,9 @@ export const PLAN_LINE = `${SEAT} --schedule schedule.csv --meeting 2 --rules ru
  */
 export const COMMAND_LINES: readonly string[] = [
   "help",
+  "--version",
+  "seat --help",
+  "quorum --members 233 --present 156 --language en --json",
   "no-such-command",
   "names sort < names.txt",
   "names sort --rule name --tie structure --strokes 丁=12 < names.txt",

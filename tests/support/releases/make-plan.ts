@@ -7,6 +7,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { jar } from "../framework/headers"
+import { readHome } from "../read-home"
 import { type Access, INPUTS } from "./recorded"
 import { act, actAs, get } from "./visitor"
 
@@ -64,7 +66,7 @@ export async function makePlan(access: Omit<Access, "ids">) {
 
   const titles = { title: "云溪县第十九届人民代表大会第二次会议", shortTitle: "县十九届人大二次会议" }
   await act("createEvent", { ...titles, startsOn: "2027-01-12", endsOn: "2027-01-14", zone: "Asia/Shanghai" })
-  const { id: eventId } = await db().event.findFirstOrThrow()
+  const { id: eventId } = await db().event.findFirstOrThrow({ where: titles })
   await act("updateSettings", { eventId, settings: { term: "第十九届", sessionOfTerm: 2 } })
   await act("updateRules", {
     eventId,
@@ -152,7 +154,10 @@ export async function makePlan(access: Omit<Access, "ids">) {
     roomFeed: await feed("ROOM", room.id),
     personFeed: await feed("PERSON", deputy.personId),
   }
-  await get(`/p/${ids.link}`)
+  // A page that staff open does not count as read.
+  jar.clear()
+  await readHome(`/p/${ids.link}`)
+  await actAs(access.loginName)
   const idOf = (name: string): string => named(name).id
   const linkOf = (name: string) => ({ kind: "delegate", eventId, participationId: idOf(name), name }) as const
   return { admin, ids, idOf, linkOf }

@@ -30,7 +30,7 @@ import {
 import { fileOf, RECORDED_AT, writeRecord } from "./recorded"
 import { unfilled } from "./stored-rows"
 
-const ACCESS = {
+export const ACCESS = {
   secret: "the-made-up-secret-of-a-recorded-release",
   loginName: "admin",
   password: "qx7m-vk2t-hw9r-zp4c",

@@ -15,7 +15,7 @@ export const RELEASES: readonly string[] = RECORDING
   : readdirSync(FOLDER).filter((name) => /^[0-9a-f]{7,40}$/.test(name))
 
 /** The releases that lack some of the records, oldest first. */
-const EARLIEST = ["e991d55", "62881751", "c8b65e88"] as const
+const EARLIEST = ["e991d55", "62881751", "c8b65e88", "70fa522fa"] as const
 
 /** The releases that came after one of the earliest. */
 export const releasesAfter = (release: (typeof EARLIEST)[number]): string[] =>
@@ -47,7 +47,11 @@ const accessShape = z.object({
 })
 export type Access = z.output<typeof accessShape>
 
-export const accessOf = (release: string): Access => readRecord(release, "access.json", accessShape)
+/** A release stores a Chinese office, and from 0.5.0 also an English installation, whose files have this prefix. */
+type Prefix = "" | "conference-"
+
+export const accessOf = (release: string, prefix: Prefix = ""): Access =>
+  readRecord(release, `${prefix}access.json`, accessShape)
 
 /** An address with its `[name]`s filled in. Null when the release had no such thing. */
 export function filledIn(address: string, ids: Access["ids"]): string | null {
@@ -59,10 +63,10 @@ export function filledIn(address: string, ids: Access["ids"]): string | null {
 export const RECORDED_AT = new Date("2027-01-13T04:00:00Z")
 
 /** The back-up of a release with its key. */
-export function backupOf(release: string): BackupFile {
-  const file = fileOf(release, "backup.huiwu")
+export function backupOf(release: string, prefix: Prefix = ""): BackupFile {
+  const file = fileOf(release, `${prefix}backup.huiwu`)
   return {
     file,
-    key: readFileSync(file).toString("latin1", 0, 12) === "huiwu-sealed" ? accessOf(release).secret : null,
+    key: readFileSync(file).toString("latin1", 0, 12) === "huiwu-sealed" ? accessOf(release, prefix).secret : null,
   }
 }
