@@ -1,4 +1,4 @@
-import { PHASE_PRODUCTION_SERVER } from "next/constants.js"
+import { PHASE_PRODUCTION_BUILD, PHASE_PRODUCTION_SERVER } from "next/constants.js"
 
 // Offices are on closed networks. Next reads this after its configuration, however it was started.
 process.env.NEXT_TELEMETRY_DISABLED = "1"
@@ -79,6 +79,16 @@ const config = {
   },
 }
 
+/** The configuration of a production build, which compiles lib/ once. The development server compiles it as usual, for hot reload. */
+async function withServerLibrary() {
+  const { buildLibrary, libraryRules } = await import("./bin/server-library/build.mjs")
+  return {
+    ...config,
+    turbopack: { ...config.turbopack, rules: libraryRules },
+    compiler: { runAfterProductionCompile: ({ distDir }) => buildLibrary(distDir, config.serverExternalPackages) },
+  }
+}
+
 /**
  * The compiler's settings of next-intl are needed to build. They load a compiler of 40 MB, as a configuration in TypeScript
  * would, which the built server keeps in memory for nothing.
@@ -88,5 +98,7 @@ const config = {
 export default async function settings(phase) {
   if (phase === PHASE_PRODUCTION_SERVER) return config
   const { default: createNextIntlPlugin } = await import("next-intl/plugin")
-  return createNextIntlPlugin("./lib/platform/i18n.ts")(config)
+  return createNextIntlPlugin("./lib/platform/i18n.ts")(
+    phase === PHASE_PRODUCTION_BUILD ? await withServerLibrary() : config,
+  )
 }

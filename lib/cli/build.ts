@@ -35,7 +35,7 @@ export function isStale(): boolean {
   if (!isBuilt()) return true
   if (isBundle()) return false
   const built = statSync(mark()).mtimeMs
-  const folders = ["app", "components", "lib", "messages", "prisma/schema", "public"]
+  const folders = ["app", "bin/server-library", "components", "lib", "messages", "prisma/schema", "public"]
     .map((name) => at(name))
     .filter(existsSync)
   const files = readdirSync(at())
