@@ -3,6 +3,8 @@ import { BaseSequencer, type TestSpecification } from "vitest/node"
 
 // A zone nobody expects: whatever depends on the machine's zone fails here.
 process.env.TZ = "Asia/Kathmandu"
+// Neither tests nor the commands and servers that they start read a developer's .env.
+process.env.HUIWU_ENV_FILE = "off"
 
 const alias = { "@": import.meta.dirname }
 /** The framework's modules that need a running request. A file that replaced them itself would have to load the whole product anew. */

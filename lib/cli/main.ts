@@ -1,5 +1,6 @@
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { disableEnvFile, loadEnvFile } from "./env-file"
 import { localeOf, normaliseLanguage } from "./language"
 import { UsageError } from "./options"
 import { describeOptions, describeUsage, NEXT_LINE } from "./usage"
@@ -242,6 +243,9 @@ async function dispatch(argv: readonly string[]): Promise<number> {
     return 2
   }
   if (rest.includes("--help") || rest.includes("-h")) return printCommandHelp(command, rest)
+  // What works on invented data must never reach the installation's database or mail server.
+  if (["demo", "bench", "drill"].includes(name) || (name === "dev" && rest.includes("--demo"))) disableEnvFile()
+  else loadEnvFile()
   return command.run(rest)
 }
 

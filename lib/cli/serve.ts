@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url"
 import { readEnv } from "@/lib/platform/env"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { productRoot } from "@/lib/platform/root"
+import { nextEnvOverrides } from "./env-file"
 import { healthStatus, ownAddress, type Place } from "./listen"
 import { sessionSecret } from "./secret"
 import { ALLOCATOR, heapOptions } from "./server-memory"
@@ -69,6 +70,7 @@ export function serve(input: Serve): ChildProcess {
   const env = {
     ...(input.mode === "start" ? ALLOCATOR : {}),
     ...process.env,
+    ...nextEnvOverrides(),
     DATABASE_URL: input.databaseUrl,
     DATABASE_OWNER_URL: undefined,
     NEXTAUTH_SECRET: sessionSecret(input.data),

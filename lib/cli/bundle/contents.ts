@@ -6,6 +6,7 @@ import { nameAt, readLock, withDependencies } from "./lock"
 /** What the built product reads of its own repository. */
 const OWN = [
   ".compiled",
+  ".env.example",
   ".next",
   "bin/huiwu.mjs",
   "bin/load.mjs",

@@ -36,6 +36,7 @@ async function installation(node: string) {
     ...inject("sampleSettings"),
     DATABASE_URL: database.url,
     HUIWU_DATA: data,
+    HUIWU_ENV_FILE: "off",
   }
   const runs: Run[] = []
   onTestFinished(async () => {
