@@ -59,7 +59,7 @@ function advisories() {
   const { stdout } = spawnSync("npm", args, { encoding: "utf8", maxBuffer: 1e8, shell: process.platform === "win32" })
   const { vulnerabilities } = JSON.parse(stdout || "{}")
   if (!vulnerabilities) {
-    process.stdout.write("软件源未提供漏洞信息。 The registry tells no advisories.\n")
+    process.stdout.write("The registry provides no security advisories.\n")
     return 0
   }
   const grave = Object.values(vulnerabilities).filter(({ severity }) => ["high", "critical"].includes(severity))

@@ -56,11 +56,9 @@ await vitest("store", asked.store)
 await unused?.()
 if (installing) {
   const chromium = await installing
-  if (!(await built())) fail("journeys: 构建失败，无法运行 not run, the build failed")
+  if (!(await built())) fail("journeys: not run, the build failed")
   else if (!chromium)
-    fail(
-      "journeys: 未找到 Chromium，请安装（apt-get install chromium）或设置 CHROMIUM_PATH。 There is no Chromium: install it or set CHROMIUM_PATH.",
-    )
+    fail("journeys: there is no Chromium. Install it (apt-get install chromium) or set CHROMIUM_PATH.")
   else await vitest("journeys", asked.journeys, { CHROMIUM_PATH: chromium })
 }
 finish(describeLeftOut(Object.values(asked).flat()))

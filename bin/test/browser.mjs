@@ -15,7 +15,7 @@ export async function browser() {
   if (process.platform !== "linux" || !existsSync("/usr/bin/apt-get")) return undefined
   const asRoot = process.getuid() === 0 ? [] : ["sudo", "-n"]
   if (asRoot.length > 0 && spawnSync("sudo", ["-n", "true"]).status !== 0) return undefined
-  process.stdout.write("\n── 安装 Chromium（旅程测试用） Installing Chromium for the journeys\n")
+  process.stdout.write("\n── Installing Chromium for the journeys\n")
   const output = openSync("test-results/chromium.log", "w")
   const apt = (...args) => {
     const [file, ...rest] = [...asRoot, "env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-q", ...args]

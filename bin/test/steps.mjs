@@ -48,7 +48,9 @@ export async function vitest(project, asked, more = {}) {
   const report = `test-results/${project}.json`
   rmSync(report, { force: true })
   const reporters = ["--reporter=default", "--reporter=./tests/support/outcome-reporter.ts"]
-  const args = ["node_modules/vitest/vitest.mjs", "run", "--project", project, ...reporters, ...asked]
+  // One line for each file that passes, without the titles and the output of its tests.
+  const brief = ["--slowTestThreshold=600000", "--silent=passed-only", "--hideSkippedTests"]
+  const args = ["node_modules/vitest/vitest.mjs", "run", "--project", project, ...reporters, ...brief, ...asked]
   const env = settings({ ...more, NODE_ENV: "test", HUIWU_TEST_OUTCOME: report })
   const began = performance.now()
   const ok = await ended(spawn(process.execPath, args, { stdio: "inherit", env }))
@@ -69,21 +71,25 @@ function printTimes(heading, times) {
   for (const [name, seconds] of times) process.stdout.write(`${seconds.toFixed(0).padStart(6)} s  ${name}\n`)
 }
 
+function printSkipped() {
+  const others = skipped.filter((title) => !title.includes("HUIWU_TEST_DATA"))
+  const lackData = skipped.length - others.length
+  if (lackData > 0) process.stdout.write(`○ ${lackData} skipped for missing third-party data (tests/data/README.md)\n`)
+  for (const title of others) process.stdout.write(`○ skipped: ${title}\n`)
+}
+
 /** Prints the times, what was left out and the count, and ends the process. */
 export function finish(leftOut = []) {
   printTimes(
-    "最慢的文件 slowest files",
+    "slowest files",
     Object.entries(files)
       .sort(([, a], [, b]) => b - a)
       .slice(0, 10),
   )
-  printTimes("各步骤用时（部分同时进行） steps, of which some run side by side", [
-    ...Object.entries(steps),
-    ["in all", secondsSince(0)],
-  ])
-  if (leftOut.length > 0) process.stdout.write(`\n── 未运行 left out of this run\n${leftOut.join("\n")}\n`)
+  printTimes("steps, of which some run side by side", [...Object.entries(steps), ["in all", secondsSince(0)]])
+  if (leftOut.length > 0) process.stdout.write(`\n── left out of this run\n${leftOut.join("\n")}\n`)
   process.stdout.write("\n")
-  for (const title of skipped) process.stdout.write(`○ 跳过 skipped: ${title}\n`)
+  printSkipped()
   for (const title of failures) process.stdout.write(`✗ ${title}\n`)
   process.stdout.write(`${passed} passed, ${failures.length} failed\n`)
   process.exit(hasFailed() ? 1 : 0)

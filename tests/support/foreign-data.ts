@@ -14,7 +14,7 @@ export function foreignFile(name: string): Buffer {
   return readFileSync(path)
 }
 
-/** Skipped tests say in their title why: `npm test` repeats it at its end. */
+/** Skipped tests say in their title why: `npm test` counts them by it. */
 const withReason = (title: string, names: readonly string[]): string =>
   `${title} [needs ${names.join(", ")} in HUIWU_TEST_DATA]`
 const missing = (names: readonly string[]): string[] => names.filter((name) => foreignPath(name) === null)
