@@ -45,7 +45,8 @@ function connected(): Shared {
     })
     shared.huiwuPrisma = {
       url,
-      client: new PrismaClient({ adapter, transactionOptions }),
+      // The other error formats capture a stack trace for every query.
+      client: new PrismaClient({ adapter, transactionOptions, errorFormat: "minimal" }),
       outside: AsyncLocalStorage.snapshot(),
     }
   }

@@ -1,11 +1,16 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, inject } from "vitest"
 import { fieldsWithoutWords } from "./audit-words"
-import { cloneDatabase, TEMPLATE, type TestDatabase } from "./clone-database"
+import { forgetCaches } from "./forget-database"
 import { ask } from "./whole-state"
+import { emptyWorkerDatabase, type WorkerDatabase } from "./worker-database"
 
 const AUDITED = 'SELECT DISTINCT before, after FROM "AuditEntry"'
 
-let made: TestDatabase | undefined
+let made: WorkerDatabase | undefined
+
+/** The database of `freshDatabase`, while the product is using it. */
+export const currentDatabase = (): WorkerDatabase | undefined =>
+  made?.programUrl === process.env.DATABASE_URL ? made : undefined
 
 /** Runs SQL with the rights of the database's owner: the program itself may not empty tables or touch the audit log. */
 export const asOwner = (sql: string): Promise<Record<string, unknown>[]> => {
@@ -32,20 +37,22 @@ export const emptyTables = (...names: string[]): Promise<unknown> =>
 
 /**
  * A migrated, empty database for this test file: call it at the top of the file (it registers beforeAll and afterAll).
- * Sets DATABASE_URL, with the rights the program has when it serves, so that queries and stores use it; drops it afterwards.
+ * Sets DATABASE_URL, with the rights the program has when it serves, so that queries and stores use it.
+ * `reuse: false` is for tests that read PostgreSQL's counters, which would include earlier files.
  * Fails when the tests have written an audit field that the log's page would not show.
  */
-export function freshDatabase({ forEachTest = false } = {}): void {
+export function freshDatabase({ forEachTest = false, reuse = true } = {}): void {
   const before: (work: () => Promise<void>) => void = forEachTest ? beforeEach : beforeAll
   const after: typeof before = forEachTest ? afterEach : afterAll
   before(async () => {
-    // Under the same name as the last one, so that the process keeps its client, and the client its compiled queries.
-    made = await cloneDatabase(inject("databaseServer"), `t_${process.pid}`, TEMPLATE)
+    made = await emptyWorkerDatabase(inject("databaseServer"), { reuse })
+    // A cached fixture has the same ids in each test.
+    forgetCaches()
     process.env.DATABASE_URL = made.programUrl
   })
   after(async () => {
     delete process.env.DATABASE_URL
-    const entries = await asOwner(AUDITED).finally(() => made?.drop())
+    const entries = await asOwner(AUDITED)
     const hidden = new Set(entries.flatMap(({ before, after }) => fieldsWithoutWords(before, after)))
     expect([...hidden], "audit fields without a word").toEqual([])
   })

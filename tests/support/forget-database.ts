@@ -1,4 +1,10 @@
-/** Makes the product in this process forget what it has kept of the last database (lib/kernel/recent.ts). */
+/** Empties the product's caches in this process (lib/kernel/recent.ts). */
+export function forgetCaches(): void {
+  Object.assign(globalThis, { huiwuDatabaseSwaps: performance.now() })
+}
+
+/** Makes the product in this process forget what it has kept of the last database. */
 export function forgetDatabase(): void {
-  Object.assign(globalThis, { huiwuDatabaseSwaps: performance.now(), huiwuOfficeProfile: undefined })
+  forgetCaches()
+  Object.assign(globalThis, { huiwuOfficeProfile: undefined })
 }

@@ -1,5 +1,6 @@
 // Loaded once in a process, while this file runs for every test file.
 import "./pg-warning"
+import "./prepare-statements"
 import { forgetDatabase } from "./forget-database"
 import { forgetRequest } from "./framework/headers"
 

@@ -37,11 +37,12 @@ export function scratch(): string {
 export async function startTestServer(
   project: TestProject,
   prepare: (databaseUrl: string) => Promise<void>,
+  settings: Readonly<Record<string, string>> = {},
 ): Promise<() => Promise<void>> {
   const data = mkdtempSync(path.join(scratch(), "huiwu-test-"))
   // The server's own user has to pass through when the tests run as root.
   chmodSync(data, 0o711)
-  const server = await startEmbedded(data, { settings: { ...SETTINGS, timezone: ZONE } })
+  const server = await startEmbedded(data, { settings: { ...SETTINGS, ...settings, timezone: ZONE } })
   // An interrupted run ends without its teardown, and would leave the server and its data in memory.
   const abandon = (): void => {
     const pid = runningPid(server.place)

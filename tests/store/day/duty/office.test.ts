@@ -32,6 +32,7 @@ import { dueToErase } from "@/lib/workflows/privacy/queries/due"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { waitingLines } from "@/tests/support/untold"
@@ -43,7 +44,7 @@ freshDatabase({ forEachTest: true })
 const when = { now: EVE, locale: "zh-CN" } as const
 
 /** The session's ten staff keep the office's duty in February 2028: three lead, and the others are of a body. */
-async function officeOnDuty() {
+const officeOnDuty = cachedFixture(async () => {
   const session = await staffedSession()
   const { organiser, staff } = session
   const places = await db().participation.findMany({ where: { id: { in: staff } }, orderBy: { id: "asc" } })
@@ -62,7 +63,7 @@ async function officeOnDuty() {
   const wish = { ...monthAround("2028-02"), leader: "08:00", staff: "08:00" }
   expect(accepted(await makeOfficeRoster(organiser, wish, EVE)).shifts).toBe(58)
   return { ...session, persons, ids, wish, bodyId }
-}
+})
 
 test("organisers keep the office's roster and clerks read it, without meeting an event or a new phone number", async () => {
   const { organiser, outsider, clerk, event, staff, persons, wish, bodyId } = await officeOnDuty()

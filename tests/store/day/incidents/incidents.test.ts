@@ -17,6 +17,7 @@ import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { pressSteps } from "@/lib/workflows/proceedings/store"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
 import { markedPhoto } from "@/tests/support/marked-files"
@@ -29,7 +30,7 @@ filesAgree()
 const when = { now: at("2027-01-13", "09:00"), locale: "zh-CN" } as const
 const LATER = at("2027-01-13", "10:00")
 
-async function withPlans() {
+const withPlans = cachedFixture(async () => {
   const session = await sessionOnDuty()
   const { eventId, organiser, staff } = session
   accepted(
@@ -45,7 +46,7 @@ async function withPlans() {
     plan,
     report: reportIncidentInput.parse({ eventId, planId: plan.id, place: "大礼堂", text: "陈壬被困电梯" }),
   }
-}
+})
 
 test("two who report at once open one incident, whose steps go to the backup while the owner is ill", async () => {
   const { eventId, organiser, clerk, byLink, people, plan, report, first } = await withPlans()

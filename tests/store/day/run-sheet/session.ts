@@ -7,6 +7,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 
 export const EVE = at("2027-01-12", "09:00")
 
@@ -30,7 +31,7 @@ export async function staffedSession() {
 }
 
 /** The same with a month's roster from the first day. */
-export async function sessionOnDuty() {
+export const sessionOnDuty = cachedFixture(async () => {
   const session = await staffedSession()
   const { event, eventId, organiser, staff } = session
   accepted(await setDutyMembers(organiser, { eventId, leader: staff.slice(0, 4), staff: staff.slice(4) }, EVE))
@@ -45,7 +46,7 @@ export async function sessionOnDuty() {
   await db().outboxMessage.deleteMany()
   const [first, second] = (await shiftsOf(event)).filter(({ role }) => role === "staff") as [Shift, Shift]
   return { ...session, first, next: second }
-}
+})
 
 /** The participations to whom mails wait, sorted. */
 export const toldByMail = async (): Promise<string[]> =>

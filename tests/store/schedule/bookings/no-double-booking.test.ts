@@ -9,7 +9,7 @@ import { deadlocks } from "@/tests/support/locks"
 import { randomOf } from "@/tests/support/random"
 import { book, booking, drift, event, NOW, person, room, user } from "./stage"
 
-freshDatabase()
+freshDatabase({ reuse: false })
 
 /** Hundreds of transactions that wait for one another: on a busy machine they take their time. */
 const LONG = 240_000

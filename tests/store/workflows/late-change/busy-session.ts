@@ -19,6 +19,7 @@ import { orderMeal } from "@/lib/logistics/meals/store/orders"
 import { planMeals } from "@/lib/logistics/meals/store/sittings"
 import { db, inTransaction } from "@/lib/platform/db"
 import { asEdit } from "@/lib/platform/editing"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 import { accepted, NOW } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
 import { lateDesk } from "./desk"
@@ -27,7 +28,7 @@ export const EVERYTHING = { car: "APPROVED with a car", lunch: true, bed: true, 
 export const NOTHING_HELD = { car: "CANCELLED", lunch: false, bed: false, bus: false, task: false }
 
 /** A published session in which 李龚 chairs, and has a car to the opening, an ordered lunch, a bed, a seat in the bus and a task that he leads. */
-export async function busySession() {
+export const busySession = cachedFixture(async () => {
   const late = await lateDesk()
   const { eventId, organiser, checker, opening, people } = late.session
   const id = people.李龚
@@ -82,7 +83,7 @@ export async function busySession() {
     }
   }
   return { ...late, ...late.session, id, personId, backupId, askCar, request, holds }
-}
+})
 
 /** Saves as a form does. Returns what the user is asked, in Chinese, and the press that agrees. */
 export async function atForm<T>(save: () => Promise<Outcome<T>>): Promise<{ asked: string; agree: () => Promise<T> }> {

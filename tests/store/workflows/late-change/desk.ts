@@ -4,6 +4,7 @@ import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { type ChangeInput, type ConfirmChange, changeInput } from "@/lib/workflows/late-change/schema"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 import { NOW, published } from "../publishing/flow"
 import { type SmallSession, smallSession } from "../publishing/session"
 
@@ -11,7 +12,7 @@ let count = 0
 export const later = (minutes: number): Date => new Date(NOW.getTime() + minutes * 60_000)
 
 /** A published session whose name cards are printed, with a late-change desk for its organiser. */
-export async function lateDesk(prepare?: (session: SmallSession) => Promise<unknown>) {
+export const lateDesk = cachedFixture(async (prepare?: (session: SmallSession) => Promise<unknown>) => {
   const session = await smallSession(`late${count++}`)
   await prepare?.(session)
   await published(session)
@@ -39,7 +40,7 @@ export async function lateDesk(prepare?: (session: SmallSession) => Promise<unkn
   /** The choice of who chairs the opening instead; "" leaves it open. */
   const chairedBy = (name: string) => ({ [`meetings:CHAIR ${session.opening}`]: idOf(name) })
   return { session, idOf, asked, desk, confirm, seats, chairedBy }
-}
+})
 export type LateDesk = Awaited<ReturnType<typeof lateDesk>>
 
 /** What a responder says, in Chinese. */

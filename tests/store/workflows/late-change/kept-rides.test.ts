@@ -14,6 +14,7 @@ import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { cachedFixture } from "@/tests/support/cached-fixture"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, checked, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -27,7 +28,7 @@ afterEach(() => void vi.restoreAllMocks())
 const KEPT = "李龚 1月13日 周三 15:00 的用车保留"
 
 /** 李龚 also has a ride that is for no meeting, on the afternoon of the first day. */
-async function withErrand() {
+const withErrand = cachedFixture(async () => {
   const busy = await busySession()
   const { eventId, organiser, id } = busy
   const errand = { meetingId: "", day: "2027-01-13", time: "15:00", shape: "ONE_WAY", backTime: "" }
@@ -48,7 +49,7 @@ async function withErrand() {
       return { asked, withdraw: async () => accepted(await followingAbsences(withdrawLeave)(delegate, row.id, NOW)) }
     },
   }
-}
+})
 
 test("approving leave from the whole session says that another ride is kept, and Today names it until it is decided", async () => {
   const { organiser, clerk, requestId, approve, state, undecided } = await withErrand()

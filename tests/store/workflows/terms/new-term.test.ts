@@ -32,7 +32,7 @@ import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf } from "../publishing/flow"
 import { at } from "../publishing/session"
 
-freshDatabase()
+freshDatabase({ reuse: false })
 
 const BEFORE = at("2026-11-16", "10:00")
 const NOW = at("2027-01-11", "10:00")
