@@ -17,7 +17,7 @@ const PLAIN_WAIT = `#include <sys/syscall.h>
 #include <unistd.h>
 int epoll_wait(int fd, void *events, int most, int ms) { return syscall(SYS_epoll_pwait, fd, events, most, ms, 0L, 8L); }`
 
-/** Runs the tests of CI with the date 400 days ahead, in Node.js, Chromium and PostgreSQL. */
+/** Runs `npm run test:all` with the date 400 days ahead, in Node.js, Chromium and PostgreSQL. */
 export async function drill(): Promise<BenchLine[]> {
   const [bin] = systemFolders()
   if (!bin || !["faketime", "gcc"].every(isInstalled))

@@ -85,7 +85,7 @@ test("every test file is in exactly one suite, and npm test has all rules and no
       .sort(),
   ).toEqual(allTests().sort())
   expect(filesOf("--suite", "all").sort()).toEqual(
-    [...filesOf(), ...filesOf("--suite", "db"), ...filesOf("--suite", "e2e")].sort(),
+    [...filesOf(), ...filesOf("--suite", "db", "e2e", "extended", "areas", "sweeps")].sort(),
   )
   expect(testsAskedFor([])).toMatchObject({
     rules: allTests().filter((file) => projectOf(file) === "rules"),
@@ -95,4 +95,28 @@ test("every test file is in exactly one suite, and npm test has all rules and no
     expect.arrayContaining(LISTED.flatMap(([, names]) => names.map((name) => `tests/${name}.test.ts`))),
   )
   expect(testsAskedFor(["--suite", "slow"]).refusal).toContain("e2e")
+})
+
+const inCi = [...readFileSync(".ci/run", "utf8").matchAll(/\bsuite npm test(?: -- ([\w -]+))?/g)].flatMap(([, words]) =>
+  Object.values(testsAskedFor(words?.trim().split(" ") ?? [])).flat(),
+)
+
+test.each([
+  ["permissions", /store\/app\/|\/accounts\/|arrangement\/arrange\./],
+  ["privacy", /\/privacy\/|itineraries\/delegate|page-policy|bookings\/rooms\./],
+  ["upgrades", /\/releases\/|migrat|repair-times|backup/],
+  ["who is notified", /store\/workflows\/(late-change|by-hand)\/|who-is-told/],
+  ["the five jobs from end to end", /whole-path|lone-organiser/],
+])("CI runs every test of %s", (_, pattern) => {
+  const files = allTests().filter((file) => pattern.test(file))
+  expect(files.length).toBeGreaterThan(1)
+  expect(files.filter((file) => !inCi.includes(file))).toEqual([])
+})
+
+test("CI runs the store tests of every noun, and a journey for each job", () => {
+  const nouns = (files, project) => new Set(files.filter((file) => projectOf(file) === project).map(nounOf))
+  expect(nouns(inCi, "store")).toEqual(nouns(allTests(), "store"))
+  expect([...nouns(inCi, "journeys")]).toEqual(
+    expect.arrayContaining(["small-meetings", "seating", "holds", "notices", "tasks"]),
+  )
 })

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { affectedTests } from "./affected"
-import { CI_SUITES, SUITES, suiteOf } from "./suites"
+import { ALL_SUITES, SUITES, suiteOf } from "./suites"
 import { areaOf, isTest, nounOf, type Project, projectOf } from "./test-files"
 
 export type Asked = Readonly<Record<Project, string[]>> | { readonly refusal: string }
@@ -30,10 +30,10 @@ export const allTests = (): string[] =>
     .filter(isTest)
 
 /** Whether a change or the name of a noun can select this file. */
-export const isSelectable = (file: string): boolean => [...CI_SUITES, "areas"].includes(suiteOf(file))
+export const isSelectable = (file: string): boolean => suiteOf(file) !== "sweeps" && ALL_SUITES.includes(suiteOf(file))
 
 function testsOfSuites(asked: readonly string[]): Asked {
-  const names = asked.flatMap((name) => (name === "all" ? CI_SUITES : [name]))
+  const names = asked.flatMap((name) => (name === "all" ? ALL_SUITES : [name]))
   if (names.length === 0 || !names.every((name) => name in SUITES))
     return { refusal: `The suites are: all ${Object.keys(SUITES).join(" ")}` }
   return byProject(allTests().filter((file) => names.includes(suiteOf(file))))
@@ -50,7 +50,7 @@ export function describeLeftOut(run: readonly string[]): string[] {
 
 /**
  * The test files that the words after `npm test --` ask for: the quick suite, `--suite NAME …`, `--changed [REV]`, or those of some areas or
- * nouns. Their journeys need a build, so they run only with `--journeys`. Drills other than `areas` run only as suites.
+ * nouns. Their journeys need a build, so they run only with `--journeys`. The sweeps and the drills run only as suites.
  */
 export function testsAskedFor(argv: readonly string[]): Asked {
   if (argv.length === 0) return testsOfSuites(["quick"])

@@ -4,9 +4,10 @@ import { projectOf } from "./test-files"
 export const SUITES = {
   quick: { command: "npm test", holds: "all rules and the main store tests" },
   db: { command: "npm run test:db", holds: "the other store tests" },
-  e2e: { command: "npm run test:e2e", holds: "journeys in a browser" },
-  areas: { command: "npm run drill -- areas", holds: "stores and journeys of the optional areas" },
-  sweeps: { command: "npm run drill -- sweeps", holds: "exhaustive sweeps" },
+  e2e: { command: "npm run test:e2e", holds: "the main journeys in a browser" },
+  extended: { command: "npm test -- --suite extended", holds: "further journeys" },
+  areas: { command: "npm test -- --suite areas", holds: "journeys of the optional areas" },
+  sweeps: { command: "npm test -- --suite sweeps", holds: "every page and document, and interrupted writes" },
   compatibility: {
     command: "npm run drill -- compatibility",
     holds: "other Node.js versions, an old browser, the bundle",
@@ -15,8 +16,8 @@ export const SUITES = {
 } as const
 export type Suite = keyof typeof SUITES
 
-/** What `npm run test:all` and CI run. */
-export const CI_SUITES: readonly Suite[] = ["quick", "db", "e2e"]
+/** What `npm run test:all` runs. `.ci/run` runs the first three. */
+export const ALL_SUITES: readonly Suite[] = ["quick", "db", "e2e", "extended", "areas", "sweeps"]
 
 /** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
 export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
@@ -31,6 +32,41 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/seating/seating",
       "store/session/tasks/tasks",
       "store/workflows/publishing/publish",
+    ],
+  ],
+  [
+    "extended",
+    [
+      "journeys/app/early-presses",
+      "journeys/app/link-forms",
+      "journeys/app/shared-pieces",
+      "journeys/app/two-clerks",
+      "journeys/core/channels/channels",
+      "journeys/core/directory/committee",
+      "journeys/core/meetings/board",
+      "journeys/core/meetings/programme",
+      "journeys/core/people/import-again",
+      "journeys/core/venues/hall-editor",
+      "journeys/day/attendance/door-camera",
+      "journeys/day/attendance/the-day",
+      "journeys/platform/two-servers",
+      "journeys/schedule/conflicts/finder",
+      "journeys/schedule/conflicts/rules-and-waivers",
+      "journeys/seating/late-change",
+      "journeys/seating/requirements",
+      "journeys/seating/seating-editor",
+      "journeys/seating/seating-orders",
+      "journeys/seating/shared-hall",
+      "journeys/session/tasks/preparation",
+      "journeys/session/unit-receipts/receipts",
+      "journeys/workflows/late-change/late-change-desk",
+      "journeys/workflows/publishing/releases",
+      "journeys/workflows/search/search",
+      "journeys/workflows/start/first-hour",
+      "journeys/workflows/start/from-files",
+      "journeys/workflows/today/today",
+      "journeys/workflows/undo/office",
+      "journeys/workflows/undo/undo",
     ],
   ],
   [
@@ -64,17 +100,9 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "journeys/app/english-demo",
       "journeys/app/every-page",
       "journeys/app/manual",
-      "journeys/releases/read-back",
-      "store/app/actions",
-      "store/workflows/late-change/walk",
-      "store/workflows/privacy/every-text",
-      "store/workflows/privacy/readers",
-      "store/workflows/privacy/who-sees-what",
       "store/session/documents/sweep",
       "store/core/people/faults-import",
       "store/workflows/publishing/faults-publish",
-      "store/workflows/publishing/who-is-told",
-      "store/cli/repair-times",
     ],
   ],
   [
@@ -84,12 +112,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
   ["days", ["store/cli/demo-days"]],
 ]
 
-/** The store tests of optional areas. Those of logistics run in CI, because notices and late changes depend on them. */
-const OF_AREAS =
-  /^tests\/store\/(cars|veterans|follow-up|deputies|integration|day\/(duty|incidents)|workflows\/(archive|year))\//
-
 const USUAL = { rules: "quick", store: "db", journeys: "e2e" } as const
 
 export const suiteOf = (file: string): Suite =>
-  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ??
-  (OF_AREAS.test(file) ? "areas" : USUAL[projectOf(file)])
+  LISTED.find(([, names]) => names.some((name) => file === `tests/${name}.test.ts`))?.[0] ?? USUAL[projectOf(file)]
