@@ -1,9 +1,9 @@
 import { createHmac } from "node:crypto"
 import { readFileSync } from "node:fs"
 import path from "node:path"
+import type { Key } from "@/lib/platform/backup/seal"
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import type { Key } from "./backup-seal"
 import type { Options } from "./options"
 import { sessionSecret } from "./secret"
 

@@ -3,13 +3,13 @@ import { once } from "node:events"
 import { finished } from "node:stream/promises"
 import type { Client } from "pg"
 import { type CopyStreamQuery, from as copyFrom } from "pg-copy-streams"
+import { type Header, readBackup, verifyBackup } from "@/lib/platform/backup/file"
+import type { BackupFile } from "@/lib/platform/backup/seal"
+import { copyOut, tablesOf } from "@/lib/platform/backup/write"
 import { migrate } from "@/lib/platform/migrate"
 import { withClient } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import { knownMigrations, refuseNewerBackup } from "@/lib/platform/schema-version"
-import { type Header, readBackup, verifyBackup } from "./backup-file"
-import type { BackupFile } from "./backup-seal"
-import { copyOut, tablesOf } from "./backup-write"
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 

@@ -5,15 +5,15 @@ import path from "node:path"
 import type { Client } from "pg"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { DEFAULT_ZONE, dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
+import { verifyBackup } from "@/lib/platform/backup/file"
+import type { Key } from "@/lib/platform/backup/seal"
+import { writeBackup } from "@/lib/platform/backup/write"
 import { productVersion } from "@/lib/platform/health"
 import { log, reasonOf } from "@/lib/platform/log"
 import { bilingual } from "@/lib/platform/operator-language"
 import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { verifyBackup } from "./backup-file"
 import { backupName, type Keep, superfluous } from "./backup-keep"
-import type { Key } from "./backup-seal"
-import { writeBackup } from "./backup-write"
 
 /** Advisory lock: of several servers on one database, one backs it up. */
 const BACKUP_LOCK = 4_811_005

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs"
 import path from "node:path"
+import { verifyBackup } from "@/lib/platform/backup/file"
+import { type BackupFile, isSealed } from "@/lib/platform/backup/seal"
 import { bilingual } from "@/lib/platform/operator-language"
 import { connect } from "@/lib/platform/postgres/connection"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { verifyBackup } from "./backup-file"
 import { backupFolder } from "./backup-keep"
 import { backupKey } from "./backup-key"
-import { type BackupFile, isSealed } from "./backup-seal"
 import type { Options } from "./options"
 
 /** The last schema of the release that could not seal its back-ups. */

@@ -2,10 +2,10 @@ import { randomBytes } from "node:crypto"
 import { chmod, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import path from "node:path"
+import type { Header } from "@/lib/platform/backup/file"
+import type { BackupFile } from "@/lib/platform/backup/seal"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
-import type { Header } from "./backup-file"
 import { loadBackup } from "./backup-load"
-import type { BackupFile } from "./backup-seal"
 import { openSiblingDatabase } from "./sibling-database"
 
 /**

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import path from "node:path"
 import { z } from "zod"
-import type { BackupFile } from "@/lib/cli/backup-seal"
+import type { BackupFile } from "@/lib/platform/backup/seal"
 
 const FOLDER = path.join(import.meta.dirname, "../../fixtures/releases")
 export const INPUTS = path.join(FOLDER, "inputs")

@@ -1,8 +1,8 @@
 import { text } from "node:stream/consumers"
 import { Client } from "pg"
 import { to as copyTo } from "pg-copy-streams"
-import { readBackup, type TableInfo } from "@/lib/cli/backup-file"
-import type { BackupFile } from "@/lib/cli/backup-seal"
+import { readBackup, type TableInfo } from "@/lib/platform/backup/file"
+import type { BackupFile } from "@/lib/platform/backup/seal"
 import { type Migrated, migratedSince } from "./migrated"
 import { releasesAfter } from "./recorded"
 

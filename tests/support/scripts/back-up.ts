@@ -1,5 +1,5 @@
 // Backs the database DATABASE_URL up into FILE.
-import { writeBackup } from "@/lib/cli/backup-write"
+import { writeBackup } from "@/lib/platform/backup/write"
 
 const { DATABASE_URL = "", FILE = "" } = process.env
 console.log("ready")

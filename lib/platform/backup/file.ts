@@ -2,11 +2,11 @@ import { createHash } from "node:crypto"
 import { pipeline } from "node:stream/promises"
 import { createGunzip } from "node:zlib"
 import { z } from "zod"
-import { LauncherError } from "@/lib/platform/postgres/launcher-error"
-import { type BackupFile, openSealed } from "./backup-seal"
+import { LauncherError } from "../postgres/launcher-error"
+import { type BackupFile, openSealed } from "./seal"
 
 /**
- * A backup is a single gzip file, sealed by default (backup-seal.ts): a line of JSON (below), then the contents of the tables in the order of the header,
+ * A backup is a single gzip file, sealed by default (seal.ts): a line of JSON (below), then the contents of the tables in the order of the header,
  * in PostgreSQL's COPY text format. The header contains the size, row count and SHA-256 of every table.
  */
 const headerShape = z.object({

@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv, randomBytes, type ScryptOptions, scrypt } from "node:crypto"
 import { createReadStream } from "node:fs"
 import { open } from "node:fs/promises"
-import { LauncherError } from "@/lib/platform/postgres/launcher-error"
+import { LauncherError } from "../postgres/launcher-error"
 
 /**
  * A sealed file: this line, 16 random bytes, then pieces of 64 KB, each encrypted with AES-256-GCM and followed by its tag

@@ -7,10 +7,10 @@ import { pipeline } from "node:stream/promises"
 import { createGzip } from "node:zlib"
 import type { Client } from "pg"
 import { type CopyToStreamQuery, to as copyTo } from "pg-copy-streams"
-import { connect } from "@/lib/platform/postgres/connection"
-import { appliedMigrations } from "@/lib/platform/schema-version"
-import type { Header, TableInfo } from "./backup-file"
-import { type Key, seal } from "./backup-seal"
+import { connect } from "../postgres/connection"
+import { appliedMigrations } from "../schema-version"
+import type { Header, TableInfo } from "./file"
+import { type Key, seal } from "./seal"
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
