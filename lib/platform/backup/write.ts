@@ -11,6 +11,7 @@ import { connect } from "../postgres/connection"
 import { appliedMigrations } from "../schema-version"
 import type { Header, TableInfo } from "./file"
 import { type Key, seal } from "./seal"
+import { resolveBackupTarget } from "./target"
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
@@ -71,11 +72,12 @@ type About = { readonly version: string; readonly madeAt: Date; readonly key: Ke
 
 /**
  * Writes a consistent copy of the database to `file` (mode 0600), as seen by one REPEATABLE READ transaction, while
- * others continue to work. The file gets its name only when it is complete and on disk.
+ * others continue to work. The file gets its name only when it is complete and on disk, and replaces nothing but an
+ * earlier backup or an empty file.
  */
 export async function writeBackup(databaseUrl: string, file: string, about: About): Promise<Header> {
   const spools = new Map<string, Spool>()
-  const folder = await mkdtemp(path.join(path.dirname(path.resolve(file)), ".huiwu-backup-"))
+  const folder = await mkdtemp(path.join(path.dirname(await resolveBackupTarget(file)), ".huiwu-backup-"))
   let client: Client | undefined
   try {
     client = await connect(databaseUrl)
@@ -105,7 +107,8 @@ export async function writeBackup(databaseUrl: string, file: string, about: Abou
     // Windows flushes only a file that is open for writing.
     const handle = await open(whole, "r+")
     await handle.sync().finally(() => handle.close())
-    await rename(whole, file)
+    // Checked again, because a large backup takes minutes.
+    await rename(whole, await resolveBackupTarget(file))
     return header
   } finally {
     await client?.end()
