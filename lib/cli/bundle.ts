@@ -20,6 +20,10 @@ import { productRoot } from "@/lib/platform/root"
 import { isBuilt, needsSources } from "./build"
 import { BILL, writeBill } from "./bundle/bill"
 import { filesOfProduct, runtimePackages } from "./bundle/contents"
+import { refuseForeignFile } from "./files/output"
+import { isBillOfMaterials, isBundle, isChecksum } from "./files/output-kinds"
+import { sayInputError } from "./input-error"
+import { localeOf } from "./language"
 
 const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`
 
@@ -53,7 +57,9 @@ async function checksum(file: string): Promise<string> {
  * `huiwu bundle [--folder DIR] [FILE.tar.gz]`: the built product with everything it needs to run on this kind of machine, for
  * networks without a package registry. `--folder` leaves it unpacked. `--sbom FILE` writes only its bill of materials.
  */
-export async function run(argv: string[]): Promise<number> {
+export const run = (argv: string[]): Promise<number> => bundle(argv).catch(sayInputError(localeOf(argv)))
+
+async function bundle(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
     allowPositionals: true,
@@ -62,13 +68,18 @@ export async function run(argv: string[]): Promise<number> {
   const root = productRoot()
   needsSources()
   if (values.sbom) {
+    refuseForeignFile(values.sbom, isBillOfMaterials)
     writeBill(root, values.sbom, { copied: runtimePackages(root), declared: [] })
     return 0
   }
-  if (!isBuilt())
-    throw new LauncherError("程序尚未构建，请先运行 npm run build。", "Not built yet; run npm run build first.")
   const name = `huiwu-${process.platform}-${process.arch}`
   const archive = path.resolve(positionals[0] ?? `${name}.tar.gz`)
+  if (!values.folder) {
+    refuseForeignFile(archive, isBundle)
+    refuseForeignFile(`${archive}.sha256`, isChecksum)
+  }
+  if (!isBuilt())
+    throw new LauncherError("程序尚未构建，请先运行 npm run build。", "Not built yet; run npm run build first.")
   const folder = values.folder
     ? path.resolve(values.folder)
     : path.join(path.dirname(archive), `.${name}-${process.pid}`, "huiwu")

@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs"
 import { z } from "zod"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
@@ -14,6 +13,8 @@ import { importEvent } from "@/lib/workflows/event-file/store/import"
 import { OPERATOR } from "./account"
 import { onDatabase, visitDatabase } from "./database"
 import { eventFileAt } from "./files/event-file"
+import { refuseForeignFile, writeOutput } from "./files/output"
+import { isEventExport } from "./files/output-kinds"
 import { InputError } from "./input-error"
 import { options } from "./options"
 import { flagOption, orBadInput, plainCommand } from "./plain-command"
@@ -51,11 +52,7 @@ async function write({ words: [, name], output, "no-personal-data": blind }: Ask
       known: { list: all.slice(0, 20).map(({ id, title }) => `${title} ${id}`) },
     })
   if (!made.readable) orBadInput(name, refuse({ code: "too_large_to_read_back" }))
-  try {
-    writeFileSync(output, made.bytes, { mode: 0o600 })
-  } catch (error) {
-    throw new InputError("option", { problem: (error as Error).message })
-  }
+  writeOutput(output, made.bytes, isEventExport, 0o600)
   // Programs read the standard output, which stays one line.
   for (const line of await behindLines(only.id, !blind, locale)) console.error(line)
   return wordsFor(locale, "commands")("print.done", { file: output, size: Math.ceil(made.bytes.length / 1024) })
@@ -85,6 +82,8 @@ export const run = plainCommand(
   asked,
   async (given, locale) => {
     const file = given.words[0] === "import" ? eventFileAt(given.words[1]) : null
+    // Before the export is recorded in the audit log.
+    if (!file && given.output) refuseForeignFile(given.output, isEventExport)
     const database = await visitDatabase(options(given.data ? ["--data", given.data] : []).data)
     try {
       await migrateIfEmpty(database.url)

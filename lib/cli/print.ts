@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs"
 import { parseArgs } from "node:util"
 import type { Say } from "next-intl"
 import { listed } from "@/lib/kernel/listed"
@@ -12,6 +11,8 @@ import { rareNames } from "@/lib/session/documents/rules/rare-names"
 import { singleMeetingSnapshot } from "@/lib/session/documents/rules/single-meeting"
 import { type DocumentInput, documentInput, hasFormat } from "@/lib/session/documents/schema"
 import { makeFile } from "@/lib/session/documents/store/make-file"
+import { writeOutput } from "./files/output"
+import { isPrintout } from "./files/output-kinds"
 import { InputError, inputSentence } from "./input-error"
 import { localeOf } from "./language"
 import { readPlanFile } from "./seat/plan-file"
@@ -84,7 +85,7 @@ export async function run(argv: string[]): Promise<number> {
     const paper: Paper = { plan: snapshot, version: null, now, locale, t }
     const made = await makeFile(paper, { ...ask, meeting: meetingId }, new Map())
     if (!made) throw new InputError("nothing_to_print", {})
-    writeFileSync(output, made.bytes)
+    writeOutput(output, made.bytes, isPrintout)
     for (const warning of warnings(paper, { ...ask, meeting: meetingId }, commands)) console.error(warning)
     console.log(commands("print.done", { file: output, size: Math.ceil(made.bytes.length / 1024) }))
     return 0

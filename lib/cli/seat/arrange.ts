@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs"
 import { parseArgs } from "node:util"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { rowCounts } from "@/lib/core/venues/rules/row-counts"
@@ -12,6 +11,8 @@ import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { noAsides, sayAsides } from "../files/asides"
 import { readHall } from "../files/hall"
 import { kindNamesOf } from "../files/kind-names"
+import { writeOutput } from "../files/output"
+import { isSeatingPlan } from "../files/output-kinds"
 import { readRoster } from "../files/roster"
 import { InputError } from "../input-error"
 import { engineInputOf } from "./engine-input"
@@ -96,7 +97,7 @@ export async function arrange(argv: readonly string[], locale: Locale): Promise<
   const input = engineInputOf({ ...rules, constraints, roster: participants, meeting, assignments: locks }, geometry)
   const plan = planOf({ input, result: seatHall(input), hall, meeting, rules: { ...rules, constraints } }, locale)
   const json = planJson(plan)
-  if (asked.output) writeFileSync(asked.output, `${json}\n`)
+  if (asked.output) writeOutput(asked.output, `${json}\n`, isSeatingPlan)
   console.log(asked.json ? json : planLines(plan, locale).join("\n"))
   return plan.unseated.length === 0 ? 0 : 1
 }

@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs"
 import { parseArgs } from "node:util"
 import type { Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
@@ -9,6 +8,8 @@ import { wordsFor } from "@/lib/platform/messages"
 import { type Proposals, proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/propose"
 import { wordValues } from "@/lib/seating/rules/word-values"
 import { CHANGE_METHODS, type ChangeMethod } from "@/lib/seating/schema/change"
+import { writeOutput } from "../files/output"
+import { isSeatingPlan } from "../files/output-kinds"
 import { InputError } from "../input-error"
 import { readChange } from "./change-file"
 import { engineInputOf } from "./engine-input"
@@ -57,7 +58,7 @@ export function change(argv: readonly string[], locale: Locale): number {
   const all = proposeChange({ ...engineInputOf(now, geometry), seats, holds: plan.holds }, read.change)
   const chosen = all.proposals.find(({ method }) => method === asked.method)
   if (!chosen) throw new InputError("option", { problem: `--method ${asked.method}` })
-  if (asked.output) writeFileSync(asked.output, `${planJson(planAfter(now, chosen, all, geometry))}\n`)
+  if (asked.output) writeOutput(asked.output, `${planJson(planAfter(now, chosen, all, geometry))}\n`, isSeatingPlan)
   console.log(
     asked.json
       ? JSON.stringify(asJson(chosen, all, read.roster, geometry), null, 1)

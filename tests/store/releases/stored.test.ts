@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs"
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest"
@@ -196,6 +196,8 @@ async function lostByImport(file: string): Promise<string[]> {
   const { shortTitle } = z.object({ shortTitle: z.string() }).parse(tables.Event?.[0])
   const imported = await huiwu("event", "import", file)
   expect(imported.code, imported.err).toBe(0)
+  // An export replaces an earlier one.
+  copyFileSync(file, again)
   expect(await huiwu("event", "export", shortTitle, "-o", again)).toMatchObject({ code: 0 })
   // The sheets of an election that is still being counted are imported, but not exported.
   const counted = await ask(database.url, 'SELECT * FROM "CountSheet"')
