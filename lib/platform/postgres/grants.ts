@@ -1,5 +1,6 @@
 import type { Client } from "pg"
-import { connect } from "./connection"
+import { connect, withClient } from "./connection"
+import { LauncherError } from "./launcher-error"
 
 /** The role the program works with on the embedded server. It owns nothing, and may only add to the audit log. */
 const PROGRAM_ROLE = "huiwu_app"
@@ -9,7 +10,10 @@ const GRANTS = 4_811_004
 const APPEND_ONLY = ["AuditEntry", "AuditSeal", "RegisterEntry", "HeadCount", "RunMark"]
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
-const userOf = (url: string): string => decodeURIComponent(new URL(url).username)
+
+/** The user in an address need not be the role's name: Supabase's pooler wants "role.project". */
+const readRole = (url: string): Promise<string> =>
+  withClient(url, async (client) => String((await client.query("SELECT current_user AS role")).rows[0].role))
 
 /** Creates the program's role on a server that has none yet. */
 export async function ensureProgramRole(client: Client): Promise<void> {
@@ -26,11 +30,18 @@ export function asProgram(ownerUrl: string): string {
 
 /**
  * Gives the program's role its rights on the migrated tables: to read and write all of them, but only to add to the audit log.
- * Repeated at every start, so that new tables are included. Does nothing when both addresses have the same user.
+ * Repeated at every start, so that new tables are included. Does nothing when both addresses lead to the same role.
  */
 export async function grantToProgram(ownerUrl: string, programUrl: string): Promise<void> {
-  if (userOf(ownerUrl) === userOf(programUrl)) return
-  const role = quoted(userOf(programUrl))
+  if (ownerUrl === programUrl) return
+  const program = await readRole(programUrl).catch((error: Error) => {
+    throw new LauncherError(
+      `无法连接 DATABASE_URL 指定的数据库：${error.message}。`,
+      `The database named by DATABASE_URL cannot be reached: ${error.message}.`,
+    )
+  })
+  if (program === (await readRole(ownerUrl))) return
+  const role = quoted(program)
   const kept = APPEND_ONLY.map(quoted).join(", ")
   const client = await connect(ownerUrl)
   try {

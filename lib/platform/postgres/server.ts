@@ -9,6 +9,7 @@ import { connect } from "./connection"
 import { chooseInstallation } from "./installation"
 import { LauncherError } from "./launcher-error"
 import { majorOf, type Place, urlOf } from "./place"
+import { isOtherProgram } from "./process-name"
 
 export type ServerOptions = {
   /** Extra server settings, e.g. for tests. */
@@ -36,21 +37,21 @@ export function runningPid(place: Place): number | null {
     if (!Number.isInteger(pid) || pid <= 1) return null
     process.kill(pid, 0)
     // A pid file can outlive its server, and the pid can be reused by another process.
-    if (existsSync("/proc/self/cwd") && readlinkSync(`/proc/${pid}/cwd`) !== realpathSync(place.cluster)) return null
-    return pid
+    if (!existsSync("/proc/self/cwd")) return isOtherProgram(pid) ? null : pid
+    return readlinkSync(`/proc/${pid}/cwd`) === realpathSync(place.cluster) ? pid : null
   } catch {
     return null
   }
 }
 
 /**
- * A killed server leaves lock files with its pid. In a new container a thread of this launcher may get that number, and
- * PostgreSQL would take it for a server that still runs.
+ * A killed server leaves lock files with its pid. Another program may get that number, or in a new container a thread of
+ * this launcher, and PostgreSQL would take it for a server that still runs.
  */
 async function removeFalseLocks(place: Place): Promise<void> {
   for (const file of [path.join(place.cluster, "postmaster.pid"), path.join(place.sockets, ".s.PGSQL.5432.lock")]) {
     const pid = Number.parseInt(await readFile(file, "utf8").catch(() => ""), 10)
-    if (existsSync(`/proc/self/task/${pid}`)) await rm(file, { force: true })
+    if (existsSync(`/proc/self/task/${pid}`) || (pid > 0 && isOtherProgram(pid))) await rm(file, { force: true })
   }
 }
 

@@ -1,3 +1,4 @@
+import { spawn, spawnSync } from "node:child_process"
 import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
@@ -7,6 +8,7 @@ import { closeDb, db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { type Embedded, startEmbedded } from "@/lib/platform/postgres/embedded"
 import { placeOf } from "@/lib/platform/postgres/place"
+import { isOtherProgram } from "@/lib/platform/postgres/process-name"
 import { runningPid, stopServer } from "@/lib/platform/postgres/server"
 import { killProcess, runScript, said } from "@/tests/support/crash"
 
@@ -38,6 +40,25 @@ test.runIf(process.platform === "linux")(
     const second = await startEmbedded(data)
     expect(runningPid(second.place)).not.toBeNull()
     await second.stop()
+  },
+)
+
+test.runIf(spawnSync("ps", ["-p", String(process.pid)]).status === 0)(
+  "a killed server's number now belongs to another program: it starts, and that program lives on [needs ps]",
+  async () => {
+    const first = await startEmbedded(data)
+    expect(isOtherProgram(runningPid(first.place) ?? process.pid)).toBe(false)
+    await first.stop()
+    const { cluster, sockets, owner } = first.place
+    const other = spawn("sleep", ["600"], { ...owner, cwd: "/" })
+    try {
+      for (const file of [path.join(cluster, "postmaster.pid"), path.join(sockets, ".s.PGSQL.5432.lock")])
+        writeFileSync(file, `${other.pid}\n${cluster}\n`)
+      await (await startEmbedded(data)).stop()
+      expect(isOtherProgram(other.pid ?? 0)).toBe(true)
+    } finally {
+      other.kill()
+    }
   },
 )
 

@@ -47,3 +47,11 @@ it("every table added later is open to the program after the next start", async 
   expect(await ask(programUrl, "SELECT * FROM later")).toEqual([])
   await drop()
 })
+
+it("the rights go to the role that the connection has, which a pooler's address does not name", async () => {
+  const { url, programUrl, drop } = await makeDatabase()
+  await ask(url, "CREATE TABLE later (id int)")
+  await grantToProgram(url, `${url}&options=${encodeURIComponent("-c role=huiwu_app")}`)
+  expect(await ask(programUrl, "SELECT * FROM later")).toEqual([])
+  await drop()
+})
