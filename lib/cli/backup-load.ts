@@ -27,8 +27,8 @@ type How = {
   readonly force?: boolean
   /** Read everything back and compare it with the backup. */
   readonly compare?: boolean
-  /** Runs before a database with data is emptied for a backup with an older schema. When it throws, nothing is changed. */
-  readonly beforeDropping?: () => Promise<void>
+  /** Runs before the data of a database is replaced. When it throws, nothing is changed. */
+  readonly beforeReplacing?: () => Promise<void>
 }
 
 /**
@@ -48,10 +48,9 @@ export async function loadBackup(databaseUrl: string, from: BackupFile, how: How
         "The database holds data. Add --force to replace it with the backup.",
       )
     }
-    if (!older) return
+    if (!empty) await how.beforeReplacing?.()
     // Tables of an older schema must be created first, outside the transaction.
-    if (!empty) await how.beforeDropping?.()
-    await client.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+    if (older) await client.query("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
   })
   await migrate(databaseUrl, older ? header.schema : undefined)
   await withClient(databaseUrl, (client) => load(client, from, header, how.compare ?? false))

@@ -13,6 +13,7 @@ import { howToReach } from "./listen"
 import type { Options } from "./options"
 import { refuseShiftedTimes } from "./repair-times/detect"
 import { answers, FIRST_START, portIsFree, publicAddress, ready, refuseBlockedPort, serve } from "./serve"
+import { markAsServed } from "./serving-lock"
 
 export type Launch = Options & {
   readonly mode: "start" | "dev"
@@ -40,7 +41,9 @@ export async function launch(input: Launch): Promise<number> {
   await portIsFree(input.port, input.host)
   await refuseBlockedPort(input)
   const database = await (input.openDatabase ?? openDatabase)(input.data)
+  let unmark: (() => Promise<void>) | undefined
   try {
+    unmark = await markAsServed(database.url)
     console.log(bilingual(database.which.zh, database.which.en, " — "))
     // Samples and databases of developers can be made again.
     const isReal = input.mode === "start" && !input.prepare
@@ -82,6 +85,7 @@ export async function launch(input: Launch): Promise<number> {
       },
     })
   } finally {
+    await unmark?.()
     await database.stop()
     process.off("SIGTERM", onSignal)
     process.off("SIGINT", onSignal)

@@ -12,6 +12,8 @@ export type Options = {
   readonly tls: Tls | null
   readonly data: string
   readonly force: boolean
+  /** For `restore --force`: do not back up what is replaced. */
+  readonly noCopy: boolean
   /** File that holds the passphrase of a back-up. */
   readonly key: string | undefined
   /** Back-ups without encryption. */
@@ -38,6 +40,7 @@ function read(argv: string[]) {
         lang: { type: "string" },
         data: { type: "string" },
         force: { type: "boolean", default: false },
+        "no-copy": { type: "boolean", default: false },
         key: { type: "string" },
         plain: { type: "boolean", default: false },
         "key-kept": { type: "boolean", default: false },
@@ -91,6 +94,7 @@ export function options(argv: string[], fallback = "data"): Options {
     tls: readTls(values["tls-key"] ?? process.env.HUIWU_TLS_KEY, values["tls-cert"] ?? process.env.HUIWU_TLS_CERT),
     data: dataDirectory(values.data ?? process.env.HUIWU_DATA ?? fallback),
     force: values.force,
+    noCopy: values["no-copy"],
     key: values.key,
     plain: values.plain,
     keyKept: values["key-kept"],

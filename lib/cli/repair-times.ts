@@ -10,6 +10,7 @@ import { findShiftedTimes } from "./repair-times/detect"
 import { type Repaired, repairTimes } from "./repair-times/repair"
 import { keepReplaced } from "./restore"
 import { hasSecret, sessionSecret } from "./secret"
+import { withoutServers } from "./serving-lock"
 
 const failed = (reason: string): LauncherError =>
   new LauncherError(`修正失败，时间未作改动：${reason}`, `The repair failed, and no time was changed: ${reason}`)
@@ -55,7 +56,7 @@ export async function run(argv: string[]): Promise<number> {
   const { url, stop } = await openDatabase(asked.data)
   try {
     await refuseNeverStarted(url)
-    if (await findShiftedTimes(url, "all")) report(await backUpAndRepair(asked, url))
+    if (await findShiftedTimes(url, "all")) report(await withoutServers(url, () => backUpAndRepair(asked, url)))
     else console.log(bilingual("未发现偏移的时间，未作改动。", "No shifted times were found. Nothing was changed."))
     return 0
   } finally {

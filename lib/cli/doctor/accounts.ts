@@ -6,7 +6,10 @@ import { bad, type Finding, fine, note } from "./finding"
 type Account = { readonly passwordHash: string; readonly secondFactor: string | null; readonly isEnabled: boolean }
 
 /** The accounts without a second factor, and those whose second factor was stored under this secret. */
-async function withUsableFactor(accounts: readonly Account[], secret: string): Promise<Account[]> {
+export async function withUsableFactor<A extends Pick<Account, "secondFactor">>(
+  accounts: readonly A[],
+  secret: string,
+): Promise<A[]> {
   const { isReadableFactor } = await import("@/lib/core/accounts/store/second-factor")
   const given = process.env.NEXTAUTH_SECRET
   process.env.NEXTAUTH_SECRET = secret

@@ -3,7 +3,8 @@ import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, beforeAll, expect, test } from "vitest"
-import { placeOf } from "@/lib/platform/postgres/place"
+import { withoutServers } from "@/lib/cli/serving-lock"
+import { placeOf, urlOf } from "@/lib/platform/postgres/place"
 import { runningPid } from "@/lib/platform/postgres/server"
 import { killProcess, type Run, runOf, runScript, said } from "@/tests/support/crash"
 import { freePort } from "@/tests/support/free-port"
@@ -58,6 +59,11 @@ test("a first start prints a claim link; a killed database comes back under the 
   expect(answers.at(-1)?.status).toBe(200)
   const page = await fetch(`http://localhost:${port}/sign-in`, { redirect: "manual" })
   expect(page.status).toBeLessThan(500)
+
+  // Also after the database's restart, a restore from another data directory finds this server.
+  const url = urlOf(placeOf(data), "huiwu")
+  const restore = (): Promise<string> => withoutServers(url, async () => "allowed").catch(String)
+  await expect.poll(restore, { timeout: 60_000, interval: 1000 }).toContain("in use by a running Huiwu")
 
   const server = runningPid(placeOf(data))
   process.kill(webServerOf(run), "SIGKILL")

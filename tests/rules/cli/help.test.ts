@@ -13,7 +13,12 @@ test.each(commands.map(({ name }) => name))("huiwu %s answers --help and -h with
 
 test("a command's help explains its own options and no others", async () => {
   const { out } = await huiwu("restore", "--help")
-  expect([...out.matchAll(/^ {2}(--\S+)/gm)].map(([, flag]) => flag)).toEqual(["--data", "--key", "--plain"])
+  expect([...out.matchAll(/^ {2}(--\S+)/gm)].map(([, flag]) => flag)).toEqual([
+    "--data",
+    "--key",
+    "--plain",
+    "--no-copy",
+  ])
 })
 
 test("huiwu --version prints the version of the package", async () => {

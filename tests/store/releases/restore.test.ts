@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs"
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterEach, beforeEach, expect, it, vi } from "vitest"
@@ -82,4 +82,27 @@ it("warns of a back-up that gets a new key, because its data directory had none"
     err: expect.stringContaining("had no key"),
   })
   expect(await huiwu("backup", path.join(data, "second"))).toMatchObject({ code: 0, err: "" })
+})
+
+it("saves what --force replaces by a backup of the same schema, and says where", async () => {
+  await backUp("earlier.huiwu", null)
+  await ask(database.url, `UPDATE "Venue" SET name = '新礼堂'`)
+  const { code, out } = await huiwu("restore", path.join(data, "earlier.huiwu"), "--force", "--plain")
+  expect([code, await venues()]).toEqual([0, ["文化宫"]])
+  const [, copy = ""] = /backed up in: (\S+)/.exec(out) ?? []
+  expect(await huiwu("restore", copy, "--force", "--no-copy")).toMatchObject({ code: 0 })
+  expect(await venues()).toEqual(["新礼堂"])
+  expect(readdirSync(path.join(data, "backups"))).toEqual([path.basename(copy)])
+})
+
+it("stops when it cannot save what --force replaces, and names the flag that does without", async () => {
+  await backUp("earlier.huiwu", null)
+  await ask(database.url, `UPDATE "Venue" SET name = '新礼堂'`)
+  writeFileSync(path.join(data, "backups"), "not a folder")
+  const restore = ["restore", path.join(data, "earlier.huiwu"), "--plain"]
+  expect(await huiwu(...restore, "--force")).toMatchObject({ code: 1, err: expect.stringContaining("--no-copy") })
+  expect(await huiwu(...restore, "--no-copy")).toMatchObject({ code: 1, err: expect.stringContaining("--force") })
+  expect(await venues()).toEqual(["新礼堂"])
+  expect(await huiwu(...restore, "--force", "--no-copy")).toMatchObject({ code: 0 })
+  expect(await venues()).toEqual(["文化宫"])
 })
