@@ -176,6 +176,7 @@ export const OFFICE_PAGES = {
   screens: { ...ADMINISTERED, path: "/admin/screens", officer: "SYSTEM_ADMINISTRATOR" },
   webhooks: { ...ADMINISTERED, path: "/admin/webhooks", officer: "SYSTEM_ADMINISTRATOR" },
   signInRules: { ...ADMINISTERED, path: "/admin/sign-in", officer: "SECURITY_ADMINISTRATOR" },
+  backup: { ...ADMINISTERED, path: "/admin/backup" },
   audit: { ...ADMINISTERED, path: "/admin/audit", officer: "AUDITOR" },
   myAccount: { entry: "settings", path: "/my-account", officer: "all" },
   tokens: { entry: "settings", path: "/my-account/tokens", office: true, officer: "SYSTEM_ADMINISTRATOR" },

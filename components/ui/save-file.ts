@@ -8,3 +8,9 @@ export function saveFile(name: string, content: Blob): void {
   link.click()
   URL.revokeObjectURL(link.href)
 }
+
+/** Saves a fetched file under the ASCII name that the server gave it. Browsers keep a large Blob on disk. */
+export async function saveResponse(response: Response): Promise<void> {
+  const [, name = ""] = /filename="(.+?)"/.exec(response.headers.get("Content-Disposition") ?? "") ?? []
+  saveFile(name, await response.blob())
+}

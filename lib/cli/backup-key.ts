@@ -1,13 +1,12 @@
 import { createHmac } from "node:crypto"
 import { readFileSync } from "node:fs"
 import path from "node:path"
+import { SHORTEST_PASSPHRASE } from "@/lib/kernel/backup-passphrase"
 import type { Key } from "@/lib/platform/backup/seal"
 import { bilingual } from "@/lib/platform/operator-language"
 import { LauncherError } from "@/lib/platform/postgres/launcher-error"
 import type { Options } from "./options"
 import { sessionSecret } from "./secret"
-
-const SHORTEST = 12
 
 /**
  * What seals and opens back-ups: the passphrase in the file named by --key or HUIWU_BACKUP_KEY, otherwise the
@@ -24,10 +23,10 @@ export function backupKey(asked: Pick<Options, "data" | "key" | "plain">): Key {
     const { message } = error as Error
     throw new LauncherError(`无法读取密钥文件：${message}`, `The key file cannot be read: ${message}`)
   }
-  if (text.length >= SHORTEST) return text
+  if (text.length >= SHORTEST_PASSPHRASE) return text
   throw new LauncherError(
-    `${file} 中的口令少于 ${SHORTEST} 个字符。`,
-    `The passphrase in ${file} has less than ${SHORTEST} characters.`,
+    `${file} 中的口令少于 ${SHORTEST_PASSPHRASE} 个字符。`,
+    `The passphrase in ${file} has less than ${SHORTEST_PASSPHRASE} characters.`,
   )
 }
 

@@ -32,10 +32,16 @@ const LONGEST_WAIT = 30_000
 /** For every transaction. Prisma's own two and five seconds are passed in any rush. */
 const transactionOptions = { maxWait: LONGEST_WAIT, timeout: HANGS_AFTER }
 
-function connected(): Shared {
+/** The address of this process's database. */
+export function databaseUrl(): string {
   const url = process.env.DATABASE_URL
   if (!url)
     throw new Error("DATABASE_URL is not set: start the program with `npm start`, `npm run dev` or `npm run demo`.")
+  return url
+}
+
+function connected(): Shared {
+  const url = databaseUrl()
   if (shared.huiwuPrisma?.url !== url) {
     const max = Number(process.env.DATABASE_POOL ?? 10)
     const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: LONGEST_WAIT })

@@ -18,6 +18,9 @@ export const maySetSignInRules = (actor: Actor): boolean => administers(actor, "
 export const mayDivideAdministration = (actor: Actor): boolean =>
   actor.kind === "system" || (actor.kind === "user" && actor.role === "ADMINISTRATOR")
 
+/** A backup holds everything, so none of the three officers may take one. */
+export const mayDownloadBackup = (actor: Actor): boolean => actor.kind === "user" && actor.role === "ADMINISTRATOR"
+
 /** Once divided, the security administrator says who holds the parts. */
 export const mayReplaceOfficers = (actor: Actor): boolean =>
   actor.kind === "system" || (actor.kind === "user" && actor.role === "SECURITY_ADMINISTRATOR")

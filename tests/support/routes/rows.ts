@@ -20,6 +20,7 @@ const link = "A".repeat(43)
 /** Every route handler, and what it says to a stranger. */
 export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "GET /admin/audit/export": { stranger: 404 },
+  "POST /admin/backup/file": { stranger: 401 },
   "GET /rooms/week-list/file": { stranger: 401, search: "?day=2027-01-12&format=xlsx" },
   "GET /meetings/[meetingId]/papers": { stranger: 401, params: { meetingId: WORLD.meetingId } },
   "GET /meetings/[meetingId]/minutes/file": { stranger: 401, strange: 400, params: { meetingId: WORLD.meetingId } },
