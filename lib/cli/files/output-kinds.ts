@@ -20,7 +20,10 @@ function isUneditedWorkbook(content: Buffer): boolean {
   return properties.includes("<dc:creator>Huiwu") && !/<cp:lastModifiedBy(?!>Unknown<|>Huiwu)/.test(properties)
 }
 
-export const isSeatingPlan: OutputKind = (content) => /^\s*\{\s*"assignments"\s*:/.test(startOf(content))
+/** A script may have saved the plan again, with its keys in another order or with a byte order mark. */
+export const isSeatingPlan: OutputKind = (content) =>
+  /^\s*\{/.test(content.toString("utf8", 0, 1024)) &&
+  ["assignments", "hall", "roster"].every((key) => content.includes(`"${key}"`))
 
 export const isPrintout: OutputKind = (content) =>
   /^(?:%PDF-|\x89PNG|<svg)/.test(startOf(content)) || isUneditedWorkbook(content)

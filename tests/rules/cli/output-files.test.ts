@@ -74,6 +74,12 @@ test.each(RELEASES)("a plan of release %s may be overwritten", async (release) =
   expect((await huiwu(...seat, at("old.json"))).code).toBe(0)
 })
 
+test("a plan that a script has saved in its own way may be overwritten", async () => {
+  const reversed = Object.fromEntries(Object.entries(JSON.parse(readFileSync(plan, "utf8"))).reverse())
+  const file = write("resaved.json", `\ufeff${JSON.stringify(reversed)}`)
+  expect((await huiwu(...seat, file)).code).toBe(0)
+})
+
 test("a plan may be changed in place, but not be printed over, even through a link", async () => {
   symlinkSync(plan, at("link.pdf"))
   expect((await huiwu(...print, at("link.pdf"))).code).toBe(2)
