@@ -92,6 +92,10 @@ export const FAILURE_CAUSES = [
   "certificate",
   "proxy",
   "unknown_answer",
+  "all_refused",
+  "sender_full",
+  "sender_blocked",
+  "password_off",
 ] as const
 export type FailureCause = (typeof FAILURE_CAUSES)[number]
 

@@ -4,7 +4,7 @@ import parseAddresses from "nodemailer/lib/addressparser"
 import { limitsOf } from "@/lib/kernel/channel-limits"
 import { channelSettings } from "@/lib/kernel/channels"
 import { officeLocale } from "@/lib/kernel/office-profile"
-import { smtpVerdict } from "./channels/answers/smtp"
+import { smtpFailure } from "./channels/answers/smtp"
 import { ADDRESS, channelWaits, UNSURE } from "./channels/answers/verdict"
 import { CERTIFICATE_REFUSED, trustOf } from "./channels/network"
 import type { Mail, MailTransport, SendFailure } from "./channels/sender"
@@ -42,6 +42,8 @@ function htmlOf({ text, page }: Mail): string {
 
 /** Milliseconds. The answer to the end of a mail may take ten minutes, and the server has the mail by then (RFC 5321 §4.5.3.2.6). */
 const WAIT = { connection: 10_000, untilHandedOver: 30_000, lastAnswer: 600_000, idle: 20_000 }
+/** The code of the error when `untilHandedOver` has passed. */
+const STALLED = "ESTALLED"
 
 function composed(mail: Mail, address: string) {
   const { subject, text, messageId, page, eventPage = page } = mail
@@ -113,7 +115,7 @@ export function smtpTransport(url: string, settings = channelSettings.parse({}))
       const stalled = new Promise<never>((_, reject) => {
         watch = setTimeout(() => {
           if (outlet.readableEnded && !mail.isTest) return
-          const error = new Error("Timeout")
+          const error = Object.assign(new Error("Timeout"), { code: STALLED })
           reject(error)
           outlet.destroy(error)
         }, WAIT.untilHandedOver)
@@ -140,9 +142,6 @@ function onlyAddress(text: string): string | null {
   return first && more.length === 0 && first.address === text.trim() ? first.address : null
 }
 
-/** What the server answers to these commands may concern one message. Everything before concerns all. */
-const OF_THE_MESSAGE = ["RCPT TO", "DATA"]
-
 function refused(error: unknown, address: string, handedOver: boolean): SendFailure {
   const {
     responseCode,
@@ -152,17 +151,13 @@ function refused(error: unknown, address: string, handedOver: boolean): SendFail
   } = error as Partial<Record<"response" | "code" | "command", string>> & { responseCode?: number }
   // The words of an outage are shown beside other people's messages.
   const answer = (error instanceof Error ? error.message : String(error)).replaceAll(address, "…").slice(0, 500)
-  if (responseCode !== undefined) {
-    const verdict = smtpVerdict(response.replaceAll(address, ""))
-    if (!OF_THE_MESSAGE.includes(command))
-      return failureOf(verdict?.concerns === "channel" ? verdict : channelWaits(1), answer)
-    return verdict
-      ? failureOf(verdict, answer)
-      : { sent: false, fault: "unknown", permanent: responseCode >= 500, reason: answer }
-  }
+  if (responseCode !== undefined) return smtpFailure(command, response.replaceAll(address, ""), answer)
   // Refused by the library itself: an address or a message it cannot send.
   if (code === "EENVELOPE" || code === "EMESSAGE") return failureOf({ concerns: "message" }, answer)
   if (handedOver) return failureOf(UNSURE, answer)
+  // Some servers hang up or fall silent over one recipient.
+  if (code === "ECONNECTION" || code === STALLED)
+    return { ...failureOf(channelWaits(1), answer), refusal: { isFinal: false } }
   const cause = CERTIFICATE_REFUSED.test(answer) ? "certificate" : code === "EPROXY" ? "proxy" : undefined
   return failureOf(channelWaits(1, cause), answer)
 }

@@ -26,7 +26,7 @@ import { openChannels, routedPeople, SEALED_AS, storedChannels } from "./queries
 import { faultyProxy, faultySetting, shownProxy } from "./rules"
 import type { chooseChannelsInput, saveChannelInput, testChannelInput } from "./schema"
 
-const WORKS = { downSince: null, lastError: "", pausedUntil: null, unknownIds: [] }
+const WORKS = { downSince: null, lastError: "", pausedUntil: null, trialAt: null, unknownIds: [], refusedAt: null }
 
 /** Saves a channel, encrypted, and ends its pause. A stored secret is not kept for another server, or another way to it. Refusals: not_allowed, channel_setting_wrong. */
 export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof saveChannelInput>) =>
@@ -97,17 +97,21 @@ async function sendTest(
   return result.sent ? null : result.reason
 }
 
-/** Notes that a channel fails and is not asked before `pausedUntil`, or with null that it works. Returns since when it has failed. */
+/**
+ * Notes that a channel fails and is not asked before `pausedUntil`, or with null that it works. From `trialAt` on, messages that have
+ * not been refused are tried all the same. Returns since when it has failed.
+ */
 export async function noteChannel(
   kind: ChannelKind,
   fault: string | null,
   now: Date,
   pausedUntil: Date | null = null,
+  trialAt: Date | null = null,
 ): Promise<Date> {
   const [row] = await db().$queryRaw<{ downSince: Date | null }[]>`
-    INSERT INTO "Channel" AS old (kind, "downSince", "lastError", "pausedUntil")
-    VALUES (${kind}, ${fault === null ? null : now}, ${storable(fault ?? "").slice(0, 500)}, ${pausedUntil})
-    ON CONFLICT (kind) DO UPDATE SET "lastError" = excluded."lastError", "pausedUntil" = excluded."pausedUntil",
+    INSERT INTO "Channel" AS old (kind, "downSince", "lastError", "pausedUntil", "trialAt")
+    VALUES (${kind}, ${fault === null ? null : now}, ${storable(fault ?? "").slice(0, 500)}, ${pausedUntil}, ${trialAt})
+    ON CONFLICT (kind) DO UPDATE SET "lastError" = excluded."lastError", "pausedUntil" = excluded."pausedUntil", "trialAt" = excluded."trialAt",
       "downSince" = CASE WHEN excluded."downSince" IS NOT NULL THEN least(old."downSince", excluded."downSince") END RETURNING "downSince"`
   return row?.downSince ?? now
 }

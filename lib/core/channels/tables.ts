@@ -6,7 +6,11 @@ import { localTable, planTable } from "@/lib/kernel/tables/table"
 export const channelTables = {
   Channel: localTable(
     {},
-    { belongsTo: "office", key: ["kind"], internal: "kind sealed downSince lastError pausedUntil unknownIds" },
+    {
+      belongsTo: "office",
+      key: ["kind"],
+      internal: "kind sealed downSince lastError pausedUntil trialAt unknownIds refusedAt",
+    },
   ),
   ChannelLookup: localTable({}, { belongsTo: "office", internal: "id account number state member askedAt" }),
   ChannelChoice: planTable(

@@ -10,7 +10,7 @@ import { vendorClient } from "./http"
 import { LOOKUPS_STOPPED, memberBook } from "./members"
 import { type MessengerAnswer, messengerAnswer } from "./messenger-answer"
 import type { Mail, MailTransport } from "./sender"
-import { messageMark, NotSent, transportOf } from "./sender"
+import { messageMark, NotSent, refusedByVendor, transportOf } from "./sender"
 
 // 企业微信, 钉钉 and 飞书. Each gives a token, finds a member by mobile number, and takes a text.
 
@@ -175,7 +175,7 @@ export function appTransport(kind: keyof typeof VENDORS, settings: ChannelSettin
       if (reply.outcome === 0) return reply
       const verdict = verdictIn([...first, ...vendor.answers], reply.outcome)
       if (verdict?.concerns === "token") drop()
-      if (verdict?.concerns !== "token" || again) throw new NotSent(verdict, reply.said)
+      if (verdict?.concerns !== "token" || again) throw refusedByVendor(verdict, reply.said)
     }
   }
 

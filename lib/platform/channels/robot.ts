@@ -9,7 +9,7 @@ import { WECOM_ROBOT } from "./answers/wecom"
 import { vendorClient } from "./http"
 import { messengerAnswer } from "./messenger-answer"
 import type { MailTransport } from "./sender"
-import { messageMark, NotSent, transportOf } from "./sender"
+import { messageMark, refusedByVendor, transportOf } from "./sender"
 
 /** Posts to the robot of a group. `secret` is its address, followed by the key where it asks for a signature. */
 export function robotTransport(settings: ChannelSettings): MailTransport {
@@ -33,7 +33,7 @@ export function robotTransport(settings: ChannelSettings): MailTransport {
           }
         : { msgtype: "text", text: { content: text }, ...(provider === "dingtalk" && { msgUuid: messageMark(mail) }) }
     const { outcome, said } = await client.ask(messengerAnswer, url.href, { body, sends: true })
-    if (outcome !== 0) throw new NotSent(verdictIn(answers, outcome), said)
+    if (outcome !== 0) throw refusedByVendor(verdictIn(answers, outcome), said)
     return undefined
   }, client.close)
 }

@@ -27,7 +27,18 @@ export type Mail = {
   attachment?: { filename: string; content: Buffer }
 }
 
-export type SendFailure = { readonly sent: false; readonly reason: string } & (
+/**
+ * The provider refused while it had this message before it, so the fault may lie with the message or with the sending account.
+ * The answer is only a hint: what happens to other messages decides (lib/core/notices/rules/blame.ts).
+ */
+export type Refusal = {
+  /** The provider says that repeating the message will not help, as an SMTP reply of 5xx does. */
+  readonly isFinal: boolean
+  /** `likely`: the step and the words both point to the recipient. `stated`: so does a code that the protocol defines. */
+  readonly ofRecipient?: "likely" | "stated"
+}
+
+export type SendFailure = { readonly sent: false; readonly reason: string; readonly refusal?: Refusal } & (
   | {
       /** `server`: the channel takes nothing for `minutes`. `unsure`: the message may have been taken, but no answer says so. */
       readonly fault: "server" | "unsure"
@@ -46,7 +57,7 @@ type SendResult = { readonly sent: true; readonly providerId?: string } | SendFa
 
 /** The failure that a provider's answer stands for. `answer`: its code and words. */
 export function failureOf(verdict: Verdict | undefined, answer: string): SendFailure {
-  if (!verdict) return { sent: false, fault: "unknown", permanent: false, reason: answer }
+  if (!verdict) return { sent: false, fault: "unknown", permanent: false, reason: answer, refusal: { isFinal: false } }
   const { concerns, cause, minutes } = verdict
   const reason = reasonText(cause, answer)
   return concerns === "message" || concerns === "person"
@@ -66,9 +77,16 @@ export class NotSent extends Error {
   constructor(
     readonly verdict: Verdict | undefined,
     readonly answer = "",
+    readonly refusal?: Refusal,
   ) {
     super(answer)
   }
+}
+
+/** A vendor's refusal of one message. A code that blames the account is checked against other messages, unless it asks to slow down. */
+export function refusedByVendor(verdict: Verdict | undefined, answer: string): NotSent {
+  const blamesAccount = verdict?.concerns === "channel" && verdict.cause !== undefined && verdict.cause !== "too_fast"
+  return new NotSent(verdict, answer, blamesAccount ? { isFinal: false } : undefined)
 }
 
 /** A transport from a function that returns the vendor's id of the message, or throws NotSent. */
@@ -82,7 +100,7 @@ export const transportOf = (
       (providerId) => ({ sent: true, providerId }),
       (error) =>
         error instanceof NotSent
-          ? failureOf(error.verdict, error.answer)
+          ? { ...failureOf(error.verdict, error.answer), ...(error.refusal && { refusal: error.refusal }) }
           : failureOf({ concerns: "channel" }, reasonOf(error)),
     ),
 })

@@ -8,7 +8,7 @@ import { TENCENT } from "./answers/tencent"
 import { verdictIn } from "./answers/verdict"
 import { type VendorClient, vendorClient } from "./http"
 import type { Mail, MailTransport } from "./sender"
-import { messageMark, NotSent, transportOf } from "./sender"
+import { messageMark, NotSent, refusedByVendor, transportOf } from "./sender"
 import { filledTemplate } from "./sms-template"
 
 /** `longest`: the characters that a variable of an approved template may have. */
@@ -42,7 +42,8 @@ const gateway: Send = async (client, { url, secret, sign, template }, mail) => {
     headers,
     sends: true,
   })
-  if (!reply.ok) throw new NotSent({ concerns: "message" }, reply.reason ?? "refused")
+  if (!reply.ok)
+    throw new NotSent({ concerns: "message" }, reply.reason ?? "refused", { isFinal: true, ofRecipient: "stated" })
   return reply.id ?? messageMark(mail)
 }
 
@@ -88,7 +89,7 @@ const aliyun: Send = async (client, settings, mail, longest) => {
     { sends: true },
   )
   if (Code === "OK") return BizId
-  throw new NotSent(verdictIn(ALIYUN, Code), Code)
+  throw refusedByVendor(verdictIn(ALIYUN, Code), Code)
 }
 
 /** The Authorization header of a request to 腾讯云 (TC3-HMAC-SHA256). `seconds` since the epoch. */
@@ -131,7 +132,7 @@ const tencent: Send = async (client, settings, mail, longest) => {
   const { Response: reply } = await client.ask(tencentAnswer, url, { body, headers, sends: true })
   const { Code = "", SerialNo } = reply.Error ?? reply.SendStatusSet?.[0] ?? {}
   if (Code === "Ok") return SerialNo
-  throw new NotSent(verdictIn(TENCENT, Code), Code)
+  throw refusedByVendor(verdictIn(TENCENT, Code), Code)
 }
 
 /** Unless the office has set the length of a variable, a refusal of it is answered with the next shorter one, which is then kept. */

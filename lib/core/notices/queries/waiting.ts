@@ -7,6 +7,7 @@ import { dayAndTime, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySendNotices } from "../policy"
+import { failingChannels } from "./failing-channels"
 
 /** A notice period is listed from so many days before it runs out. */
 const DAYS_AHEAD = 7
@@ -14,7 +15,7 @@ const DAYS_AHEAD = 7
 type Unannounced = { eventId: string; kind: string; limits: unknown; meetingId: string; startsAt: Date }
 
 /** Events and meetings of which nobody was told, and whose notice period runs out. */
-export const waiting: Waiting = async ({ actor, now, locale, events }) => {
+const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
   const eventIds = idsWhere(events, (e) => goesOn(e, now) && maySendNotices(actor, e.membership))
   if (eventIds.length === 0) return []
   const rows = await db().$queryRaw<Unannounced[]>`
@@ -45,3 +46,5 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
     ]
   })
 }
+
+export const waiting: Waiting = async (input) => (await Promise.all([failingChannels(input), noticesDue(input)])).flat()

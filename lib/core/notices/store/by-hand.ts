@@ -1,10 +1,12 @@
 import { subDays } from "date-fns"
 import type { z } from "zod"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { storable } from "@/lib/kernel/storable"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { isNews } from "../queries/by-hand"
 import { IS_SAID_ON_HOME } from "../queries/news-lines"
 import type { handWords } from "../schema/by-hand"
+import { isFree } from "./take"
 
 export type NewHandMessage = {
   readonly key: string
@@ -45,6 +47,17 @@ export const LIST_FAILED = Prisma.sql`
   FROM failed WHERE fallback = '{}' AND payload->>'pageOf' IS NOT NULL AND kind <> 'calendar'
   ON CONFLICT (key) DO UPDATE SET failure = excluded.failure, how = nullif("HandMessage".how, 'sent'),
     "toldAt" = CASE WHEN "HandMessage".how <> 'sent' THEN "HandMessage"."toldAt" END`
+
+/** Lists the waiting messages that `which` selects and that have no other channel. They stay in the outbox, and leave the list when sent. */
+export const listWaiting = (which: Prisma.Sql, reason: string, now: Date): Promise<number> =>
+  db().$executeRaw`
+    WITH failed AS (
+      SELECT "dedupeKey", round, kind, payload, fallback, "urgentBy", "createdAt", ${storable(reason).slice(0, 500)}::text AS "lastError"
+      FROM "OutboxMessage" m WHERE ${isFree(now)} AND fallback = '{}' AND kind <> 'calendar' AND ${which}
+        AND EXISTS (SELECT FROM "Participation" WHERE id = m.payload->>'pageOf')
+        AND NOT EXISTS (SELECT FROM "HandMessage" WHERE key = m."dedupeKey" AND failure IS NOT NULL)
+      FOR UPDATE SKIP LOCKED)
+    ${LIST_FAILED}`
 
 /** These people have read their home as it stood at `now`. It shows their notices and says the other messages. No other page of theirs does. */
 export const noteHomeSeen = (participationIds: readonly string[], now: Date): Promise<number> =>

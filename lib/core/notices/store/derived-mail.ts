@@ -13,7 +13,7 @@ import type { HandMessage } from "../schema/by-hand"
 import type { HeardRow, WaitingMessage } from "../schema/heard"
 import { moveToRound } from "./heard"
 import { dropNeedlessCopies } from "./needless-copies"
-import { IS_IN_DOUBT, isFree } from "./take"
+import { IS_IN_DOUBT, isFree, isPausedAt } from "./take"
 
 /** Milliseconds for which a wording counts as fresh. */
 const FRESH_FOR = 60_000
@@ -49,7 +49,7 @@ const WORDED_AT = Prisma.sql`(payload->'derived'->>'wordedAt')::numeric`
 function staleMails(channels: readonly string[], now: Date): Prisma.Sql {
   const soon = addSeconds(now, LEAD_SECONDS)
   return Prisma.sql`"OutboxMessage" m WHERE ${waitsOn(channels, now)} AND "nextTryAt" <= ${soon} AND payload->>'pageOf' IS NOT NULL
-    AND NOT EXISTS (SELECT FROM "Channel" own WHERE own.kind = m.channel AND "pausedUntil" > ${soon})
+    AND NOT ${isPausedAt(soon, "m")}
     AND (${WORDED_AT} <= 1000 * extract(epoch FROM greatest(m."createdAt", ${new Date(now.getTime() - FRESH_FOR)}::timestamptz))
       OR EXISTS (SELECT FROM "HeardFact" fact
         WHERE "participationId" = payload->>'pageOf' AND 1000 * extract(epoch FROM fact."createdAt") > ${WORDED_AT}))`

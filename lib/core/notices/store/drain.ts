@@ -14,10 +14,13 @@ import type { Mail, MailTransport, SendFailure } from "@/lib/platform/channels/s
 import { failureOf } from "@/lib/platform/channels/sender"
 import { db, transaction } from "@/lib/platform/db"
 import { messageIdFor } from "@/lib/platform/mail"
+import type { Blame } from "../rules/blame"
 import { ownPageMark, withOwnPage } from "../rules/own-page"
 import type { MailPayload } from "../schema"
 import { mailPayload } from "../schema"
-import { channelDown, noteUnknownAnswer, PATIENCE } from "./outage"
+import { listWaiting } from "./by-hand"
+import { channelDown, PATIENCE } from "./outage"
+import { countTrials, pauseAfterRefusals, weighRefusal } from "./refusals"
 import { giveUp, markSent } from "./settle"
 import type { TakenMessage } from "./take"
 import { heldUntil, LOCK_MINUTES, takeMessages, whileLocked } from "./take"
@@ -44,6 +47,7 @@ async function putBack(rows: readonly TakenMessage[], nextTryAt: Date, reason?: 
  * Sends all due messages of a channel that its limits allow. Two processes never take the same row. A message whose fate is unknown
  * is repeated only where the other side recognises a repeat. Temporary failures are retried (lib/kernel/retry.ts); what fails goes on by
  * the person's next channel. A channel that takes nothing ends the round, and costs no message one of its attempts.
+ * A refusal that may concern one message does not end it: the next messages show whom it concerns (./refusals.ts).
  * Nothing leaves for somebody who has died since it was written. `clock` is read anew for every message, because a round can take long.
  */
 export async function drainOutbox(
@@ -56,6 +60,8 @@ export async function drainOutbox(
   const limits = limitsOf(channel, settings)
   // Others are taken one by one, so that a crash leaves at most one for each connection in doubt.
   const most = channel === "mail" ? MAIL_BATCH : 1
+  /** The refusals since the last accepted message that are taken to concern the account, and how many more are risked. */
+  let suspicion: { last: SendFailure; trialsLeft: number } | null = null
   for (;;) {
     const taken = clock()
     const batch = await takeMessages(channel, most, limits, taken)
@@ -88,26 +94,40 @@ export async function drainOutbox(
       const mail =
         payload && mailOf(channel, messageId, payload, linkTo(paths.get(pageOf)), linkTo(standing.get(pageOf)))
       const inDoubt = row.unsureAt && clock().getTime() - row.unsureAt.getTime() >= limits.knowsRepeats * 60_000
+      const leftAt = clock()
       const result =
         mail && !inDoubt && !hold
           ? await whileLocked(batch.slice(index), clock, () => transport.send(mail))
           : failureOf({ concerns: "message", cause: inDoubt ? "unsure" : hold ? "person_limit" : "field_missing" }, "")
       if (result.sent) {
-        await markSent(channel, row, result.providerId ?? null, clock())
+        await markSent(channel, row, result.providerId ?? null, leftAt, clock())
         drained.sent += 1
+        suspicion = null
         continue
       }
-      const outage = result.fault === "unknown" ? await noteUnknownAnswer(channel, row, result, clock()) : result
-      if (result.fault !== "server")
-        drained[await settle(channel, row, result, outage.fault === "server", clock())] += 1
-      if (outage.fault === "server" || outage.fault === "unsure") {
+      const blame = result.refusal && (await weighRefusal(channel, row, result, clock()))
+      if (blame === "account") {
+        drained.retried += 1
+        const trials: number = suspicion?.trialsLeft ?? (await countTrials(channel, row))
+        suspicion = { last: result, trialsLeft: trials - 1 }
+        if (suspicion.trialsLeft > 0) continue
+        const left = batch.slice(index + 1)
+        const now = clock()
+        await pauseAfterRefusals(channel, result, now, () => putBack(left, now))
+        return { ...drained, retried: drained.retried + left.length }
+      }
+      if (blame || result.fault !== "server") drained[await settle(channel, row, result, blame, clock())] += 1
+      if (!blame && (result.fault === "server" || result.fault === "unsure")) {
         const left = batch.slice(result.fault === "server" ? index : index + 1)
-        await channelDown(channel, outage, clock(), () => putBack(left, clock(), outage.reason))
+        const now = clock()
+        await channelDown(channel, result, now, () => putBack(left, now, result.reason))
         return { ...drained, retried: drained.retried + left.length }
       }
     }
-    if (batch.length < most) return drained
+    if (batch.length < most) break
   }
+  if (suspicion) await pauseAfterRefusals(channel, suspicion.last, clock())
+  return drained
 }
 
 /**
@@ -135,19 +155,21 @@ function mailOf(
   return short ? { ...shared, to: phone || to, text: short.replaceAll(ownPageMark(pageOf), page ?? "").trim() } : null
 }
 
-/** Counts an attempt, and puts the message off or gives it up. `inOutage`: its answer has turned out to concern the channel. */
+/** Counts an attempt, and puts the message off or gives it up. `blame`: whom its refusal concerns, where that was in question. */
 async function settle(
   channel: SendingChannel,
   row: TakenMessage,
   failure: SendFailure,
-  inOutage: boolean,
+  blame: Blame | undefined,
   now: Date,
 ): Promise<keyof Drained> {
   const attempts = row.attempts + 1
-  const { fault, minutes = 0 } = failure
+  const { fault, minutes = 0, refusal } = failure
   // Not every mail program drops a repeat, so a mail in doubt is repeated once.
   const twiceInDoubt = channel === "mail" && fault === "unsure" && row.unsureAt !== null
-  const final = "permanent" in failure && failure.permanent && !inOutage
+  const isRefusedForGood = refusal?.isFinal ?? ("permanent" in failure && failure.permanent)
+  // A message's last channel does not give it up on words alone.
+  const final = isRefusedForGood && (blame !== "open" || refusal?.ofRecipient === "stated" || row.fallback.length > 0)
   // With another channel at hand nobody waits for hours.
   const impatient = row.fallback.length > 0 && (attempts > 2 || minutes > (row.urgentBy ? 1 : PATIENCE))
   const usual = final || impatient || twiceInDoubt ? null : nextTry(attempts, now)
@@ -161,5 +183,7 @@ async function settle(
   })
   if (!next)
     await giveUp(Prisma.sql`id = ${row.id} AND "sentAt" IS NULL`, twiceInDoubt ? "unsure" : failure.reason, now)
+  else if (isRefusedForGood || next > addMinutes(now, PATIENCE))
+    await listWaiting(Prisma.sql`id = ${row.id}`, failure.reason, now)
   return next ? "retried" : "failed"
 }

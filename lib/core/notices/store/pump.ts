@@ -40,7 +40,7 @@ export function outboxPump(equip = (transport: MailTransport): MailTransport => 
   const lines = new Map<SendingChannel, Line>()
   const busy = new Set<SendingChannel>()
   const run = async (channel: SendingChannel, settings: ChannelSettings | undefined): Promise<void> => {
-    if (!settings) return passOver(channel, "switched_off", true, clock.now())
+    if (!settings) return passOver(channel, "switched_off", clock.now())
     let line = lines.get(channel)
     if (!line || !isSame(line.settings, settings)) {
       line?.transport.close()

@@ -18,6 +18,7 @@ const again = (now: Date) => ({
   nextTryAt: now,
   lockedUntil: null,
   unsureAt: null,
+  refusedAt: null,
   providerId: null,
 })
 

@@ -35,11 +35,15 @@ export async function giveUp(which: Prisma.Sql, reason: string, now: Date): Prom
     FROM failed WHERE fallback <> '{}' ON CONFLICT DO NOTHING`
 }
 
-/** Notes that the other side has accepted a message, also with the notice that it carries. Its channel works, unless it has just been paused. */
+/**
+ * Notes that the other side has accepted a message, also with the notice that it carries. Its channel works, unless it has just been
+ * paused, or has refused another message since this one left at `leftAt`.
+ */
 export async function markSent(
   channel: SendingChannel,
   { id, dedupeKey }: { id: string; dedupeKey: string },
   providerId: string | null,
+  leftAt: Date,
   now: Date,
 ): Promise<void> {
   const { noticeId = "", participationId = "" } = copyOfKey(dedupeKey) ?? {}
@@ -56,9 +60,10 @@ export async function markSent(
     ), listed AS (
       UPDATE "HandMessage" SET "toldAt" = ${now}, how = 'sent' WHERE key = ${dedupeKey} AND "toldAt" IS NULL
     ), works AS (
-      UPDATE "Channel" SET "downSince" = NULL, "lastError" = '', "pausedUntil" = NULL, "unknownIds" = '{}'
+      UPDATE "Channel" SET "downSince" = NULL, "lastError" = '', "pausedUntil" = NULL, "trialAt" = NULL, "unknownIds" = '{}', "refusedAt" = NULL
       WHERE kind = ${channel} AND ("downSince" IS NOT NULL OR "unknownIds" <> '{}')
-        AND ("pausedUntil" IS NULL OR "pausedUntil" <= ${now} OR "pausedUntil" > ${addMinutes(now, DAY)}))
+        AND ("refusedAt" IS NULL OR "refusedAt" <= ${leftAt} OR "refusedAt" > ${addMinutes(now, 1)})
+        AND ("trialAt" IS NOT NULL OR "pausedUntil" IS NULL OR "pausedUntil" <= ${now} OR "pausedUntil" > ${addMinutes(now, DAY)}))
     UPDATE "OutboxMessage" SET attempts = attempts + 1, "sentAt" = ${now}, "nextTryAt" = ${now}, "failedAt" = NULL, "lockedUntil" = NULL, "lastError" = NULL,
       "providerId" = ${providerId} WHERE id = ${id} AND "sentAt" IS NULL`
 }

@@ -16,7 +16,7 @@ const ON_THE_WAY = 15
 /** `unsureAt`: when it was first handed over without an answer, or by a process that then died. */
 export type TakenMessage = Pick<
   Prisma.OutboxMessageModel,
-  "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "fallback"
+  "id" | "dedupeKey" | "payload" | "attempts" | "urgentBy" | "unsureAt" | "refusedAt" | "fallback"
 >
 
 const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, number`
@@ -24,6 +24,14 @@ const SENDING_ORDER = Prisma.sql`"urgentBy" IS NULL, "orderKey" IS NOT NULL, num
 /** SQL condition: the message waits, is not paused, and no server is sending it. */
 export const isFree = (now: Date): Prisma.Sql => Prisma.sql`"sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused
   AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now} OR "lockedUntil" > ${addMinutes(now, 2 * LOCK_MINUTES)})`
+
+/** SQL condition: a pause of its channel holds the message `alias` back. */
+export function isPausedAt(now: Date, alias: "own" | "m"): Prisma.Sql {
+  const message = Prisma.raw(alias)
+  return Prisma.sql`EXISTS (SELECT FROM "Channel" line
+    WHERE line.kind = ${message}.channel AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)}
+      AND ("trialAt" IS NULL OR "trialAt" > ${now} OR ${message}."refusedAt" IS NOT NULL))`
+}
 
 /** SQL condition: a free message may have arrived already. */
 export const IS_IN_DOUBT = Prisma.sql`("unsureAt" IS NOT NULL OR "lockedUntil" IS NOT NULL)`
@@ -65,6 +73,9 @@ export const takeMessages = (
       await roomLeft(tx, channel, perMinute, 60, now),
       await roomLeft(tx, channel, perDay, DAY * 60, now),
     )
+    // Refused messages take turns behind the others, so that none can block the head of the queue.
+    const isOnTrial = (await tx.channel.count({ where: { kind: channel, trialAt: { not: null } } })) > 0
+    const order = isOnTrial ? Prisma.sql`"refusedAt" NULLS FIRST, ${SENDING_ORDER}` : SENDING_ORDER
     const noneToThatPhone = Prisma.sql`AND NOT EXISTS (
       SELECT FROM "OutboxMessage" other WHERE other.payload->>'phone' = own.payload->>'phone' AND other.channel = ${channel}
         AND other."takenAt" IS NOT NULL AND other."lockedUntil" > ${now} AND other."lockedUntil" <= ${addMinutes(now, 2 * LOCK_MINUTES)} OFFSET 0)`
@@ -72,16 +83,16 @@ export const takeMessages = (
       WITH due AS MATERIALIZED (
         SELECT id FROM "OutboxMessage" own
         WHERE channel = ${channel} AND ${isFree(now)}
-          AND NOT EXISTS (SELECT FROM "Channel" WHERE kind = ${channel} AND "pausedUntil" > ${now} AND "pausedUntil" <= ${addMinutes(now, DAY)})
+          AND NOT ${isPausedAt(now, "own")}
           ${loud ? noneToThatPhone : Prisma.empty}
           AND ("nextTryAt" <= ${now} OR "nextTryAt" > ${addMinutes(now, DAY)})
           AND ("orderKey" IS NULL OR number = (
             SELECT min(number) FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) FROM "OutboxMessage" WHERE "orderKey" = own."orderKey"))
-        ORDER BY ${SENDING_ORDER} LIMIT ${Math.max(0, room)} FOR UPDATE SKIP LOCKED),
+        ORDER BY ${order} LIMIT ${Math.max(0, room)} FOR UPDATE SKIP LOCKED),
       taken AS (UPDATE "OutboxMessage" SET "lockedUntil" = ${addMinutes(now, LOCK_MINUTES)}, "takenAt" = ${now},
         "unsureAt" = coalesce("unsureAt", CASE WHEN "lockedUntil" IS NOT NULL THEN "takenAt" END)
       WHERE id IN (SELECT id FROM due) RETURNING *)
-      SELECT id, "dedupeKey", payload, attempts, "urgentBy", "unsureAt", fallback FROM taken ORDER BY ${SENDING_ORDER}`
+      SELECT id, "dedupeKey", payload, attempts, "urgentBy", "unsureAt", "refusedAt", fallback FROM taken ORDER BY ${order}`
   })
 
 /** Keeps messages from other servers for as long as `work` takes, which can be longer than a lock lasts. */

@@ -1,13 +1,23 @@
+import { failureOf, type SendFailure } from "../sender"
 import type { Verdict } from "./verdict"
 import { ADDRESS, CONTENT, CREDENTIALS, channelWaits, PERMISSION, TOO_FAST, USED_UP } from "./verdict"
 
 // Sources: RFC 5321 §4.2.3 (reply codes), RFC 3463 (status codes), RFC 4954 §6 (signing in); for Exchange Online, "Improvements
-// in the SMTP Authenticated Submission client protocol" on learn.microsoft.com. The words of 网易 (two pairs of capitals, such as
+// in the SMTP Authenticated Submission client protocol" on learn.microsoft.com; for Google, "Gmail SMTP errors and codes" on
+// support.google.com. The words of 网易 (two pairs of capitals, such as
 // RP:TRC) and of QQ are taken from copies of their lists of refusals.
 
 /** A reply is told by its words as much as by its number: providers answer a sender's quota with the 550 of an unknown user. */
 const SMTP: readonly (readonly [Verdict, RegExp])[] = [
-  // What is wrong with the recipient's mailbox comes first: it is also put in words of quotas and rates.
+  // Faults of the sending account that borrow the codes and words of a recipient's fault.
+  [channelWaits(10, "sender_full"), /^(?=.*STOREDRV\.Submission).*(?:\b5\.2\.2\b|mailbox (?:is )?full|ShutoffQuota)/i],
+  [channelWaits(30, "sender_blocked"), /OutboundSpam|bad outbound sender/i],
+  [channelWaits(15, "quota"), /SMTP relay (?:sending )?limit/i],
+  [
+    channelWaits(10, "password_off"),
+    /\b5\.7\.30\b.*basic auth|(?:basic |SmtpClient)authentication is (?:disabled|not supported)/i,
+  ],
+  // What is wrong with the recipient's mailbox comes next: it is also put in words of quotas and rates.
   [
     ADDRESS,
     /^5\d\d[ -].*(?:\b5\.2\.[12]\b(?!.*submission)|mailbox (?:is )?(?:full|over)|(?:recipient|user|mailbox).{0,20}over ?quota)/i,
@@ -45,4 +55,26 @@ const SMTP: readonly (readonly [Verdict, RegExp])[] = [
 export const smtpVerdict = (reply: string): Verdict | undefined => {
   const line = reply.slice(0, 500).replace(/\s+/g, " ")
   return SMTP.find(([, words]) => words.test(line))?.[0]
+}
+
+/** At these commands the server has one mail before it. What it refuses earlier concerns every mail. */
+const OF_THE_MESSAGE = ["RCPT TO", "DATA"]
+/** The status codes for a bad destination address: RFC 3463 §3.2 and RFC 7505 §4.2. */
+const BAD_DESTINATION = /^5\d\d[ -]+#?5\.1\.(?:[1236]|10)\b/
+
+/** What a refusal before the first recipient means when its words name no fault of the account. */
+function verdictOfStep(command: string, isFinal: boolean): Verdict {
+  if (isFinal && command.startsWith("AUTH")) return CREDENTIALS
+  return isFinal && command === "MAIL FROM" ? PERMISSION : channelWaits(1)
+}
+
+/** The failure that the `reply` to a `command` stands for. `answer`: the words to store. */
+export function smtpFailure(command: string, reply: string, answer: string): SendFailure {
+  const isFinal = reply.startsWith("5")
+  const verdict = smtpVerdict(reply)
+  if (!OF_THE_MESSAGE.includes(command))
+    return failureOf(verdict?.concerns === "channel" ? verdict : verdictOfStep(command, isFinal), answer)
+  const isOfRecipient = command === "RCPT TO" && verdict?.concerns === "person"
+  const ofRecipient = isOfRecipient ? (BAD_DESTINATION.test(reply) ? "stated" : "likely") : undefined
+  return { ...failureOf(verdict, answer), refusal: { isFinal, ofRecipient } }
 }

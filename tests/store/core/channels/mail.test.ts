@@ -32,6 +32,10 @@ it.each([
   ["recipient", "554 5.7.1 Relay access denied", "permission"],
   ["recipient", "530 5.7.0 Authentication required", "credentials"],
   ["answer", "432 4.3.2 Concurrent connections limit exceeded", "too_fast"],
+  ["answer", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException", "sender_full"],
+  ["answer", "554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException", "sender_blocked"],
+  ["recipient", "450 4.2.1 Peak SMTP relay limit exceeded for customer", "quota"],
+  ["answer", "552 5.2.2 Mailbox full", "all_refused"],
   ["recipient", "550 Heute nichts mehr", "unknown_answer"],
 ])("after two mails the %s gets “%s”: the channel is down, and the rest leave later", async (step, reply, cause) => {
   let quota = 2
@@ -47,7 +51,42 @@ it.each([
   expect([smtp.received.length, await downFor("mail")]).toEqual([8, null])
 })
 
-it("unknown users fail one by one, however many there are", async () => {
+it.each([
+  ["signIn", "550 5.7.30 Basic authentication is not supported for Client Submission", "password_off"],
+  ["signIn", "535 5.7.139 Authentication unsuccessful, basic authentication is disabled", "password_off"],
+  ["signIn", "550 Nein", "credentials"],
+  ["from", "550 Nein", "permission"],
+])("after the %s gets “%s” the server is left alone, until the settings are saved", async (step, reply, cause) => {
+  let isFixed = false
+  const settings = { account: "huiwu", secret: "open-sesame", connections: 1 }
+  const smtp = await mailServer({ signIn: () => 250, [step]: () => (isFixed ? 250 : reply) }, settings)
+  await queue("mail", firstPeople(3))
+  for (const later of [0, 2, 8]) await pumpAt(minute(later))
+  expect([smtp.asked(), await downFor("mail")]).toEqual([1, expect.stringMatching(`^${cause}: `)])
+  isFixed = true
+  await switchOn({ kind: "mail", url: smtp.url, sign: "huiwu@yunxi.example", ...settings })
+  await pumpAt(minute(8.1))
+  expect([await tally("mail"), await downFor("mail")]).toEqual([{ sent: 3 }, null])
+})
+
+it("a server that relays only to its own domains takes the mails behind those that it refuses", async () => {
+  const relay = "550 5.7.54 SMTP; Unable to relay recipient in non-accepted domain"
+  const smtp = await mailServer({ recipient: (to) => (/deputy[0-3]@/.test(to) ? relay : 250) })
+  await queue("mail", firstPeople(7))
+  await pumpAt(minute(0))
+  expect(smtp.received).toHaveLength(3)
+  await pumpAt(minute(1))
+  expect([await tally("mail"), await downFor("mail")]).toEqual([{ sent: 3, failed: 4 }, null])
+})
+
+it("a server that hangs up over one recipient takes the mails behind", async () => {
+  const smtp = await mailServer({ recipient: (to) => (to === "deputy0@example.cn" ? "hang up" : 250) })
+  await queue("mail", firstPeople(3))
+  await pumpAt(minute(0))
+  expect([await tally("mail"), smtp.received.length]).toEqual([{ sent: 2, waiting: 1 }, 2])
+})
+
+it("a few unknown users in a row fail one by one", async () => {
   await mailServer({ recipient: () => "550 5.1.1 User unknown" })
   await queue("mail", firstPeople(5))
   await pumpAt(minute(0))

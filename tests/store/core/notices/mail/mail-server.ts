@@ -16,23 +16,31 @@ export type MailServer = {
 type Reply = number | string
 type Answers = {
   /** The reply to each message; "hang up" takes it and breaks the connection. */
-  answer?: () => Reply | Promise<Reply>
-  recipient?: () => Reply | Promise<Reply>
+  answer?: (to: string) => Reply | Promise<Reply>
+  recipient?: (to: string) => Reply | Promise<Reply>
+  /** Offers AUTH, and gives this reply to it. */
+  signIn?: () => Reply
   /** Offers STARTTLS with this certificate. */
   tls?: { key: string; cert: string }
-  /** Refuse every connection, or every sender, with this code. */
-  greet?: number
-  from?: number
+  /** The reply to each connection, and to each sender. */
+  greet?: number | (() => Reply)
+  from?: number | (() => Reply)
   /** False keeps only the bytes. */
   reads?: boolean
 }
 const refusal = (reply: Reply) =>
   Object.assign(new Error(String(reply).slice(4) || "not today"), { responseCode: Number.parseInt(String(reply), 10) })
 
+function refusalIfAny(given: number | (() => Reply) = 250): Error | undefined {
+  const reply = typeof given === "function" ? given() : given
+  return reply === 250 ? undefined : refusal(reply)
+}
+
 /** A real SMTP server on a free port. */
 export async function startMailServer({
   answer = () => 250,
   recipient = () => 250,
+  signIn,
   tls,
   greet,
   from,
@@ -44,13 +52,17 @@ export async function startMailServer({
   const server = new SMTPServer({
     onConnect(_, done) {
       asked += 1
-      done(greet ? refusal(greet) : undefined)
+      done(refusalIfAny(greet))
+    },
+    onAuth({ username }, _session, done) {
+      done(refusalIfAny(signIn), { user: username })
     },
     onMailFrom(_address, _session, done) {
-      done(from ? refusal(from) : undefined)
+      done(refusalIfAny(from))
     },
-    async onRcptTo(_address, _session, done) {
-      const reply = await recipient()
+    async onRcptTo({ address }, session, done) {
+      const reply = await recipient(address)
+      if (reply === "hang up") return sockets.get(session.remotePort)?.destroy()
       done(reply === 250 ? undefined : refusal(reply))
     },
     ...tls,
@@ -58,12 +70,13 @@ export async function startMailServer({
     disableReverseLookup: true,
     // Senders keep their connections open.
     closeTimeout: 1,
-    disabledCommands: tls ? ["AUTH"] : ["STARTTLS", "AUTH"],
+    allowInsecureAuth: true,
+    disabledCommands: [...(tls ? [] : ["STARTTLS"]), ...(signIn ? [] : ["AUTH"])],
     onData(stream, session, done) {
       const chunks: Buffer[] = []
       stream.on("data", (chunk: Buffer) => chunks.push(chunk))
       stream.on("end", async () => {
-        const reply = await answer()
+        const reply = await answer(session.envelope.rcptTo[0]?.address ?? "")
         if (reply !== 250 && reply !== "hang up") return done(refusal(reply))
         const raw = Buffer.concat(chunks)
         const { subject = "", messageId = "", text = "" } = reads ? await PostalMime.parse(raw) : {}

@@ -82,7 +82,7 @@ describe("the outbox and a real mail server", () => {
   })
 
   it("does not try a rejected address again", async () => {
-    const server = await startMailServer({ answer: () => 550 })
+    const server = await startMailServer({ recipient: () => "550 5.1.1 User unknown" })
     const transport = smtpTransport(server.url)
     await put("wrong")
     expect(await drainOutbox(() => NOW, transport)).toEqual({ sent: 0, retried: 0, failed: 1 })
