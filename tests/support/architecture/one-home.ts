@@ -75,6 +75,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     home: "lib/core/presence/rules/is-here.ts",
     use: "isHere() with a Date, UNDATED, occasionsOfDay() or occasionsOfEvent()",
   },
+  {
+    copy: /["'`]insensitive["'`]|QueryMode\.insensitive|\[\\\\%_\]|[{,]\s+contains: (?!escapeLike\(|")/,
+    within: /^(app|lib)\//,
+    home: "lib/platform/like.ts",
+    use: "equalsIgnoringCase(), containsIgnoringCase() or escapeLike(): Prisma does not escape % and _",
+  },
   { copy: /[`']notice:/, home: "lib/core/notices/rules/mail-key.ts", use: "noticeRound()" },
   { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/core/events/policy.ts", use: "authorsOf()" },
   {

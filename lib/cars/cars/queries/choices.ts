@@ -13,6 +13,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayDispatch, mayMarkEssential, maySeeTrips } from "../policy"
 import { formOfLine, type GivenRequest } from "../rules/form"
@@ -97,8 +98,8 @@ async function peopleOfLine(actor: Actor, line: string, day: string, leaders: re
     OR: [{ untilDay: null }, { untilDay: { gte: day } }],
   }
   const holders = postsIn(line).flatMap((post): Prisma.PersonWhereInput[] => [
-    { post: { contains: post }, death: null },
-    { memberships: { some: { ...current, role: { contains: post } } }, death: null },
+    { post: { contains: escapeLike(post) }, death: null },
+    { memberships: { some: { ...current, role: { contains: escapeLike(post) } } }, death: null },
   ])
   const ids = [...named.map(({ id }) => id), ...leaders.map(({ personId }) => personId)]
   const persons = await db().person.findMany({

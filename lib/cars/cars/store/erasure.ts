@@ -3,6 +3,7 @@ import type { Erasure } from "@/lib/core/contracts/erasure"
 import { forgetRecords } from "@/lib/core/undo-steps/store/erase"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { planOf } from "../queries/plan"
 import { PRIVATE_REQUESTS } from "../queries/reader"
 import { requestsOf } from "../queries/requests"
@@ -30,7 +31,7 @@ function ownPlaces(tx: Tx, { personId, name }: { personId: string; name: string 
       baseOf: { none: {} },
       starts: { every: own },
       ends: { every: own },
-      OR: [{ starts: { some: own } }, { ends: { some: own } }, { home: true, name: { startsWith: name } }],
+      OR: [{ starts: { some: own } }, { ends: { some: own } }, { home: true, name: { startsWith: escapeLike(name) } }],
     },
     orderBy: { id: "asc" },
   })

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { OpenedSession } from "@/lib/platform/auth-handler"
 import { transaction } from "@/lib/platform/db"
+import { equalsIgnoringCase } from "@/lib/platform/like"
 import type { Visitor } from "@/lib/platform/visitor"
 import { rememberDevice } from "../rules/known-device"
 import { normaliseLoginName } from "../schema"
@@ -16,7 +17,7 @@ export async function signInByProvider(name: string, from: Visitor): Promise<Ope
   const loginName = normaliseLoginName(name.slice(0, 200))
   if (loginName === "") return null
   return await transaction(async (tx) => {
-    const email = { equals: loginName, mode: "insensitive" } as const
+    const email = equalsIgnoringCase(loginName)
     const found = await tx.user.findMany({ where: { disabledAt: null, OR: [{ loginName }, { email }] }, take: 3 })
     // Two accounts may share an address; then only the login name tells them apart.
     const user = found.find((account) => account.loginName === loginName) ?? (found.length === 1 ? found[0] : undefined)

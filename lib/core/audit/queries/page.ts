@@ -3,6 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { officeZone } from "@/lib/kernel/office-profile"
 import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
+import { containsIgnoringCase, escapeLike } from "@/lib/platform/like"
 import { mayReadAudit } from "../policy"
 import { differences } from "../rules/differences"
 import type { AuditFilter, AuditLine, AuditPage } from "../schema"
@@ -15,11 +16,11 @@ function whereOf(filter: AuditFilter): Prisma.AuditEntryWhereInput {
   const from = filter.from ? instantOf(filter.from, "00:00", officeZone()) : null
   const to = filter.to ? instantOf(filter.to, "24:00", officeZone()) : null
   return {
-    ...(filter.who ? { actorName: { contains: filter.who, mode: "insensitive" } } : {}),
-    ...(filter.what ? { action: { startsWith: filter.what } } : {}),
+    ...(filter.who ? { actorName: containsIgnoringCase(filter.who) } : {}),
+    ...(filter.what ? { action: { startsWith: escapeLike(filter.what) } } : {}),
     ...(filter.eventId ? { eventId: filter.eventId } : {}),
     ...(from || to ? { at: { ...(from ? { gte: from } : {}), ...(to ? { lt: to } : {}) } } : {}),
-    ...(filter.text ? { subjectTitle: { contains: filter.text, mode: "insensitive" } } : {}),
+    ...(filter.text ? { subjectTitle: containsIgnoringCase(filter.text) } : {}),
     ...(filter.before ? { id: { lt: BigInt(filter.before) } } : {}),
   }
 }

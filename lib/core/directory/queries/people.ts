@@ -14,6 +14,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db } from "@/lib/platform/db"
+import { containsIgnoringCase, escapeLike } from "@/lib/platform/like"
 import { mayOpenDirectory } from "../policy"
 import { pageOfLongList } from "../rules/paging"
 import type { DirectoryPerson } from "../schema/body"
@@ -38,15 +39,13 @@ const IN_LETTERS = /^\p{sc=Latin}[\p{sc=Latin}\s'’-]*$/u
 /** Longer queries are no names. */
 const LONGEST_NAME = 20
 
-const literally = (text: string): string => text.replace(/[\\%_]/g, "\\$&")
-
 /** True for the people who have all characters of a text somewhere in name, unit and post. An index answers it. */
 const hasCharactersOf = (text: string): Prisma.Sql =>
   Prisma.sql`string_to_array(lower(name || unit || post), NULL) @> string_to_array(lower(${text}), NULL)`
 
 /** The names that differ from the query in one character. The database compares them, and returns only these. */
 async function namesNear(query: string): Promise<string[]> {
-  const signs = [...query].map(literally)
+  const signs = [...query].map(escapeLike)
   if (signs.length < 2 || signs.length > LONGEST_NAME || IN_LETTERS.test(query)) return []
   const edited = (at: number, dropped: number, put: string): string =>
     [...signs.slice(0, at), put, ...signs.slice(at + dropped)].join("")
@@ -56,13 +55,6 @@ async function namesNear(query: string): Promise<string[]> {
     SELECT DISTINCT name FROM "Person" WHERE (${Prisma.join(allButOne, " OR ")}) AND name LIKE ANY(${patterns})`
   return names.map(({ name }) => name).filter((name) => isNearName(name, query))
 }
-
-/** A filter for a part of a text. The signs that the database reads as patterns stand for themselves. */
-const containing = (query: string): Prisma.StringFilter => ({
-  contains: literally(query),
-  // Folding the case of every row is slow, and changes nothing in Chinese.
-  mode: /[a-z]/i.test(query) ? "insensitive" : "default",
-})
 
 /** When more people than this may match, a page is filled sooner by reading in its order than by naming them all. */
 const MOST_NAMED = 2_000
@@ -75,7 +67,11 @@ async function foundByWhole(query: string): Promise<Prisma.PersonWhereInput> {
     WITH possible AS MATERIALIZED (SELECT id FROM "Person" WHERE ${hasCharactersOf(name)} OR ${hasCharactersOf(query)})
     SELECT id FROM possible LIMIT ${MOST_NAMED + 1}`
   const id = possible.length > MOST_NAMED ? undefined : { in: possible.map((person) => person.id) }
-  const parts = [{ name: containing(name) }, { unit: containing(query) }, { post: containing(query) }]
+  const parts = [
+    { name: containsIgnoringCase(name) },
+    { unit: containsIgnoringCase(query) },
+    { post: containsIgnoringCase(query) },
+  ]
   return { OR: [{ name: { in: spelt } }, { id, OR: parts }] }
 }
 

@@ -10,6 +10,7 @@ import { personData } from "@/lib/core/people/store/person-data"
 import type { Person } from "@/lib/generated/prisma/client"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
 import { mergeRecord } from "../schema/merge"
@@ -66,7 +67,7 @@ async function eventsPage(actor: Actor, personId: string, page: number, q: strin
     personId,
     NOT: TAKEN_OFF,
     tasksOnly: false,
-    event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } },
+    event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: escapeLike(q) } },
   }
   const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
   const rows = await db().participation.findMany({

@@ -1,4 +1,5 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
+import { containsIgnoringCase } from "@/lib/platform/like"
 import { STANDING_STATES } from "../schema/item"
 
 /** The signers whose signature holds. */
@@ -27,5 +28,5 @@ export const AT_DESK = {
 
 /** The items whose title has this text. */
 export const titleHas = (text: string): Prisma.SuggestionWhereInput => ({
-  title: { contains: text.replace(/[\\%_]/g, "\\$&"), mode: "insensitive" },
+  title: containsIgnoringCase(text),
 })

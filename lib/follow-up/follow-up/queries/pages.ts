@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { monthsAfter } from "@/lib/kernel/when/period"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
+import { containsIgnoringCase } from "@/lib/platform/like"
 import { mayReadFollowUp } from "../policy"
 import { hasPartIn } from "../rules/doers"
 import { awaitsSupervisor, byUrgency, type Figures, figuresOf, type Line, linesOf } from "../rules/figures"
@@ -22,7 +23,7 @@ export const currentOn = (day: string): Prisma.FollowUpItemWhereInput => ({
 
 /** A filter for the items that some words name: by title, source, unit, person or number. */
 function namedBy(words: string): Prisma.FollowUpItemWhereInput {
-  const contains = { contains: words.replace(/[\\%_]/g, "\\$&"), mode: "insensitive" } as const
+  const contains = containsIgnoringCase(words)
   const [, year, number] = /^督?\D?(?:(20\d\d)\D ?)?(\d{1,6})号?$/.exec(words) ?? []
   const name = { name: contains }
   return {

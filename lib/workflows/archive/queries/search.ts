@@ -1,5 +1,6 @@
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { db } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { archiveNumber } from "../rules/numbers"
 import { RETENTIONS } from "../schema"
 import { eventsRunBy } from "./list"
@@ -14,7 +15,7 @@ export async function search({ actor, query }: SearchQuestion): Promise<SearchHi
   const items = await db().archiveItem.findMany({
     where: {
       archive: { event: eventsRunBy(actor) },
-      OR: [{ title: { contains: query } }, { number: { contains: query } }],
+      OR: [{ title: { contains: escapeLike(query) } }, { number: { contains: escapeLike(query) } }],
     },
     omit: { bytes: true },
     orderBy: [{ year: "desc" }, { serial: "asc" }],

@@ -3,6 +3,7 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import type { Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
 import { formerPlaces, loadHandOverEvents } from "./former-places"
 import type { WholePerson } from "./person"
@@ -60,7 +61,7 @@ export async function tracesOf(
   const records = [person, ...merges.map(({ record }) => mergeRecord.parse(record).person)]
   const names = [...new Set(records.map(({ name }) => name))]
   const others = await tx.person.findMany({
-    where: { id: { not: personId }, OR: names.map((name) => ({ name: { contains: name } })) },
+    where: { id: { not: personId }, OR: names.map((name) => ({ name: { contains: escapeLike(name) } })) },
     select: { name: true },
   })
   const isShared = (name: string): boolean => name.length < 2 || others.some((other) => other.name === name)

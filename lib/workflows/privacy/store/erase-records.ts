@@ -5,6 +5,7 @@ import { rowsSearched } from "@/lib/kernel/tables/selection"
 import { type AnyRow, columnsOf, type NamedColumn, type Tables } from "@/lib/kernel/tables/table"
 import { withinLimits } from "@/lib/kernel/tables/within-limits"
 import type { Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { detailsPattern } from "../rules/without-name"
 import { withoutPerson } from "../rules/without-person"
@@ -29,7 +30,7 @@ export async function eraseFromRecords(
   await tx.$executeRaw`UPDATE "RegisterEntry" SET "byName" = ${who.pseudonym}
     WHERE "participationId" = ANY(${[...who.ids]}) AND "byId" = ANY(${links})`
   // Whoever acts by a personal link signs where users do.
-  const isUser = (await tx.user.count({ where: { displayName: { contains: who.name } } })) > 0
+  const isUser = (await tx.user.count({ where: { displayName: { contains: escapeLike(who.name) } } })) > 0
   const isSearched = ({ holds, spared }: NamedColumn): boolean =>
     !spared && (SEARCHED.includes(holds) || (holds === "account" && !isUser))
   for (const [name, table] of Object.entries<Tables[string]>(TABLES)) {

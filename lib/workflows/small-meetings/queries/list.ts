@@ -11,6 +11,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { heldBy, loadPattern, nextTitleOf } from "./start"
@@ -54,7 +55,7 @@ export async function meetingListPage(
     when === "past"
       ? { OR: [{ endsAt: { lte: now } }, { cancelledAt: { not: null } }, closed] }
       : { OR: [{ endsAt: { gt: now } }, { endsAt: null }], cancelledAt: null, NOT: closed }
-  const where = { event, ...time, ...(q ? { title: { contains: q } } : {}) }
+  const where = { event, ...time, ...(q ? { title: { contains: escapeLike(q) } } : {}) }
   const { skip, take, ...paging } = pageOf(await db().meeting.count({ where }), page ?? 1)
   const rows = await db().meeting.findMany({
     where,

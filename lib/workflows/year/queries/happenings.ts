@@ -10,6 +10,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { keptRoll } from "@/lib/veterans/queries/roll"
 import type { EventFact, Happenings } from "../rules/standing"
 import type { Line } from "../schema"
@@ -102,7 +103,7 @@ export async function happeningsOf(
   const titles = lines.map(({ title }) => title)
   const onAgenda = lines
     .filter(({ kind, bodyId }) => kind === "topic" && bodyId === "")
-    .map(({ title }) => ({ meetings: { some: { agenda: { some: { title: { contains: title } } } } } }))
+    .map(({ title }) => ({ meetings: { some: { agenda: { some: { title: { contains: escapeLike(title) } } } } } }))
   const mayFit = {
     startsOn: inYears(year),
     OR: [{ kind: "event" }, { bodyId: { not: null } }, { title: { in: titles } }, ...onAgenda],

@@ -6,6 +6,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
+import { escapeLike } from "@/lib/platform/like"
 import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
 import { type Leader, plannedTime, type Warning, warningsOf } from "../rules/warnings"
 import type { StandingLine } from "../schema"
@@ -16,7 +17,7 @@ export type WarnedLine = StandingLine & { readonly warnings: readonly Warning[] 
 /** The members of the 主任会议, and whoever chairs another body. */
 async function leadersFor(actor: Actor, today: string): Promise<Leader[]> {
   const member = { body: sittingOn(today), ...holdsOn(today) }
-  const chairs = ["主任", "主席", "秘书长"].map((role) => ({ role: { contains: role } }))
+  const chairs = ["主任", "主席", "秘书长"].map((role) => ({ role: { contains: escapeLike(role) } }))
   const leads = { AND: [member, { OR: [{ body: { kind: "chairpersons" } }, ...chairs] }] }
   const [rows, kept] = await Promise.all([
     db().bodyMember.findMany({

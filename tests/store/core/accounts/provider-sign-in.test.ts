@@ -23,6 +23,15 @@ describe("whom an identity provider names", () => {
     expect(await db().user.count()).toBe(1)
   })
 
+  it("is not the account whose address it only matches as a pattern", async () => {
+    const { user } = await makeUser("smith", "ORGANISER")
+    await db().user.update({ where: { id: user.id }, data: { email: "A.Smith@example.cn" } })
+    for (const name of ["a_smith@example.cn", "%@example.cn", "a\\.smith@example.cn"])
+      expect(await signInByProvider(name, OFFICE), name).toBeNull()
+    await db().user.update({ where: { id: user.id }, data: { email: "A_Smith@example.cn" } })
+    expect(await signInByProvider("a_smith@example.cn", OFFICE)).toMatchObject({ id: user.id })
+  })
+
   it("is nobody when disabled, or when two share the address", async () => {
     const one = await makeUser("one", "CLERK")
     const other = await makeUser("other", "CLERK")
