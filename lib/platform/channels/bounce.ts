@@ -23,13 +23,17 @@ const FAILURE_SUBJECT =
 const FAILURE_WORDS =
   /(?:not|n't|unable to|(?:not|n't) able to|failed to) (?:be |been )?(?:deliver|reach)|undeliver|delivery.{0,60}(?:fail|error)|permanent(?:ly)? (?:fatal )?(?:error|fail)|fatal error|(?:unknown|invalid|no such) (?:user|recipient|mailbox)|user unknown|(?:mailbox|quota).{0,20}(?:full|exceeded)|(?:message|mail|address).{0,30}(?:rejected|blocked|not found)|\b5\d\d[ -]+(?:#?5\.\d|[a-z<])|退信|无法(?:发送|投递|送达|传递)|(?:投递|发送)失败|不存在|(?:送信|配信)(?:でき|に失敗)|送信できません/i
 const STILL_TRYING =
-  /warning (?:message )?only|only a warning|(?:do not|don't|no) need to re-?send|will (?:retry|(?:continue|keep) (?:to )?(?:try|attempt))|will be retried|attempts will continue|not yet been delivered|(?:has been|is) delayed|(?:将|会)(?:继续|再次)(?:尝试|投递|重试)|无需重[新发]/i
+  /warning (?:message )?only|only a warning|(?:do not|don't|no) need to re-?send|will (?:retry|(?:continue|keep) (?:to )?(?:try|attempt))|will be retried|attempts will continue|not yet been delivered|(?:has been|is) delayed|(?:将|会)(?:继续|再次)(?:尝试|投递|重试)|正在重试|无需重[新发]/i
+/** Said by a server that has stopped trying. It may quote the other server's promise to retry. */
+const GAVE_UP = /\bI've given up|not going to try again|不[会再]{1,2}(?:继续|再次)?(?:尝试|投递|重试)/i
+/** After this, a subject only repeats that of the returned mail. */
+const RETURNED_SUBJECT = /^\s*(?:undeliver\w+|退信|未送达|无法\S\S)\s*[:：]/i
 const DELAY_SUBJECT = /\bdelay|^warning\b|延迟|延时/i
 const PERSONAL_SUBJECT = /^\s*(?:(?:re|fwd?|答复|回复|转发)\s*[:：]|auto(?:matic)?[- ]?re|out of|自动[回答]复)/i
 
 /** Where a report ends and the mail that it returns begins. */
 const QUOTE_BEGINS =
-  /^.{0,40}(?:copy of (?:the|your) (?:original )?message|original (?:message|mail)(?: headers?| follows)? ?[-:]|(?:message|headers?) follows?|unsent message)|^(?:Received|Return-Path|DKIM-Signature):/im
+  /^.{0,40}(?:copy of (?:the|your) (?:original )?message|original (?:message|mail)(?: headers?| follows)? ?[-:]|(?:message|headers?) follows?|unsent message|-\s?原始?邮件\s?-)|^(?:Received|Return-Path|DKIM-Signature):/im
 const QUOTED_ID = /^[>|\s]{0,8}(?:Message-ID|X-OQ-MSGID|X-Original-Message-ID)[ \t]{0,8}:\s{0,20}<?([^\s<>]{3,250})/gim
 const QUOTED_SUBJECT =
   /^[>| \t]{0,8}(?:Subject|主 ?题)[ \t]{0,8}[:：][ \t]{0,20}(.{1,500}(?:\r?\n[ \t]{1,8}=\?.{1,200}){0,10})/im
@@ -60,6 +64,10 @@ function stateOfFields(text: string): Bounce["state"] | "passed" | undefined {
   return /relayed|expanded|deliverable/.test(actions) ? "passed" : undefined
 }
 
+/** Whether a report without the fields of RFC 3464 only warns of a delay. */
+const isWarning = (subject: string, words: string): boolean =>
+  !GAVE_UP.test(words) && (STILL_TRYING.test(words) || (DELAY_SUBJECT.test(subject) && !RETURNED_SUBJECT.test(subject)))
+
 /** The line that says why: what the other server answered, else the one that names the failure. */
 function reasonIn(report: string): string {
   const lines = report.split("\n").map((line) => line.trim().slice(0, 300))
@@ -88,21 +96,29 @@ export function readBounce(mail: Email, source: Uint8Array, decodeWords: (text: 
   const quoteAt = text.search(QUOTE_BEGINS)
   const words = quoteAt > 0 ? text.slice(0, quoteAt) : text
   const subject = (mail.subject ?? "").slice(0, 300)
+  // An absence note has no sender in its envelope either. A report also returns the mail, or quotes a server's reply.
+  const isUnsignedReport =
+    /^<?\s*(?:mailer-daemon)?>?$/i.test(header("return-path") || "-") &&
+    (quoteAt > 0 ||
+      SERVER_SAID.test(words) ||
+      FAILURE_SUBJECT.test(subject) ||
+      parts(/^message\/|rfc822/).length > 0 ||
+      stateOfFields(text) !== undefined)
   const fromServer =
     SERVER.test(header("from").slice(0, 300) + mail.from?.name) ||
-    /^<?\s*(?:mailer-daemon)?>?$/i.test(header("return-path") || "-") ||
+    isUnsignedReport ||
     /^<?>?$/.test(header("from")) ||
     header("x-failed-recipients") !== "" ||
     QMAIL.test(text)
   const [status = ""] = parts(/delivery-status/)
-  // An absence note has no sender in its envelope either, and may say that somebody cannot be reached.
+  // An absence note may quote the mail too, and say that somebody cannot be reached.
   if (status === "" && !SERVER.test(header("from").slice(0, 300)) && PERSONAL_SUBJECT.test(subject)) return null
   const signs = [fromServer, FAILURE_SUBJECT.test(subject), FAILURE_WORDS.test(words) || STILL_TRYING.test(words)]
   const inWords = signs.filter(Boolean).length >= 2
   const fields = status || (inWords || fromServer ? text : "")
   const stated = stateOfFields(fields)
   if (stated === "passed" || (!stated && !inWords)) return null
-  const state = stated ?? (STILL_TRYING.test(words) || DELAY_SUBJECT.test(subject) ? "delayed" : "failed")
+  const state = stated ?? (isWarning(subject, words) ? "delayed" : "failed")
 
   const quoted = [...parts(/rfc822|^text\/plain|^message\/global/), text].join("\n")
   const answered = `${header("in-reply-to")} ${header("references")}`.match(/<[^\s<>]{3,250}>/g) ?? []

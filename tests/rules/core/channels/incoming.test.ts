@@ -126,3 +126,87 @@ test.each([
     bounce: { state: "failed", ids: ["<7@yunxi.example>"], reason },
   })
 })
+
+const COPY =
+  "From: huiwu@yunxi.example\nTo: wang@example.cn\nMessage-ID: <7@yunxi.example>\nSubject: Notice\n\nRoom 550 is closed."
+const withHeaders = (headers: string[], body: string) =>
+  read(...headers, "To: huiwu@yunxi.example", "Content-Type: text/plain; charset=utf-8", "", body)
+
+test.each([
+  [
+    "Exim",
+    [`From: Mail Delivery System <${DAEMON}>`, "X-Failed-Recipients: wang@example.cn", "Auto-Submitted: auto-replied"],
+    "Mail delivery failed: returning message to sender",
+    `This is a permanent error. The following address(es) failed:\n\n  wang@example.cn\n    Unrouteable address\n\n------ This is a copy of the message, including all the headers. ------\n\n${COPY}`,
+  ],
+  [
+    "qmail after days of trying",
+    ["Return-Path: <>", `From: ${DAEMON}`],
+    "failure notice",
+    `This is a permanent error; I've given up.\n\n<wang@example.cn>:\nRemote host said: 451 Your mail is delayed, we will retry\nI'm not going to try again; this message has been in the queue too long.\n\n--- Below this line is a copy of the message.\n\n${COPY}`,
+  ],
+  [
+    "a Chinese provider that lists the mail's details",
+    ["From: Postmaster@mail.example"],
+    "系统退信",
+    "抱歉，您的邮件被退回来了……\n原邮件信息：\n时 间：2027-01-06 09:05\n主 题：通知\n收件人：wang@example.cn\n退信原因：对方邮箱已满",
+  ],
+  [
+    "a Chinese provider that says that it has stopped trying",
+    ["From: PostMaster@mail.example"],
+    "来自mail.example的退信",
+    "很抱歉，您发送的邮件被退回。\n无法发送到 wang@example.cn\n退信原因：多次投递失败，系统不会继续尝试投递。",
+  ],
+  [
+    "a server that returns a mail about a delay",
+    [`From: ${DAEMON}`],
+    "Undeliverable: Opening delayed until 10:00",
+    "Delivery has failed to these recipients:\nwang@example.cn\n550 No such user",
+  ],
+  [
+    "a server that returns the mail below a line in Chinese",
+    ["From: postmaster@mail.example"],
+    "退信：通知",
+    "邮件无法投递到 wang@example.cn：用户不存在\n\n-------- 原始邮件 --------\n主题：通知\n\nThe opening is delayed. 回执无需重新提交。",
+  ],
+])("a plain bounce of %s is a failure", async (_, headers, subject, body) => {
+  expect(await withHeaders([...headers, `Subject: ${subject}`], body)).toMatchObject({
+    bounce: { state: "failed", recipients: ["wang@example.cn"] },
+  })
+})
+
+test.each([
+  [
+    "Exim's warning",
+    [`From: Mail Delivery System <${DAEMON}>`, "Subject: Warning: message 1rA-0004 delayed 24 hours"],
+    "A message that you sent has not yet been delivered to wang@example.cn.\nNo action is required on your part. Delivery attempts will continue for some time. Eventually the mail delivery software will give up, and the message will be returned to you.",
+    "delayed",
+  ],
+  [
+    "a warning that explains what a permanent error would be",
+    [`From: ${DAEMON}`, "Subject: Delivery Status Notification (Delay)"],
+    "Delivery to wang@example.cn has been delayed. You will be told if it fails with a permanent error.",
+    "delayed",
+  ],
+  [
+    "a warning in Chinese",
+    ["From: postmaster@mail.example", "Subject: 邮件投递状态通知"],
+    "发往 wang@example.cn 的邮件暂时无法投递，系统正在重试。",
+    "delayed",
+  ],
+  [
+    "an absence note under its own subject",
+    ["Return-Path: <>", "From: wang@example.cn", "Auto-Submitted: auto-replied", "Subject: Away until Monday"],
+    "I am not able to reach my mail. Please write to li@example.cn.",
+    undefined,
+  ],
+  [
+    "an absence note in Chinese",
+    ["Return-Path: <>", "From: wang@example.cn", "Auto-Submitted: auto-replied", "Subject: 休假通知"],
+    "本人休假，期间无法发送邮件，急事请联系 li@example.cn。",
+    undefined,
+  ],
+])("%s is no failure", async (_, headers, body, state) => {
+  const incoming = await withHeaders(headers, body)
+  expect(incoming && "bounce" in incoming ? incoming.bounce.state : undefined).toBe(state)
+})
