@@ -4,6 +4,7 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
@@ -83,8 +84,7 @@ export function EnterDialog({ row, enter, onClose }: { row: ListedReceipt; enter
               maxLength={100}
               onChange={(event) => setPost(event.target.value)}
             />
-            <TextField
-              type="tel"
+            <PhoneField
               label={t("substitutePhone")}
               value={substitutePhone}
               maxLength={40}

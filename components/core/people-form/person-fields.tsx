@@ -11,6 +11,7 @@ import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people/schema"
 import { FIELD_NAMES, type FieldName, fieldOf, NEEDS_FIELDS } from "@/lib/core/people/schema/fields"
 import { FieldChoices, isChosen } from "./field-choices"
+import { PhoneField } from "./phone-field"
 
 const MAIN_FIELDS: readonly FieldName[] = ["name", "unit", "post", "phone", "category"]
 
@@ -51,7 +52,7 @@ export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Pr
         const { kind, limit, keyboard } = fieldOf(field)
         if (field === "unit")
           return <UnitPicker key={field} {...common(field)} onChange={(unit) => change(field, unit)} />
-        const Line = field === "name" && isNew ? NewNameField : TextField
+        const Line = field === "name" && isNew ? NewNameField : field === "phone" ? PhoneField : TextField
         return isChosen(field, assembly) ? (
           <SelectField key={field} {...common(field)}>
             <FieldChoices field={field} value={common(field).value} groups={groups} />

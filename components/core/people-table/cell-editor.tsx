@@ -5,6 +5,8 @@ import { type KeyboardEvent, useRef, useState } from "react"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { useAssembly } from "@/components/core/events/assembly"
 import { FieldChoices, isChosen } from "@/components/core/people-form/field-choices"
+import { findDoubtfulPhone } from "@/components/core/people-form/phone-field"
+import { useToast } from "@/components/ui/toasts"
 import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { readTyped, typedOf } from "@/lib/core/people/rules/typed-value"
 import {
@@ -29,6 +31,7 @@ type Props = {
 export function CellEditor({ row, field, groups, onDone }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
+  const tell = useToast()
   const before = String(typedOf(field, row))
   const [text, setText] = useState(before)
   const [wrong, setWrong] = useState(false)
@@ -42,8 +45,10 @@ export function CellEditor({ row, field, groups, onDone }: Props) {
   const finish = (move: "stay" | "down") => {
     if (text === before) return end(null, move)
     const parsed = participantPatch.safeParse({ [inputOf(field)]: readTyped(field, text) })
-    if (parsed.success) end(parsed.data, move)
-    else setWrong(true)
+    if (!parsed.success) return setWrong(true)
+    if (field === "phone" && !ended.current)
+      void findDoubtfulPhone(text).then((phone) => phone && tell(t("phoneDoubtful", { phone }), "refused"))
+    end(parsed.data, move)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     event.stopPropagation()

@@ -8,6 +8,11 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     use: "DayField, TimeField or DayAndTimeField",
   },
   {
+    copy: /<TextField\b[^>]*type="tel"/,
+    home: "components/core/people-form/phone-field.tsx",
+    use: "PhoneField, which warns of a number that is not valid",
+  },
+  {
     copy: /role="combobox"/,
     // The others search: the whole office, the seats of a requirement, and the hall of the seat editor.
     within: /^(app|components)\/(?!shell\/search-dialog|ui\/pick-box|seating\/seat-editor\/search-box)/,

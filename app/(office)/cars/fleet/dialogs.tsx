@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
@@ -107,7 +108,7 @@ export function DriverDialog({ driver, phone }: { driver?: Driver; phone?: strin
       {driver ? null : <PersonPicker single name="personIds" source="/cars/people" label={t("fleet.pickDriver")} />}
       <FieldGroup least={200} legend={driver ? undefined : t("fleet.orEnter")}>
         <TextField name="name" label={t("fleet.driverName")} defaultValue={driver?.name} maxLength={40} />
-        <TextField type="tel" name="phone" label={t("fleet.phone")} defaultValue={phone} maxLength={40} />
+        <PhoneField name="phone" label={t("fleet.phone")} defaultValue={phone} maxLength={40} />
       </FieldGroup>
       {driver ? null : <CheckField name="namesake" label={t("fleet.namesake")} />}
       <SelectField name="licence" label={t("fleet.licence")} defaultValue={driver?.licence ?? "C1"}>

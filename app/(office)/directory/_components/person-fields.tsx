@@ -1,6 +1,7 @@
 import { useTranslations } from "next-intl"
 import { NewNameField } from "@/components/core/directory/new-name-field"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { MoreFields } from "@/components/ui/more-fields"
@@ -20,7 +21,7 @@ export function PersonFields({ person, under = "" }: Props) {
   const t = useTranslations("people")
   const words = useTranslations("directory")
   const line = (field: Exclude<keyof PersonDetails, "sex" | "unit">) => {
-    const Field = field === "name" && !person ? NewNameField : TextField
+    const Field = field === "name" && !person ? NewNameField : field === "phone" ? PhoneField : TextField
     return (
       <Field
         name={under + field}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
@@ -42,9 +43,8 @@ export function NoticeFields({ form, choices, errors, isNew, change }: Props) {
           value={form.contactName}
           onChange={({ target }) => change({ contactName: target.value })}
         />
-        <TextField
+        <PhoneField
           label={t("contactPhone")}
-          type="tel"
           maxLength={30}
           value={form.contactPhone}
           onChange={({ target }) => change({ contactPhone: target.value })}

@@ -1,4 +1,5 @@
 import { notFound } from "next/navigation"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
@@ -22,7 +23,7 @@ const NeighbourFields = ({ t, given }: { t: NeighbourWords["t"]; given?: Neighbo
     <TextField name="name" label={t("name")} hint={t("nameHint")} required maxLength={60} defaultValue={given?.name} />
     <FieldGroup>
       <TextField name="liaisonName" label={t("liaison")} maxLength={50} defaultValue={given?.liaisonName} />
-      <TextField type="tel" name="liaisonPhone" label={t("phone")} maxLength={30} defaultValue={given?.liaisonPhone} />
+      <PhoneField name="liaisonPhone" label={t("phone")} maxLength={30} defaultValue={given?.liaisonPhone} />
     </FieldGroup>
   </>
 )

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { NewNameField } from "@/components/core/directory/new-name-field"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
@@ -47,7 +48,7 @@ export function VeteranDialog({ veteran, places }: { veteran?: Veteran; places: 
         <SelectField name="standing" label={t("fields.standing")} defaultValue={veteran?.standing}>
           {optionsFor(STANDINGS, (standing) => t(`standings.${standing}`))}
         </SelectField>
-        <TextField {...own("phone")} type="tel" />
+        <PhoneField {...own("phone")} />
       </FieldGroup>
       <TextField {...kept("address")} />
       <TextField {...kept("area")} hint={t("hints.area")} list="veteran-areas" />

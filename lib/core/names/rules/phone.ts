@@ -59,6 +59,15 @@ function internationalNumber(written: string): NormalisedPhone {
   return { problem: fault === "TOO_SHORT" || fault === "INVALID_LENGTH" ? "phone_short" : "phone_letters" }
 }
 
+/**
+ * Whether a stored number is in no known range of its country, as when a digit is missing or it was read in the wrong country. Local
+ * numbers and extensions, which have no area code, cannot be checked.
+ */
+export function isDoubtfulPhone(phone: string): boolean {
+  if (!/^(?:\+\d+|\d{9,})$/.test(phone)) return false
+  return !parsePhoneNumberFromString(phone, "CN")?.isValid()
+}
+
 /** Whether a stored number may be a mobile one. Some countries' numbers do not show it. */
 export const mayBeMobile = (phone: string): boolean =>
   phone.startsWith("+") ? parsePhoneNumberFromString(phone)?.getType() !== "FIXED_LINE" : /^1[3-9]\d{9}$/.test(phone)

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest"
 import { byName } from "@/lib/core/directory/rules/order"
+import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { sortNames } from "@/lib/core/names/rules/order"
 import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { matchesKey } from "@/lib/core/names/rules/search"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
+import { officePhones } from "@/lib/core/people/rules/import/kinds"
 import { LONDON, pretendProfile } from "@/tests/support/office-profile"
 
 test.each([
@@ -20,6 +22,26 @@ test.each([
 ])("an office in %s stores %s as %s, and reads that again", (country, written, phone) => {
   pretendProfile({ ...LONDON, country })
   expect([normalisePhone(written), normalisePhone(phone)]).toEqual([{ phone }, { phone }])
+})
+
+test.each([
+  ["GB", "07700 90012", "+44770090012", true],
+  ["GB", "(202) 555-0143", "+442025550143", true],
+  ["GB", "020 7946 0123", "+442079460123", false],
+  ["US", "(202) 555-0143", "+12025550143", false],
+  ["US", "(202) 155-0143", "+12021550143", true],
+  ["CN", "138 0000 1111", "13800001111", false],
+  ["CN", "15400001111", "15400001111", true],
+  ["CN", "0571-87654321", "057187654321", false],
+  ["CN", "0571-876543", "0571876543", true],
+  ["CN", "87654321", "87654321", false],
+])("an office in %s imports %s as %s; with a warning: %s", (country, text, phone, isWarned) => {
+  pretendProfile({ ...LONDON, country })
+  for (const kind of [phones, officePhones]) {
+    const warnings: unknown[] = []
+    const read = kind.read({ text, show: () => {}, warn: (...warning) => warnings.push(warning) })
+    expect([read, warnings]).toEqual([[phone], isWarned ? [["phone_doubtful", { value: phone }]] : []])
+  }
 })
 
 test.each([

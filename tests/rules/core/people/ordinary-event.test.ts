@@ -34,7 +34,7 @@ test.each([
     { accessNeeds: "No stairs - uses a wheelchair", wheelchair: true },
   ],
   ["Accessibility", "Hearing loop. Wheelchair not needed", { wheelchair: false }],
-  ["Telephone,Mobile", "020 7946 0001,07700 900321", { phone: "+447700900321" }],
+  ["Telephone,Mobile", "020 7946 0001,07400 123456", { phone: "+447400123456" }],
   ["Tel", "020 7946 0001 ext. 12", { phone: "+442079460001" }],
   ["Title,Job title", "Dr,Curator", { post: "Curator" }],
   ["Title,Role", "Dr,Curator", { post: "Curator" }],
@@ -61,8 +61,8 @@ test.each([
   ["Tom Reed, Jr., Ann Lee and Bo Chen", ["Tom Reed Jr.", "Ann Lee", "Bo Chen"]],
   ["Guests:\nO'Neill, Siobhán", ["Siobhán O'Neill"]],
   [
-    "Ann Lee, ann@example.org\nBo Chen, Tate, bo@example.org\nEva Moss, Tate, 07700 900321",
-    ["Ann Lee|ann@example.org", "Bo Chen|Tate|bo@example.org", "Eva Moss|Tate|+447700900321"],
+    "Ann Lee, ann@example.org\nBo Chen, Tate, bo@example.org\nEva Moss, Tate, 07400 123456",
+    ["Ann Lee|ann@example.org", "Bo Chen|Tate|bo@example.org", "Eva Moss|Tate|+447400123456"],
   ],
 ])("the importer and the meeting form read %s", async (line, people) => {
   const text = `Ian Ross\n${line}`

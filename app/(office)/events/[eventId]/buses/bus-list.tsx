@@ -1,6 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
 import { TellingDialog } from "@/components/core/notices/telling"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
@@ -99,13 +100,7 @@ function BusForm({ pageData, fleet, bus }: Props & { bus?: Bus }) {
         <FieldGroup>
           <TextField name="plate" label={t("plate")} maxLength={20} defaultValue={bus?.plate} />
           <TextField name="driverName" label={t("driver")} maxLength={40} defaultValue={bus?.driverName} />
-          <TextField
-            name="driverPhone"
-            label={t("driverPhone")}
-            type="tel"
-            maxLength={30}
-            defaultValue={bus?.driverPhone}
-          />
+          <PhoneField name="driverPhone" label={t("driverPhone")} maxLength={30} defaultValue={bus?.driverPhone} />
         </FieldGroup>
       </MoreFields>
     </TellingDialog>

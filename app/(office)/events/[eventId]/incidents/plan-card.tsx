@@ -1,5 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
@@ -22,7 +23,7 @@ export function PlanPeople({ pageData, plan }: Props) {
     <FieldGroup>
       <Picker name="ownerId" label={t("owner")} empty={t("unset")} from={pageData.staff} given={[plan?.ownerId]} />
       <Picker name="backupId" label={t("backup")} empty={t("unset")} from={pageData.staff} given={[plan?.backupId]} />
-      <TextField
+      <PhoneField
         name="phone"
         label={t("phone")}
         maxLength={40}

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { EventTypeField } from "@/components/core/events/event-type-field"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
@@ -134,9 +135,8 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
           hint={t("customs.contactHint", { assembly })}
           defaultValue={settings.contactName}
         />
-        <TextField
+        <PhoneField
           name="contactPhone"
-          type="tel"
           maxLength={30}
           label={t("customs.contactPhone")}
           defaultValue={settings.contactPhone}

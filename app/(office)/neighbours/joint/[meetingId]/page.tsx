@@ -1,4 +1,5 @@
 import { notFound } from "next/navigation"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { ActionForm } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
 import { CheckField, TextField } from "@/components/ui/field"
@@ -28,7 +29,7 @@ type LiaisonProps = { t: NeighbourWords["t"]; prefix: string; given: { name: str
 const LiaisonFields = ({ t, prefix, given }: LiaisonProps) => (
   <FieldGroup>
     <TextField name={`${prefix}liaisonName`} label={t("liaison")} maxLength={50} defaultValue={given.name} />
-    <TextField type="tel" name={`${prefix}liaisonPhone`} label={t("phone")} maxLength={30} defaultValue={given.phone} />
+    <PhoneField name={`${prefix}liaisonPhone`} label={t("phone")} maxLength={30} defaultValue={given.phone} />
   </FieldGroup>
 )
 

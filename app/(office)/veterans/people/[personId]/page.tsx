@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
@@ -65,7 +66,7 @@ async function DeathDialog({
             defaultValue={diedOn ? "" : spouse}
             maxLength={TEXT_LIMITS.spouse}
           />
-          <TextField name="spousePhone" type="tel" label={t("death.spousePhone")} maxLength={40} />
+          <PhoneField name="spousePhone" label={t("death.spousePhone")} maxLength={40} />
         </>
       ) : null}
       {household.length > 0 ? (

@@ -18,7 +18,7 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import { normalisePhone } from "@/lib/core/names/rules/phone"
+import { isDoubtfulPhone, normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
 import { changesTo, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
@@ -194,6 +194,8 @@ function takePhoneBeside(row: FleetRow): void {
   const read = normalisePhone(written)
   if ("problem" in read) row.note("driver", read.problem, "warning", { value: written })
   else row.values.phone = [...new Set([...(row.values.phone ?? []), read.phone])]
+  if ("phone" in read && isDoubtfulPhone(read.phone))
+    row.note("driver", "phone_doubtful", "warning", { value: read.phone })
   row.show("phone", row.values.phone ?? [])
 }
 

@@ -1,4 +1,4 @@
-import { mayBeMobile, type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
+import { isDoubtfulPhone, mayBeMobile, type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
 import { withoutEnd } from "@/lib/kernel/gaps"
 import { withRemark } from "@/lib/kernel/listed"
 import { isInChina, officeLocale } from "@/lib/kernel/office-profile"
@@ -47,6 +47,12 @@ export function keepWords({ keep }: Pick<CellAt<unknown>, "keep">, part: string,
       )
 }
 
+/** Warns of each number that is imported although it is not valid. Returns the numbers. */
+export function warnOfDoubtful({ warn }: Pick<CellAt<unknown>, "warn">, numbers: string[]): string[] {
+  for (const value of numbers.filter(isDoubtfulPhone)) warn("phone_doubtful", { value })
+  return numbers
+}
+
 /** The numbers of a cell, mobile ones first, and what else it holds. */
 function numbersIn(text: string, at: CellAt<unknown>): { numbers: string[]; rest: string[] } {
   const read = normalisePhone(text)
@@ -69,7 +75,7 @@ export const phones: Kind<readonly string[]> = {
   holds: "one telephone number or several",
   read(at) {
     const { warn, show } = at
-    if (isInChina() && /^1[3-9]\d{9}$/.test(at.text)) return [at.text]
+    if (isInChina() && /^1[3-9]\d{9}$/.test(at.text)) return warnOfDoubtful(at, [at.text])
     const text = withoutMasked(at.text.slice(0, 200))
     const { numbers, rest } = numbersIn(text.replace(SHORT_NUMBER, " ").trim(), at)
     for (const [, digits = ""] of text.matchAll(SHORT_NUMBER)) numbers.push(digits)
@@ -78,7 +84,7 @@ export const phones: Kind<readonly string[]> = {
       warn("problem" in read ? read.problem : "phone_short", { value: part.slice(0, 40) })
     }
     show(...numbers)
-    return numbers.length > 0 ? numbers : undefined
+    return numbers.length > 0 ? warnOfDoubtful(at, numbers) : undefined
   },
   fits: (text) => /\d{3}/.test(text.normalize("NFKC")),
   betrays: (text) =>

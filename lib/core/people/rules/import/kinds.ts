@@ -1,7 +1,7 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { keptWords } from "@/lib/core/imports/rules/kept-words"
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
-import { keepWords, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
+import { keepWords, warnOfDoubtful, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
 import { words } from "@/lib/core/imports/rules/kinds/text"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
@@ -175,7 +175,7 @@ export const officePhones: Kind<readonly string[]> = {
     const text = withoutMasked(written.slice(0, 200).normalize("NFKC"))
     if (text === "") return void at.show()
     const whole = officeNumber(text)
-    if ("phone" in whole) return [whole.phone]
+    if ("phone" in whole) return warnOfDoubtful(at, [whole.phone])
     const parts = /[/、,;|\n]|\d{7}\s+\d{7}/u.test(text)
       ? text.split(isInChina() ? /[\s/、,;|]+/u : /[\n/、,;|]+/u).filter(Boolean)
       : [text]
@@ -185,7 +185,10 @@ export const officePhones: Kind<readonly string[]> = {
     })
     if (parts.length > 0 && several.length === parts.length) {
       for (const { part, phone } of several) keepWords(at, part, phone)
-      return several.map(({ phone }) => phone)
+      return warnOfDoubtful(
+        at,
+        several.map(({ phone }) => phone),
+      )
     }
     warn(whole.problem, { value: written.slice(0, 40) })
     return undefined

@@ -1,4 +1,5 @@
 import { useTranslations } from "next-intl"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import type { BodySettings } from "@/lib/core/directory/schema/body"
@@ -101,9 +102,8 @@ export function SettingsFields({
           defaultValue={customs.contactName}
           maxLength={50}
         />
-        <TextField
+        <PhoneField
           name="settings.customs.contactPhone"
-          type="tel"
           label={words("contactPhone")}
           defaultValue={customs.contactPhone}
           maxLength={30}

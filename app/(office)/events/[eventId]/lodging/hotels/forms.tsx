@@ -1,4 +1,5 @@
 import { useTranslations } from "next-intl"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { type Hotel, type HotelRoom, LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "@/lib/logistics/lodging/schema"
@@ -16,7 +17,7 @@ export function HotelFields({ hotel }: { hotel?: Hotel }) {
         defaultValue={hotel?.name}
       />
       <TextField name="address" label={t("address")} maxLength={200} defaultValue={hotel?.address} />
-      <TextField name="phone" type="tel" label={t("phone")} maxLength={40} defaultValue={hotel?.phone} />
+      <PhoneField name="phone" label={t("phone")} maxLength={40} defaultValue={hotel?.phone} />
     </>
   )
 }

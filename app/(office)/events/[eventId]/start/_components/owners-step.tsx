@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
@@ -63,7 +64,7 @@ export function OwnersStep({ eventId, areas, staff, hasMeetings }: Props) {
           onDone={({ id }) => staff.length === 0 && pickForAll(id)}
         >
           <TextField name="name" label={t("name")} maxLength={50} required />
-          <TextField name="phone" type="tel" label={t("phone")} maxLength={30} />
+          <PhoneField name="phone" label={t("phone")} maxLength={30} />
         </FormDialog>
       </div>
     </div>
