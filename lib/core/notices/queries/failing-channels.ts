@@ -2,6 +2,7 @@ import { subDays, subMinutes } from "date-fns"
 import { causeAndWords, failureWords } from "@/lib/core/channels/rules"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { idsWhere } from "@/lib/core/events/queries/current"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { SENDING_CHANNELS, type SendingChannel } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
@@ -50,7 +51,7 @@ export const failingChannels: Waiting = async ({ actor, now, locale, events }) =
         ...item(count),
         id: `${kind} ${eventId}`,
         detail,
-        href: `/events/${eventId}/notices/deliveries`,
+        href: eventId === OFFICE_ID ? "/today/untold" : `/events/${eventId}/notices/deliveries`,
         button: t("toDo.look"),
         marks: "notices",
         eventId,
