@@ -5,6 +5,7 @@ import { NextIntlClientProvider } from "next-intl"
 import { getLocale, getMessages, getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { EarlyPresses } from "@/components/ui/early-presses"
+import { FormGuard } from "@/components/ui/form-guard"
 import { Toasts } from "@/components/ui/toasts"
 import { KeptTyping } from "@/components/ui/upgrade/kept-typing"
 import { buildId } from "@/lib/platform/build-id"
@@ -22,6 +23,7 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
   return (
     <html lang={locale} data-office={JSON.stringify(officeProfile())}>
       <body>
+        <FormGuard />
         <EarlyPresses />
         <NextIntlClientProvider messages={{ shell }}>
           <Toasts>

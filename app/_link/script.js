@@ -39,6 +39,8 @@ function unfold(field) {
   for (let fold = field.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true
 }
 
+document.addEventListener("invalid", ({ target }) => unfold(target), true)
+
 // What was typed is kept for this tab until its form has been taken. The pages of a paper share one form for their notes.
 const draftKey = (form) => [location.pathname, form.dataset.form, form.querySelector("[name=page]")?.value].join(" ")
 const typedIn = (form) =>

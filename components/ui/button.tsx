@@ -21,13 +21,21 @@ export const buttonClass = (tone: ButtonTone = "plain", size: ButtonSize = "md",
     extra,
   )
 
-type ButtonProps = ButtonHTMLAttributes<HTMLButtonElement> & { tone?: ButtonTone; size?: ButtonSize; busy?: boolean }
+type ButtonProps = ButtonHTMLAttributes<HTMLButtonElement> & {
+  tone?: ButtonTone
+  size?: ButtonSize
+  busy?: boolean
+  /** An invalid field stops it (field-guard.ts). By default true for a primary button, and for any with `busy` that is not `danger`. */
+  submits?: boolean
+}
 
 /** Use one primary button per screen. `busy` disables the button and keeps its text. */
-export function Button({ tone, size, busy, className, disabled, type = "button", ...rest }: ButtonProps) {
+export function Button({ tone, size, busy, submits, className, disabled, type = "button", ...rest }: ButtonProps) {
+  const isGuarded = submits ?? (tone === "primary" || (busy !== undefined && tone !== "danger"))
   return (
     <button
       type={type}
+      data-submits={(isGuarded && type === "button") || undefined}
       aria-busy={busy || undefined}
       disabled={disabled || busy}
       className={buttonClass(tone, size, className)}

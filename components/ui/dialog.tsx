@@ -65,7 +65,9 @@ export function Dialog({
           </div>
           <div className="min-h-0 flex-1 overflow-auto px-5 py-4">{children}</div>
           {footer ? (
-            <div className="flex flex-wrap justify-end gap-2 border-line-2 border-t px-5 py-3">{footer}</div>
+            <div data-dialog-footer className="flex flex-wrap justify-end gap-2 border-line-2 border-t px-5 py-3">
+              {footer}
+            </div>
           ) : null}
         </Base.Popup>
       </Base.Portal>

@@ -1,9 +1,11 @@
 import type { ReactNode } from "react"
 import { type ButtonSize, buttonClass } from "./button"
 
-/** Opens a file that the server makes, beside the page. */
-export const FileLink = ({ href, size, children }: { href: string; size?: ButtonSize; children: ReactNode }) => (
-  <a href={href} target="_blank" rel="noopener" className={buttonClass("plain", size)}>
+type Props = { href: string; size?: ButtonSize; submits?: true; children: ReactNode }
+
+/** Opens a file that the server makes, beside the page. With `submits`, an invalid field stops it. */
+export const FileLink = ({ href, size, submits, children }: Props) => (
+  <a href={href} target="_blank" rel="noopener" data-submits={submits} className={buttonClass("plain", size)}>
     {children}
   </a>
 )

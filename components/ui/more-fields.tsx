@@ -24,11 +24,7 @@ export function MoreFields({
     }
     const observer = new MutationObserver(() => details.querySelector("[aria-invalid=true]") && expand())
     observer.observe(details, { subtree: true, attributeFilter: ["aria-invalid"] })
-    details.addEventListener("invalid", expand, true)
-    return () => {
-      observer.disconnect()
-      details.removeEventListener("invalid", expand, true)
-    }
+    return () => observer.disconnect()
   }, [])
   return (
     <details ref={root} open={startsOpen} data-more-fields className="col-span-full min-w-0">

@@ -6,7 +6,7 @@ import { useEffect, useRef, useState } from "react"
 import { flushSync } from "react-dom"
 import type { Locale } from "@/lib/kernel/locale"
 import { inCountryOrder } from "@/lib/kernel/when/date-order"
-import { endAfterMove, readTyped, type WhenKind } from "@/lib/kernel/when/typed"
+import { type DateAlone, endAfterMove, readTyped, type WhenKind } from "@/lib/kernel/when/typed"
 import { shortDay } from "@/lib/kernel/zoned"
 
 export type WhenValue = {
@@ -22,6 +22,10 @@ export type WhenValue = {
   onChange?: (value: string) => void
   /** The name of the field that holds the end of what begins here. It moves along, so that the length stays. */
   endField?: string
+  /** For a day and a time: accepts a date without a time, and says what it means. */
+  dateAlone?: DateAlone
+  /** Why the value, though readable, must not be submitted. */
+  invalid?: string
 }
 
 /** The event by which a start tells its end where to go. */
@@ -36,9 +40,11 @@ const dayExamples = (locale: Locale): { words: string; figures: string } => ({
 export const shown = (value: string): string => inCountryOrder(value).replace("T", " ")
 
 /** Keeps the text that the user sees (`text`) and the value that the form gets (`sent`) in step. */
-export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChange, endField }: WhenValue) {
+export function useWhen(kind: WhenKind, field: WhenValue) {
+  const { value, defaultValue, min, max, onChange, endField, dateAlone, invalid } = field
   const t = useTranslations("shell.when")
   const examples = dayExamples(useLocale() as Locale)
+  const unreadable = t(`unreadable.${dateAlone ? "dayWithOptionalTime" : kind}`, examples)
   const text = useRef<HTMLInputElement>(null)
   const sent = useRef<HTMLInputElement>(null)
   const given = value ?? defaultValue ?? ""
@@ -73,7 +79,7 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
   const read = (): string | null => {
     const today = format(new Date(), "yyyy-MM-dd")
     const near = (kind !== "time" && (before.current.from || min)?.slice(0, 10)) || today
-    return readTyped(kind, text.current?.value ?? "", { today, near })
+    return readTyped(kind, text.current?.value ?? "", { today, near, dateAlone })
   }
   const check = (): void => {
     const typed = text.current?.value.trim() ? read() : ""
@@ -84,7 +90,7 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
         : max && typed > max
           ? t("latest", { at: shown(max) })
           : "")
-    text.current?.setCustomValidity(typed === null ? t(`unreadable.${kind}`, examples) : outside || "")
+    text.current?.setCustomValidity(typed === null ? unreadable : outside || invalid || "")
   }
   const arrive = (): void => {
     before.current = { from: sent.current?.value ?? "", to: end()?.value ?? "" }
@@ -129,5 +135,17 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     return () => ending.abort()
   }, [])
 
-  return { examples, text, sent, given, current, isUnread, read, take, check, arrive, settle }
+  return {
+    examples,
+    text,
+    sent,
+    given,
+    current,
+    problem: isUnread ? unreadable : null,
+    read,
+    take,
+    check,
+    arrive,
+    settle,
+  }
 }

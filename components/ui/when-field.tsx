@@ -28,14 +28,10 @@ const WIDTHS = { day: "8.6em", time: "5.8em", dayAndTime: "11.6em" } as const
 /** A day or a time, typed as people write it (3月5日, 下午两点半, 930) or picked. What was understood is shown when the field is left. */
 function WhenField({ kind, ...field }: Props & { kind: WhenKind }) {
   const t = useTranslations("shell.when")
-  const { examples, text, sent, given, current, isUnread, read, take, check, arrive, settle } = useWhen(kind, field)
+  const { examples, text, sent, given, current, problem, read, take, check, arrive, settle } = useWhen(kind, field)
   const { label, hint, error, hideLabel, className, name, required, disabled, autoFocus, min, max } = field
   return (
-    <Labelled
-      given={field}
-      {...{ label, hint, hideLabel, className }}
-      error={isUnread ? t(`unreadable.${kind}`, examples) : error}
-    >
+    <Labelled given={field} {...{ label, hint, hideLabel, className }} error={problem ?? error}>
       {(control) => (
         <div className="relative" style={{ minWidth: WIDTHS[kind] }}>
           <input

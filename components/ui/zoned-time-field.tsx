@@ -30,12 +30,15 @@ function ZonedField({
   const time = bare.slice(bare.indexOf("T") + 1)
   const resolved = resolveLocalTime(day, time, zone)
   const problem = resolved.ok ? null : resolved.refusal
+  const skipped = problem?.code === "no_such_time" ? t("skipped", { time, next: problem.next }) : undefined
+  const isUndecided = problem?.code === "time_repeated" && value === bare
   return (
     <div className={className} style={{ minWidth: 0 }}>
       <Field
         {...field}
         value={bare}
-        error={problem?.code === "no_such_time" ? t("skipped", { time, next: problem.next }) : error}
+        error={skipped ?? error}
+        invalid={isUndecided ? t("repeated.undecided", { time }) : skipped}
       />
       {problem?.code === "time_repeated" ? (
         <SelectField
@@ -57,7 +60,7 @@ function ZonedField({
 /** A time on a known day. */
 export const ZonedTimeField = (props: Props): ReactElement => <ZonedField {...props} Field={TimeField} />
 
-/** A day with its time, such as "2027-10-31T01:30B". Its form must not be sent while `isUnresolvedField` holds. */
+/** A day with its time, such as "2027-10-31T01:30B". */
 export const ZonedDayAndTimeField = (props: Omit<Props, "day">): ReactElement => (
   <ZonedField {...props} day={props.value.slice(0, 10)} Field={DayAndTimeField} />
 )

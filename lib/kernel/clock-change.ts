@@ -38,10 +38,6 @@ export function resolveLocalTime(day: string, time: string, zone: Zone): Outcome
   return accept(toMinutes(new Date(time.endsWith("B") ? (second ?? first) : first)))
 }
 
-/** Whether a filled field such as "2027-10-31T01:30" names no instant, or two. */
-export const isUnresolvedField = (value: string, zone: Zone): boolean =>
-  value !== "" && !resolveLocalTime(value.slice(0, 10), value.slice(11), zone).ok
-
 type FormSpan = { readonly day: string; readonly from: string; readonly to: string; readonly endDay: string }
 
 /** Both ends of a form's span, whose order the caller checks. `endDay` "" is the same day. */

@@ -12,7 +12,6 @@ import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import type { Audience, NoticeInput } from "@/lib/core/notices/schema"
 import type { DryRun } from "@/lib/core/notices/store/rounds"
-import { isUnresolvedField } from "@/lib/kernel/clock-change"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { AudienceFields } from "./audience-fields"
 import { DryRunButton } from "./dry-run-button"
@@ -102,6 +101,7 @@ export function NoticeForm({
           />
           {wantsAnswer ? (
             <ZonedDayAndTimeField
+              dateAlone="endOfDay"
               zone={zone}
               label={t("new.answerBy")}
               value={until}
@@ -114,12 +114,7 @@ export function NoticeForm({
         <AudienceFields choices={choices} audience={audience} onChange={setAudience} />
       </Panel>
       <div className="flex gap-2 lg:col-span-2">
-        <Button
-          type="submit"
-          tone="primary"
-          busy={action.busy}
-          disabled={!ready || (wantsAnswer && isUnresolvedField(until, zone))}
-        >
+        <Button type="submit" tone="primary" busy={action.busy} disabled={!ready}>
           {t("new.send")}
         </Button>
         <DryRunButton action={tryOut} input={input} disabled={!ready} />

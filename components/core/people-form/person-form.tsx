@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { type ReactNode, useRef, useState } from "react"
+import { type ReactNode, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
@@ -38,7 +38,6 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
   const [draft, setDraft] = useState(() => draftOf(person))
   const [wrong, setWrong] = useState<readonly string[]>([])
   const [asking, setAsking] = useState(false)
-  const form = useRef<HTMLFormElement>(null)
   const list = `/events/${eventId}/people`
   const saving = useAction((input: ParticipantInput, editing) => save(person?.id ?? null, input, editing), {
     done: (saved) => t("kept" in saved && saved.kept ? "form.savedKept" : "form.saved", { name: String(draft.name) }),
@@ -49,8 +48,6 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
   })
   const change = (field: keyof Draft, typed: Typed) => setDraft((now) => withTyped(now, field, typed))
   const submit = async (next: "preview" | "list" | "another") => {
-    // A unit that is typed but not chosen would be lost.
-    if (form.current?.querySelector<HTMLInputElement>("[data-picker] input:invalid")?.reportValidity() === false) return
     const parsed = participantInput.safeParse(sentOf(draft))
     setWrong(parsed.success ? [] : parsed.error.issues.map(({ path }) => path.join(".")))
     if (!parsed.success) return
@@ -66,7 +63,6 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
   const part = { draft, wrong, groups, isNew: person === null, change }
   return (
     <form
-      ref={form}
       method="post"
       noValidate
       onSubmit={(event) => {

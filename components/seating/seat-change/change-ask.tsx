@@ -130,7 +130,7 @@ function Substitute({
         <option value="seat">{t("substitute.seat")}</option>
         <option value="rank">{t("substitute.place")}</option>
       </SelectField>
-      <Button size="sm" disabled={who === ""} onClick={() => onChoose(who, takes)}>
+      <Button submits size="sm" disabled={who === ""} onClick={() => onChoose(who, takes)}>
         {t("substitute.ok")}
       </Button>
     </div>

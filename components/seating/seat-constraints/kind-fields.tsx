@@ -18,7 +18,10 @@ export function KindFields({ plan, value, onChange }: Props) {
   const figure = (label: string, now: number, least: number, most: number, set: (figure: number) => void) => (
     <TextField
       label={label}
-      inputMode="numeric"
+      type="number"
+      required
+      min={least}
+      max={most}
       className="w-40"
       defaultValue={now}
       onChange={(event) => {

@@ -6,7 +6,6 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
-import { isUnresolvedField } from "@/lib/kernel/clock-change"
 import { instantOf } from "@/lib/kernel/zoned"
 import type { PublishActions } from "./publish-types"
 
@@ -40,7 +39,6 @@ export function PublishDialog({ versionId, zone, nextNumber: number, affected, a
       <Button
         tone="primary"
         busy={publish.busy}
-        disabled={isUnresolvedField(until, zone)}
         onClick={() => publish.run({ versionId, answerBy: instantIn(zone, until) })}
       >
         {t("publish", { number })}
@@ -52,7 +50,13 @@ export function PublishDialog({ versionId, zone, nextNumber: number, affected, a
       <p className="mt-0">
         {number === 1 ? t("publishFirst", { count: affected }) : t("publishChanged", { count: affected })}
       </p>
-      <ZonedDayAndTimeField zone={zone} label={t("answerBy")} value={until} onChange={(value) => setUntil(value)} />
+      <ZonedDayAndTimeField
+        dateAlone="endOfDay"
+        zone={zone}
+        label={t("answerBy")}
+        value={until}
+        onChange={(value) => setUntil(value)}
+      />
     </Dialog>
   )
 }

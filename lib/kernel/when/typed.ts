@@ -11,8 +11,12 @@ import { readWritten, type Written } from "./written"
 /** What a field of a form holds: "2027-01-12", "09:30" or "2027-01-12T09:30". */
 export type WhenKind = "day" | "time" | "dayAndTime"
 
-/** `near`: a day without a year is the one nearest to this day. */
-type Around = { readonly today: string; readonly near: string }
+/** The time that a date alone means in a field for a day and a time: a deadline is the end of that day. */
+const DATE_ALONE = { startOfDay: "00:00", endOfDay: "23:59" } as const
+export type DateAlone = keyof typeof DATE_ALONE
+
+/** `near`: a day without a year is the one nearest to this day. Without `dateAlone`, a day and a time needs both. */
+type Around = { readonly today: string; readonly near: string; readonly dateAlone?: DateAlone }
 
 /** 9, 930 and 0930. */
 const DIGITS = /^(\d{1,2}?)(\d\d)?$/
@@ -49,7 +53,7 @@ function timeIn({ spans: [span, ...more] }: Written, text: string): string | nul
 }
 
 /** What was typed into a field, as the field holds it. Null when it is no day or time, or could be several. */
-export function readTyped(kind: WhenKind, typed: string, { today, near }: Around): string | null {
+export function readTyped(kind: WhenKind, typed: string, { today, near, dateAlone }: Around): string | null {
   const text = withDate(typed.normalize("NFKC").trim(), today)
   if (kind === "time") {
     const [, hour, minute = "00"] = (text.length === 2 ? [text, text] : DIGITS.exec(text)) ?? []
@@ -60,7 +64,8 @@ export function readTyped(kind: WhenKind, typed: string, { today, near }: Around
   const day = written && dayIn(written, near)
   if (!written || !day) return null
   if (kind === "day") return written.spans.length === 0 ? day : null
-  const time = timeIn(written, text)
+  const isDateAlone = written.spans.length === 0 && written.half === null && written.remarks.length === 0
+  const time = dateAlone && isDateAlone ? DATE_ALONE[dateAlone] : timeIn(written, text)
   return time && `${day}T${time}`
 }
 

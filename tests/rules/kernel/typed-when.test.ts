@@ -75,3 +75,18 @@ test.each([
 ])("a %s from %s to %s that now begins at %s ends at %s", (kind, from, to, moved, end) => {
   expect(endAfterMove(kind, { from, to }, moved)).toBe(end)
 })
+
+test.each([
+  ["12 Feb", "endOfDay", "2027-02-12T23:59"],
+  ["2月12日（周五）", "endOfDay", "2027-02-12T23:59"],
+  ["明天", "endOfDay", "2026-12-28T23:59"],
+  ["12 Feb", "startOfDay", "2027-02-12T00:00"],
+  ["12 Feb 9:30", "endOfDay", "2027-02-12T09:30"],
+  ["12 Feb", undefined, null],
+  ["2月12日上午", "endOfDay", null],
+  ["2月12日（下班前）", "endOfDay", null],
+  ["12 Feb 25:00", "endOfDay", null],
+  ["30 Feb", "endOfDay", null],
+] as const)("%s, where a date alone means %s, is %s", (typed, dateAlone, expected) => {
+  expect(readTyped("dayAndTime", typed, { ...around, dateAlone })).toBe(expected)
+})

@@ -13,6 +13,12 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     use: "PhoneField, which warns of a number that is not valid",
   },
   {
+    copy: /\.reportValidity\(|\bform\w*\??\.submit\(\)/,
+    within: /^(app|components)\//,
+    home: "components/ui/field-guard.ts",
+    use: "checkFields(), or requestSubmit(), which an invalid field stops",
+  },
+  {
     copy: /role="combobox"/,
     // The others search: the whole office, the seats of a requirement, and the hall of the seat editor.
     within: /^(app|components)\/(?!shell\/search-dialog|ui\/pick-box|seating\/seat-editor\/search-box)/,

@@ -30,8 +30,12 @@ export function ExportDialog({ today }: { today: string }) {
           />
           <CheckField label={t("export.all")} checked={isAll} onChange={({ target }) => setAll(target.checked)} />
           <div className="flex flex-wrap gap-2">
-            <FileLink href={`${address}&format=xlsx&scope=${isAll ? "all" : "year"}`}>{t("export.sheet")}</FileLink>
-            <FileLink href={address}>{t("export.print")}</FileLink>
+            <FileLink submits href={`${address}&format=xlsx&scope=${isAll ? "all" : "year"}`}>
+              {t("export.sheet")}
+            </FileLink>
+            <FileLink submits href={address}>
+              {t("export.print")}
+            </FileLink>
           </div>
         </div>
       </Dialog>

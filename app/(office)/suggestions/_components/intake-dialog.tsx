@@ -78,6 +78,7 @@ function IntakeFields({ intake, sources, zone, thisYear }: Props) {
         {isSession ? (
           <DayAndTimeField
             name="motionDeadline"
+            dateAlone="endOfDay"
             label={t("intake.motionDeadline")}
             hint={t("intake.motionDeadlineHint")}
             defaultValue={moment(intake?.motionDeadline)}
@@ -85,6 +86,7 @@ function IntakeFields({ intake, sources, zone, thisYear }: Props) {
         ) : null}
         <DayAndTimeField
           name="closesAt"
+          dateAlone="endOfDay"
           label={t("intake.closesAt")}
           hint={t("intake.closesAtHint")}
           defaultValue={moment(intake?.closesAt)}

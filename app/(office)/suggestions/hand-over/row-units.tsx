@@ -150,7 +150,7 @@ export const RowUnits = memo(function RowUnits({ row, known, onState, onNewUnit 
         <p role="status" className="m-0 text-seal text-sm sm:col-span-2">
           {t(choice.unit ? "handOver.unsaved" : "handOver.needsLead")}{" "}
           {choice.unit ? (
-            <Button size="sm" onClick={() => save(choice.unit, choice.others)}>
+            <Button size="sm" submits={false} onClick={() => save(choice.unit, choice.others)}>
               {t("handOver.saveAgain")}
             </Button>
           ) : null}

@@ -62,12 +62,19 @@ export async function PeriodsPanel({ actor, access, participationId, className }
             >
               <DayAndTimeField
                 name="from"
+                dateAlone="startOfDay"
                 label={t("from")}
                 required
                 defaultValue={from ? fieldOfInstant(from, zone) : `${startsOn}T00:00`}
               />
               {until ? (
-                <DayAndTimeField name="until" label={t("until")} required defaultValue={fieldOfInstant(until, zone)} />
+                <DayAndTimeField
+                  name="until"
+                  dateAlone="endOfDay"
+                  label={t("until")}
+                  required
+                  defaultValue={fieldOfInstant(until, zone)}
+                />
               ) : null}
             </FormDialog>
           </li>

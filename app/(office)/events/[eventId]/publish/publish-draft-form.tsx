@@ -5,7 +5,6 @@ import { type ReactElement, type ReactNode, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
-import { isUnresolvedField } from "@/lib/kernel/clock-change"
 import { instantOfField } from "@/lib/kernel/zoned"
 import type { PublishDraftInput } from "@/lib/session/itineraries/schema"
 import { publishDraftAction } from "./actions"
@@ -24,6 +23,7 @@ export function PublishDraftForm({ draft, zone, isBlocked, children }: Props): R
     <>
       <div className="max-w-xs">
         <ZonedDayAndTimeField
+          dateAlone="endOfDay"
           zone={zone}
           label={t("answerBy")}
           value={deadline}
@@ -34,7 +34,7 @@ export function PublishDraftForm({ draft, zone, isBlocked, children }: Props): R
         <Button
           tone="primary"
           busy={busy}
-          disabled={isBlocked || isUnresolvedField(deadline, zone)}
+          disabled={isBlocked}
           onClick={() => run({ ...draft, answerBy: instantOfField(deadline, zone) })}
         >
           {t("direct.publish")}

@@ -161,6 +161,7 @@ export function ReadingPanel({
             >
               <DayAndTimeField
                 name="until"
+                dateAlone="endOfDay"
                 label={t("access.until")}
                 hint={t("access.untilHint")}
                 defaultValue={isOpen && until ? fieldOfInstant(until, zone) : ""}

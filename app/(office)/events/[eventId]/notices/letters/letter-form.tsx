@@ -58,7 +58,11 @@ export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.o
       <TextAreaField {...field("title")} rows={2} required maxLength={120} />
       <TextField {...field("addressees")} maxLength={500} />
       {textArea(typedPart)}
-      <DayAndTimeField {...field("answerBy")} defaultValue={String(field("answerBy").defaultValue)} />
+      <DayAndTimeField
+        {...field("answerBy")}
+        dateAlone="endOfDay"
+        defaultValue={String(field("answerBy").defaultValue)}
+      />
       <MoreFields label={t("bodyFields")}>
         {(["basis", ...parts] as const).filter((part) => part !== typedPart).map(textArea)}
       </MoreFields>
