@@ -1,6 +1,7 @@
 "use client"
 
 import { type ReactNode, useEffect, useRef } from "react"
+import { PreviewScope } from "@/components/ui/preview-scope"
 import type { Answers, Counts, Preview } from "@/lib/core/imports/schema/preview"
 import { ConfirmButton, Previewed, useCounted } from "./previewed"
 import { Reading } from "./reading"
@@ -29,14 +30,16 @@ export function GivenImport<To>({ file, answers, onDone, confirmsIf, ...actions 
   })
   return (
     <div className="flex flex-col gap-4">
-      {preview ? (
-        <div className="flex flex-wrap items-center justify-between gap-3">
-          <span role="status">{counted(preview.counts, preview.removed)}</span>
-          <ConfirmButton run={run} preview={preview} />
-        </div>
-      ) : null}
-      {run.busy && !preview ? <Reading /> : null}
-      <Previewed run={run} staysPut />
+      <PreviewScope>
+        {preview ? (
+          <div className="flex flex-wrap items-center justify-between gap-3">
+            <span role="status">{counted(preview.counts, preview.removed)}</span>
+            <ConfirmButton run={run} preview={preview} />
+          </div>
+        ) : null}
+        {run.busy && !preview ? <Reading /> : null}
+        <Previewed run={run} staysPut />
+      </PreviewScope>
     </div>
   )
 }

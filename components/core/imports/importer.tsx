@@ -1,11 +1,13 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ReactNode } from "react"
+import { type ReactNode, useRef } from "react"
 import { Arrival } from "@/components/ui/arrival"
 import { Button, LinkButton } from "@/components/ui/button"
+import { checkFields } from "@/components/ui/field-guard"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
+import { PreviewScope } from "@/components/ui/preview-scope"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { FileDrop } from "./file-drop"
 import { ConfirmButton, Previewed, useCounted } from "./previewed"
@@ -56,9 +58,13 @@ export function Importer<To>({
   const preview = done ? null : run.preview
   const words = useImporterWords(run.preview?.words ?? "")
   const unfinished = done && run.preview?.notes.find(({ code }) => code === followUp?.code)
+  const fields = useRef<HTMLFieldSetElement>(null)
+  const take = (chosen: File): void => {
+    if (checkFields(fields.current)) run.take(chosen)
+  }
   const summary = run.preview && wording?.summary(run.preview)
   return (
-    <>
+    <PreviewScope>
       <PageHead
         title={title}
         lead={
@@ -94,12 +100,15 @@ export function Importer<To>({
             {words.note(unfinished)}
           </Callout>
         ) : null}
-        {preview ? null : above}
+        {/* Locked while the file is read, and gone afterwards, so that they stay as they were previewed. */}
+        {preview || !above ? null : (
+          <fieldset ref={fields} disabled={busy} className="m-0 flex min-w-0 flex-col gap-4 border-0 p-0">
+            {above}
+          </fieldset>
+        )}
         {preview ? null : (
           <Panel padded>
-            {chooser?.(run.take, busy) ?? (
-              <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
-            )}
+            {chooser?.(take, busy) ?? <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={take} />}
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}
@@ -109,6 +118,6 @@ export function Importer<To>({
           {children}
         </div>
       </div>
-    </>
+    </PreviewScope>
   )
 }

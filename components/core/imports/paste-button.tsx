@@ -29,7 +29,7 @@ export function PasteButton({
   }
   return (
     <>
-      <Button size={size} disabled={busy} onClick={() => setOpen(true)}>
+      <Button submits size={size} disabled={busy} onClick={() => setOpen(true)}>
         {t("open")}
       </Button>
       <Dialog

@@ -5,6 +5,7 @@ import type { ReactNode } from "react"
 import { Arrival } from "@/components/ui/arrival"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
+import { useIsPreviewVoid } from "@/components/ui/preview-scope"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { type Counts, openQuestions, type Preview, ROW_STATUSES, writtenBy } from "@/lib/core/imports/schema/preview"
 import { phrases } from "@/lib/kernel/listed"
@@ -50,10 +51,11 @@ export function ConfirmButton({
         ? shared("confirm", { count })
         : t("confirmOthers")
   const words = written > 0 ? (label ?? action) : shared("nothing")
-  const isReady = open === 0 && written > 0
+  const isVoid = useIsPreviewVoid()
+  const isReady = open === 0 && written > 0 && !isVoid
   return (
     <Button tone={isReady ? "primary" : "plain"} busy={run.busy} disabled={!isReady} onClick={run.confirm}>
-      {open > 0 ? t("answerFirst", { count: open }) : words}
+      {open > 0 ? t("answerFirst", { count: open }) : isVoid ? t("takeFirst") : words}
     </Button>
   )
 }

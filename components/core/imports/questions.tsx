@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
+import { PreviewForm } from "@/components/ui/preview-scope"
 import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import { joinChosen, type Preview, type Question, splitChosen, TYPED } from "@/lib/core/imports/schema/preview"
 import type { Answering } from "./use-importer"
@@ -49,7 +50,7 @@ function SingleChoice({
         </Button>
       ))}
       {question.typed ? (
-        <form className="flex gap-2" onSubmit={send}>
+        <PreviewForm key={question.answer} className="flex gap-2" onSubmit={send}>
           <input
             name="typed"
             aria-label={t("forAll")}
@@ -62,7 +63,7 @@ function SingleChoice({
           <Button size="sm" type="submit" disabled={busy}>
             {t("take")}
           </Button>
-        </form>
+        </PreviewForm>
       ) : null}
     </fieldset>
   )

@@ -6,6 +6,7 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
+import { PreviewForm } from "@/components/ui/preview-scope"
 import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import {
   KEEP,
@@ -77,7 +78,7 @@ function Mend({
     close()
   }
   return (
-    <form className="flex max-w-[80vw] flex-wrap items-end gap-2 py-1" onSubmit={send}>
+    <PreviewForm className="flex max-w-[80vw] flex-wrap items-end gap-2 py-1" onSubmit={send}>
       {columns.map(({ key, heading, use }, at) => {
         const text = writtenOf(row.cells[at] ?? "")
         const field = { name: String(at), defaultValue: text, maxLength: 4000, className: inputClass }
@@ -107,7 +108,7 @@ function Mend({
       >
         {t("skipRow")}
       </Button>
-    </form>
+    </PreviewForm>
   )
 }
 

@@ -7,6 +7,7 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
+import { CurrentPreview, PreviewScope } from "@/components/ui/preview-scope"
 import { DayField } from "@/components/ui/when-field"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
 import type { OpenReport } from "@/lib/cars/car-accounts/schema/driver"
@@ -109,11 +110,17 @@ function Side({ desk }: { desk: Desk }) {
   const ride = subject ? "requestId" in subject && subject : first && { requestId: first.requestId, leg: first.leg }
   return (
     <div ref={box} className="flex min-w-0 flex-col gap-3 xl:col-start-2 xl:row-span-2 xl:row-start-1">
-      <div aria-live="polite" className="empty:hidden">
-        {progress === null ? null : <Searching desk={desk} progress={progress} />}
-        {pending ? <Preview desk={desk} pending={pending} /> : null}
-      </div>
-      {trip ? <TripPanel key={trip.id} desk={desk} trip={trip} /> : null}
+      <PreviewScope>
+        <div aria-live="polite" className="empty:hidden">
+          {progress === null ? null : <Searching desk={desk} progress={progress} />}
+          {pending ? (
+            <CurrentPreview button={t("changes.delay")}>
+              <Preview desk={desk} pending={pending} />
+            </CurrentPreview>
+          ) : null}
+        </div>
+        {trip ? <TripPanel key={trip.id} desk={desk} trip={trip} /> : null}
+      </PreviewScope>
       {ride ? <RidePanel key={keyOf(ride)} desk={desk} rideKey={ride} /> : null}
       {trip || ride || pending || progress !== null ? null : (
         <p className="m-0 rounded-lg border border-line bg-white px-4 py-3 text-ink-2 text-sm">

@@ -6,6 +6,7 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { PreviewInputs } from "@/components/ui/preview-scope"
 import { takeOff, withDelay } from "@/lib/cars/cars/rules/moves"
 import { keyOf, pickUpsOf } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
@@ -22,6 +23,7 @@ export function TripPanel({ desk, trip }: { desk: Desk; trip: Trip }) {
   const { plan, mayDispatch } = desk.board
   const words = useBoardWords(desk.board)
   const [delay, setDelay] = useState("30")
+  const [proposed, setProposed] = useState<string | null>(null)
   const mayChange = mayDispatch && trip.state !== "DONE"
   const about = [
     words.vehicle(trip.vehicleId),
@@ -72,6 +74,7 @@ export function TripPanel({ desk, trip }: { desk: Desk; trip: Trip }) {
           className="flex items-end gap-2"
           onSubmit={(event) => {
             event.preventDefault()
+            setProposed(delay)
             desk.propose("delay", withDelay(plan, trip.id, Number(delay)))
           }}
         >
@@ -85,6 +88,7 @@ export function TripPanel({ desk, trip }: { desk: Desk; trip: Trip }) {
             value={delay}
             onChange={({ target }) => setDelay(target.value)}
           />
+          {desk.pending?.kind === "delay" ? <PreviewInputs current={delay} previewed={proposed ?? delay} /> : null}
           <Button type="submit">{t("changes.delay")}</Button>
         </form>
       ) : null}

@@ -6,6 +6,7 @@ import { CheckField } from "@/components/ui/field"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
+import { CurrentPreview, PreviewForm, PreviewScope } from "@/components/ui/preview-scope"
 import { listed } from "@/lib/kernel/listed"
 import { toldOfRiders } from "@/lib/logistics/buses/queries/arrangements"
 import { busesFor } from "@/lib/logistics/buses/queries/page-data"
@@ -64,47 +65,53 @@ export default async function ProposeRidersPage({ params, searchParams }: Props)
         actions={<LinkButton href={back}>{t("propose.back")}</LinkButton>}
       />
       <div className="flex flex-col gap-4">
-        <form className="flex flex-wrap items-center gap-x-5 gap-y-2">
-          <CheckField name="anew" label={t("propose.anew")} defaultChecked={wish.anew} />
-          {pageData.hotels.size > 0 ? (
-            <CheckField name="lodgedOnly" label={t("propose.lodgedOnly")} defaultChecked={wish.lodgedOnly} />
-          ) : null}
-          <Button type="submit">{t("propose.again")}</Button>
-        </form>
-        {unplaced.length > 0 ? (
-          <Callout tone="seal" title={t("propose.unplaced", { count: unplaced.length })}>
-            {listed(unplaced.map(nameOf), locale)}
-            {context.hotels.size > 0 ? <p className="m-0 mt-1">{t("propose.guestsAmong", { count: guests })}</p> : null}
-          </Callout>
-        ) : null}
-        {split.length > 0 ? (
-          <Callout tone="amber" title={t("propose.split", { names: listed(split, locale) })} />
-        ) : null}
-        {toldCount > 0 ? <Callout tone="pine" title={t("propose.tells", { count: toldCount })} /> : null}
-        <Panel
-          title={t("propose.proposal")}
-          aside={t("propose.summary", { riders: count(true), ownWay: count(false) })}
-          actions={
-            put.length + drop.length > 0 && (
-              <TellingButton
-                tone="primary"
-                label={t("propose.adopt")}
-                done={t("propose.adopted")}
-                action={adoptRidersAction}
-                input={{ ...wish, eventId, seen }}
-                goTo={back}
+        <PreviewScope>
+          <PreviewForm className="flex flex-wrap items-center gap-x-5 gap-y-2">
+            <CheckField name="anew" label={t("propose.anew")} defaultChecked={wish.anew} />
+            {pageData.hotels.size > 0 ? (
+              <CheckField name="lodgedOnly" label={t("propose.lodgedOnly")} defaultChecked={wish.lodgedOnly} />
+            ) : null}
+            <Button type="submit">{t("propose.again")}</Button>
+          </PreviewForm>
+          <CurrentPreview button={t("propose.again")}>
+            {unplaced.length > 0 ? (
+              <Callout tone="seal" title={t("propose.unplaced", { count: unplaced.length })}>
+                {listed(unplaced.map(nameOf), locale)}
+                {context.hotels.size > 0 ? (
+                  <p className="m-0 mt-1">{t("propose.guestsAmong", { count: guests })}</p>
+                ) : null}
+              </Callout>
+            ) : null}
+            {split.length > 0 ? (
+              <Callout tone="amber" title={t("propose.split", { names: listed(split, locale) })} />
+            ) : null}
+            {toldCount > 0 ? <Callout tone="pine" title={t("propose.tells", { count: toldCount })} /> : null}
+            <Panel
+              title={t("propose.proposal")}
+              aside={t("propose.summary", { riders: count(true), ownWay: count(false) })}
+              actions={
+                put.length + drop.length > 0 && (
+                  <TellingButton
+                    tone="primary"
+                    label={t("propose.adopt")}
+                    done={t("propose.adopted")}
+                    action={adoptRidersAction}
+                    input={{ ...wish, eventId, seen }}
+                    goTo={back}
+                  />
+                )
+              }
+            >
+              <List
+                fixed
+                label={t("propose.proposal")}
+                empty={t("noBuses")}
+                columns={[t("bus"), t("seats"), t("propose.added"), t("riders")]}
+                rows={rows}
               />
-            )
-          }
-        >
-          <List
-            fixed
-            label={t("propose.proposal")}
-            empty={t("noBuses")}
-            columns={[t("bus"), t("seats"), t("propose.added"), t("riders")]}
-            rows={rows}
-          />
-        </Panel>
+            </Panel>
+          </CurrentPreview>
+        </PreviewScope>
       </div>
     </>
   )

@@ -2,10 +2,11 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useOptimistic, useState, useTransition } from "react"
+import { type ReactElement, useOptimistic, useState, useTransition } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { EmptyState } from "@/components/ui/panel"
 import { PendingBar } from "@/components/ui/pending-bar"
+import { CurrentPreview, PreviewScope } from "@/components/ui/preview-scope"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
@@ -44,7 +45,13 @@ const initialWords = ({ address, details }: ChangeDeskProps): TypedWords => ({
 })
 
 /** 临时变动: who, what and which meetings on top; below it everything that is touched, and one confirmation. */
-export function ChangeDesk(props: ChangeDeskProps) {
+export const ChangeDesk = (props: ChangeDeskProps): ReactElement => (
+  <PreviewScope>
+    <Desk {...props} />
+  </PreviewScope>
+)
+
+function Desk(props: ChangeDeskProps) {
   const { eventId, zone, what, address, choices, details, confirm } = props
   const t = useTranslations("lateChange")
   const assembly = useAssembly()
@@ -94,6 +101,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
       .run({ eventId, happened, ...choices, places: placesOf(lines.places), shown, publish, ahead })
       .then((outcome) => outcome?.ok === false && outcome.refusal.code === "change_looks_different" && router.refresh())
   }
+  const renew = waiting || what === "rank" ? undefined : t("joins.show")
   const recipients = preview?.lines.told
   const mailed = (recipients?.mailed ?? 0) + Number(recipients?.mailsNewcomer === true && words.email.trim() !== "")
   return (
@@ -123,38 +131,42 @@ export function ChangeDesk(props: ChangeDeskProps) {
           )}
         />
       ) : what !== "joins" && touchesNothing(preview.lines) ? (
-        <EmptyState title={t("nothing")} />
+        <CurrentPreview button={renew}>
+          <EmptyState title={t("nothing")} />
+        </CurrentPreview>
       ) : (
-        <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_18rem]">
-          <PreviewAreas
-            what={what}
-            preview={preview}
-            onChoose={answer}
-            places={<PlacesArea {...props} lines={preview.lines} onPrefer={(prefer) => choose({ prefer })} />}
-          >
-            {preview.lines.seats.length > 0 ? (
-              <SeatsArea
-                lines={preview.lines.seats}
-                zone={zone}
-                onMethod={seatBy}
-                onCompare={(compared) => choose({}, { compared })}
-              />
-            ) : null}
-            <Area title={t("areas.told")} count={preview.lines.told.count}>
-              {recipients?.count ? t("toldSome", several(recipients)) : t("toldNone")}
-              {recipients?.count ? <p className="m-0 text-[14px] text-ink-2">{t("toldHow", { mailed })}</p> : null}
-            </Area>
-          </PreviewAreas>
-          <SumPanel
-            {...props}
-            lines={preview.lines}
-            mailed={mailed}
-            refused={action.refusal && refusalWords(action.refusal)}
-            isHeldUp={action.refusal?.code === "change_not_ready"}
-            busy={action.busy || waiting}
-            onSend={send}
-          />
-        </div>
+        <CurrentPreview button={renew}>
+          <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_18rem]">
+            <PreviewAreas
+              what={what}
+              preview={preview}
+              onChoose={answer}
+              places={<PlacesArea {...props} lines={preview.lines} onPrefer={(prefer) => choose({ prefer })} />}
+            >
+              {preview.lines.seats.length > 0 ? (
+                <SeatsArea
+                  lines={preview.lines.seats}
+                  zone={zone}
+                  onMethod={seatBy}
+                  onCompare={(compared) => choose({}, { compared })}
+                />
+              ) : null}
+              <Area title={t("areas.told")} count={preview.lines.told.count}>
+                {recipients?.count ? t("toldSome", several(recipients)) : t("toldNone")}
+                {recipients?.count ? <p className="m-0 text-[14px] text-ink-2">{t("toldHow", { mailed })}</p> : null}
+              </Area>
+            </PreviewAreas>
+            <SumPanel
+              {...props}
+              lines={preview.lines}
+              mailed={mailed}
+              refused={action.refusal && refusalWords(action.refusal)}
+              isHeldUp={action.refusal?.code === "change_not_ready"}
+              busy={action.busy || waiting}
+              onSend={send}
+            />
+          </div>
+        </CurrentPreview>
       )}
     </div>
   )

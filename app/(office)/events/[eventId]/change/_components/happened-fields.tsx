@@ -6,6 +6,7 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { ApproverField } from "@/components/core/notices/approver-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { PreviewInputs } from "@/components/ui/preview-scope"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { FIELDS, SEXES } from "@/lib/core/people/schema/fields"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
@@ -22,13 +23,20 @@ type Props = {
   children: ReactNode
 }
 
+const askedBy = (joins: Joins): Joins => ({
+  ...joins,
+  name: joins.name.trim(),
+  rank: joins.category === "INVITED" ? joins.rank : "",
+})
+
 /** Who joins: the page works out where they sit once their name and group are known. A guest is offered the rostrum. */
 export function JoinsFields({ categories, groups, address, onShow, children }: Props) {
   const t = useTranslations("lateChange")
   const people = useTranslations("people")
   const assembly = useAssembly()
   const { name = "", sex = "", category = "DEPUTY", groupId = "", post = "", rank = "" } = address
-  const [own, setOwn] = useState<Joins>({ name, sex, category, groupId, post, rank })
+  const previewed: Joins = { name, sex, category, groupId, post, rank }
+  const [own, setOwn] = useState(previewed)
   const guest = own.category === "INVITED"
   const text = (field: "name" | "post", max: number) => (
     <TextField
@@ -45,9 +53,10 @@ export function JoinsFields({ categories, groups, address, onShow, children }: P
       className="grid items-end gap-3 sm:grid-cols-3"
       onSubmit={(event) => {
         event.preventDefault()
-        onShow({ ...own, name: own.name.trim(), rank: guest ? own.rank : "" })
+        onShow(askedBy(own))
       }}
     >
+      <PreviewInputs current={askedBy(own)} previewed={askedBy(previewed)} />
       {text("name", 50)}
       {assembly === "congress" ? (
         <SelectField

@@ -1,10 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { peopleOfEvent } from "@/components/core/directory/use-candidates"
 import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField, TextField } from "@/components/ui/field"
+import { PreviewInputs } from "@/components/ui/preview-scope"
 import { isOfPlace } from "@/lib/workflows/late-change/schema"
 import { JoinsFields, Options, TypedFields, type TypedWords } from "./happened-fields"
 import { PlaceFields } from "./place-fields"
@@ -28,6 +30,7 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
   const t = useTranslations("lateChange")
   const assembly = useAssembly()
   const { scopes, categories, groups, places } = choices
+  const [rank, setRank] = useState(address.rank ?? "")
   const { requestId: _, ...asked } = wanted
   // The length and extent of a move from the board hold only for that meeting.
   const show = (next: Record<string, string>): void =>
@@ -95,13 +98,15 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
           min={1}
           max={9999}
           label={t("rank")}
-          defaultValue={address.rank ?? ""}
+          value={rank}
+          onChange={({ target }) => setRank(target.value)}
           onBlur={({ target: { value } }) =>
             value === "" || value === address.rank ? undefined : show({ rank: value })
           }
           onKeyDown={(event) => (event.key === "Enter" ? event.currentTarget.blur() : undefined)}
         />
       ) : null}
+      {what === "rank" ? <PreviewInputs current={rank} previewed={address.rank ?? ""} /> : null}
       {settled ? <p className="m-0 self-center text-ink-2 sm:col-span-2">{settled}</p> : typed}
     </div>
   )

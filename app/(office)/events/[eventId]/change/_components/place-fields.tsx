@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { PreviewInputs } from "@/components/ui/preview-scope"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import { Options } from "./happened-fields"
@@ -28,13 +29,15 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
     const { day = "", from = "" } = findLine(meetingId) ?? {}
     return { day, from }
   }
-  const [own, setOwn] = useState<Record<string, string>>({
+  const defaults: Record<string, string> = {
     ...(what === "seat" ? { hallId: first.value, seat: "" } : {}),
     ...(what === "time" ? { meetingId: first.value, ...startOf(address.meetingId ?? first.value), roomId: "" } : {}),
     ...(what === "hall" ? { roomId: first.value, scope: "event" } : {}),
     ...(what === "days" ? { day: places.lastDays[0]?.value ?? "", from: "" } : {}),
-    ...address,
-  })
+  }
+  const [own, setOwn] = useState({ ...defaults, ...address })
+  const valuesIn = (values: Props["address"]): string[] =>
+    Object.entries(defaults).map(([field, value]) => values[field] ?? value)
   const line = findLine(own.meetingId)
   // The line of a slot stays selected whichever of its groups is chosen.
   const meetings = places.meetings.map((choice) =>
@@ -61,6 +64,7 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
         onShow(own)
       }}
     >
+      <PreviewInputs current={valuesIn(own)} previewed={valuesIn(address)} />
       {what === "seat" ? (
         <>
           {pick("hallId", t("place.hall"), places.halls)}

@@ -7,6 +7,7 @@ import { FactList } from "@/components/ui/fact-list"
 import { TextField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
+import { CurrentPreview, PreviewForm, PreviewScope } from "@/components/ui/preview-scope"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { DayField } from "@/components/ui/when-field"
 import type { DutyPageData } from "@/lib/day/duty/queries"
@@ -156,32 +157,38 @@ export async function PlanView({ eventId, asked }: Props) {
             ])}
           />
         </Panel>
-        <form className="flex flex-wrap items-end gap-3">
-          {(["from", "to"] as const).map((end) => (
-            <DayField
-              key={end}
-              name={end}
-              endField={end === "from" ? "to" : undefined}
-              label={t(`days.${end}`)}
-              required
-              defaultValue={given[end]}
-            />
-          ))}
-          {DUTY_ROLES.map((role) => (
-            <TextField
-              key={role}
-              name={role}
-              label={t("changesAt", { role: t(`roles.${role}`) })}
-              required
-              maxLength={40}
-              defaultValue={given[role]}
-            />
-          ))}
-          <Button type="submit" tone={wish ? "plain" : "primary"}>
-            {t("propose")}
-          </Button>
-        </form>
-        {wish ? <Proposal pageData={pageData} wish={wish} /> : null}
+        <PreviewScope>
+          <PreviewForm className="flex flex-wrap items-end gap-3">
+            {(["from", "to"] as const).map((end) => (
+              <DayField
+                key={end}
+                name={end}
+                endField={end === "from" ? "to" : undefined}
+                label={t(`days.${end}`)}
+                required
+                defaultValue={given[end]}
+              />
+            ))}
+            {DUTY_ROLES.map((role) => (
+              <TextField
+                key={role}
+                name={role}
+                label={t("changesAt", { role: t(`roles.${role}`) })}
+                required
+                maxLength={40}
+                defaultValue={given[role]}
+              />
+            ))}
+            <Button type="submit" tone={wish ? "plain" : "primary"}>
+              {t("propose")}
+            </Button>
+          </PreviewForm>
+          {wish ? (
+            <CurrentPreview button={t("propose")}>
+              <Proposal pageData={pageData} wish={wish} />
+            </CurrentPreview>
+          ) : null}
+        </PreviewScope>
       </div>
     </>
   )

@@ -5,7 +5,9 @@ import { useTranslations } from "next-intl"
 import { useMemo, useRef, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
+import { CurrentPreview, PreviewInputs, PreviewScope } from "@/components/ui/preview-scope"
 import { useAction } from "@/components/ui/use-action"
+import { isSame } from "@/lib/kernel/same"
 import { type ArrangeForm, askedBy, lossOf } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import { freeToMove, inConflict, placeable } from "@/lib/schedule/arrangement/rules/from-plan/candidates"
 import type { ProposedMove, PublishedPlace } from "@/lib/schedule/arrangement/schema/wishes"
@@ -46,6 +48,7 @@ export function ArrangeDesk(props: Props) {
   const { plan, findings, days, initial, published, editsVenues } = props
   const t = useTranslations("arrangement")
   const [form, setForm] = useState(initial)
+  const [searched, setSearched] = useState(initial)
   const [block, setBlock] = useState(true)
   const results = useRef<HTMLDivElement>(null)
   const search = useArrange(published)
@@ -62,64 +65,70 @@ export function ArrangeDesk(props: Props) {
   const start = (more: Partial<ArrangeForm> = {}) => {
     const next = { ...form, ...more }
     setForm(next)
+    setSearched(next)
     search.start(askedBy(next, plan, findings, t("loss.title")), SECONDS)
     results.current?.scrollIntoView({ block: "nearest" })
   }
   const ready = asked.wishes.movable.length > 0 && form.days.length > 0 && form.rooms.length > 0
   return (
-    <div className="grid items-start gap-5 lg:grid-cols-[340px_minmax(0,1fr)]">
-      <div>
-        <WhatForm form={form} counts={counts} onChange={change}>
-          {(what) =>
-            what === "lost" ? (
-              <LossFields
-                loss={form.loss}
-                rooms={plan.rooms}
-                days={days}
-                hits={asked.concerned.map(words.title)}
-                valid={loss !== null}
-                block={block}
-                onChange={(next) => change({ loss: next })}
-                onBlock={editsVenues ? setBlock : null}
+    <PreviewScope>
+      <PreviewInputs current={form} previewed={searched} />
+      <div className="grid items-start gap-5 lg:grid-cols-[340px_minmax(0,1fr)]">
+        <div>
+          <WhatForm form={form} counts={counts} onChange={change}>
+            {(what) =>
+              what === "lost" ? (
+                <LossFields
+                  loss={form.loss}
+                  rooms={plan.rooms}
+                  days={days}
+                  hits={asked.concerned.map(words.title)}
+                  valid={loss !== null}
+                  block={block}
+                  onChange={(next) => change({ loss: next })}
+                  onBlock={editsVenues ? setBlock : null}
+                />
+              ) : what === "chosen" ? (
+                <MeetingPicker
+                  meetings={placeable(plan)}
+                  chosen={form.chosen}
+                  stampOf={words.stamp}
+                  onChange={(chosen) => change({ chosen })}
+                />
+              ) : null
+            }
+          </WhatForm>
+          <WishesForm form={form} rooms={plan.rooms} days={days} onChange={change} />
+          <div className="sticky bottom-0 mt-4 bg-paper py-3">
+            <Button
+              tone="primary"
+              className="w-full"
+              disabled={!ready || (run?.state === "running" && isSame(form, searched))}
+              onClick={() => start()}
+            >
+              {t(run ? "again" : "start")}
+            </Button>
+            {ready ? null : <p className="mt-1 mb-0 text-[13px] text-ink-2">{t("nothingAsked")}</p>}
+          </div>
+        </div>
+        <div ref={results} className="min-w-0">
+          {run ? (
+            <CurrentPreview button={t("again")}>
+              <Found
+                {...props}
+                search={search}
+                run={run}
+                words={words}
+                acceptance={acceptance}
+                onOthers={form.what !== "all" && !form.others ? () => start({ others: true }) : null}
               />
-            ) : what === "chosen" ? (
-              <MeetingPicker
-                meetings={placeable(plan)}
-                chosen={form.chosen}
-                stampOf={words.stamp}
-                onChange={(chosen) => change({ chosen })}
-              />
-            ) : null
-          }
-        </WhatForm>
-        <WishesForm form={form} rooms={plan.rooms} days={days} onChange={change} />
-        <div className="sticky bottom-0 mt-4 bg-paper py-3">
-          <Button
-            tone="primary"
-            className="w-full"
-            disabled={!ready || run?.state === "running"}
-            onClick={() => start()}
-          >
-            {t(run ? "again" : "start")}
-          </Button>
-          {ready ? null : <p className="mt-1 mb-0 text-[13px] text-ink-2">{t("nothingAsked")}</p>}
+            </CurrentPreview>
+          ) : (
+            <Callout title={t("waiting.title")}>{t("waiting.body")}</Callout>
+          )}
         </div>
       </div>
-      <div ref={results} className="min-w-0">
-        {run ? (
-          <Found
-            {...props}
-            search={search}
-            run={run}
-            words={words}
-            acceptance={acceptance}
-            onOthers={form.what !== "all" && !form.others ? () => start({ others: true }) : null}
-          />
-        ) : (
-          <Callout title={t("waiting.title")}>{t("waiting.body")}</Callout>
-        )}
-      </div>
-    </div>
+    </PreviewScope>
   )
 }
 
