@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { ApproverField } from "@/components/core/notices/approver-field"
+import { PhoneField } from "@/components/core/people-form/phone-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { PreviewInputs } from "@/components/ui/preview-scope"
@@ -166,8 +167,9 @@ export function TypedFields({ eventId, needsApprover, what, words, onChange }: T
     name: t(what === "details" ? "details.name" : "substitute.name"),
     post: t(what === "details" ? "details.post" : "substitute.post"),
   }
-  return fields.map((field) =>
-    field === "approvedBy" ? (
+  return fields.map((field) => {
+    const Field = field === "phone" ? PhoneField : TextField
+    return field === "approvedBy" ? (
       <ApproverField
         key={field}
         eventId={eventId}
@@ -179,9 +181,9 @@ export function TypedFields({ eventId, needsApprover, what, words, onChange }: T
         onChange={(approvedBy) => onChange({ ...words, approvedBy })}
       />
     ) : (
-      <TextField
+      <Field
         key={field}
-        type={field === "phone" ? "tel" : field === "email" ? field : "text"}
+        type={field === "email" ? field : "text"}
         name={field}
         required={required.includes(field)}
         label={labels[field]}
@@ -189,8 +191,8 @@ export function TypedFields({ eventId, needsApprover, what, words, onChange }: T
         maxLength={LIMITS[field]}
         onChange={(event) => onChange({ ...words, [field]: event.target.value })}
       />
-    ),
-  )
+    )
+  })
 }
 
 export const Options = ({ choices }: { choices: readonly Choice[] }) => (
