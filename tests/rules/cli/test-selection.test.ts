@@ -85,7 +85,7 @@ test("every test file is in exactly one suite, and npm test has all rules and no
       .sort(),
   ).toEqual(allTests().sort())
   expect(filesOf("--suite", "all").sort()).toEqual(
-    [...filesOf(), ...filesOf("--suite", "db", "e2e", "extended", "areas", "sweeps")].sort(),
+    [...filesOf(), ...filesOf("--suite", "db", "guards", "e2e", "extended", "areas", "sweeps")].sort(),
   )
   expect(testsAskedFor([])).toMatchObject({
     rules: allTests().filter((file) => projectOf(file) === "rules"),

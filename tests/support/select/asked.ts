@@ -30,7 +30,8 @@ export const allTests = (): string[] =>
     .filter(isTest)
 
 /** Whether a change or the name of a noun can select this file. */
-export const isSelectable = (file: string): boolean => suiteOf(file) !== "sweeps" && ALL_SUITES.includes(suiteOf(file))
+export const isSelectable = (file: string): boolean =>
+  ALL_SUITES.includes(suiteOf(file)) && !["guards", "sweeps"].includes(suiteOf(file))
 
 function testsOfSuites(asked: readonly string[]): Asked {
   const names = asked.flatMap((name) => (name === "all" ? ALL_SUITES : [name]))

@@ -4,6 +4,7 @@ import { projectOf } from "./test-files"
 export const SUITES = {
   quick: { command: "npm test", holds: "all rules and the main store tests" },
   db: { command: "npm run test:db", holds: "the other store tests" },
+  guards: { command: "npm test -- --suite guards", holds: "sweeps of permissions, privacy and notices" },
   e2e: { command: "npm run test:e2e", holds: "the main journeys in a browser" },
   extended: { command: "npm test -- --suite extended", holds: "further journeys" },
   areas: { command: "npm test -- --suite areas", holds: "journeys of the optional areas" },
@@ -16,8 +17,8 @@ export const SUITES = {
 } as const
 export type Suite = keyof typeof SUITES
 
-/** What `npm run test:all` runs. `.ci/run` runs the first three. */
-export const ALL_SUITES: readonly Suite[] = ["quick", "db", "e2e", "extended", "areas", "sweeps"]
+/** What `npm run test:all` runs. `.ci/run` runs the first four. */
+export const ALL_SUITES: readonly Suite[] = ["quick", "db", "guards", "e2e", "extended", "areas", "sweeps"]
 
 /** The files that are not in the usual suite of their project, without "tests/" and ".test.ts". */
 export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
@@ -32,6 +33,17 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/seating/seating",
       "store/session/tasks/tasks",
       "store/workflows/publishing/publish",
+    ],
+  ],
+  [
+    "guards",
+    [
+      "store/app/actions",
+      "store/workflows/late-change/walk",
+      "store/workflows/privacy/every-text",
+      "store/workflows/privacy/readers",
+      "store/workflows/privacy/who-sees-what",
+      "store/workflows/publishing/who-is-told",
     ],
   ],
   [
