@@ -1,4 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest"
+import { noticeInput } from "@/lib/core/notices/schema"
+import { sendNotice } from "@/lib/core/notices/store/send"
 import { db } from "@/lib/platform/db"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
@@ -39,6 +41,25 @@ describe("publishing", () => {
     expect(parts.get(idOf("周海燕"))?.entries).toEqual([])
     const recipients = await db().noticeRecipient.count({ where: { notice: { eventId: session.eventId } } })
     expect(recipients).toBe(5)
+  })
+
+  it("refuses a reply deadline that has passed, in a publication and in a notice", async () => {
+    const { organiser, eventId } = session
+    const versionId = await checked(session)
+    const notice = noticeInput.parse({
+      eventId,
+      title: "请回执",
+      body: "正文",
+      wantsAnswer: true,
+      answerBy: NOW,
+      audience: { participationIds: [idOf("李龚")] },
+    })
+    expect([
+      codeOf(await publishVersion(organiser, versionId, NOW, NOW)),
+      codeOf(await sendNotice(organiser, notice, NOW)),
+      await db().notice.count({ where: { eventId } }),
+      codeOf(await publishVersion(organiser, versionId, NOW, at("2027-01-05", "23:59"))),
+    ]).toEqual(["reply_deadline_passed", "reply_deadline_passed", 0, "accepted"])
   })
 
   it("freezes no needs and no phones", async () => {
