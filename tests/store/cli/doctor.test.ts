@@ -47,6 +47,14 @@ test("the doctor says how the automatic back-ups stand", async () => {
   expect(await doctor()).toMatch(/✗ 自动备份失败：ENOSPC/)
 })
 
+test("the doctor names a paused channel and its cause", async () => {
+  onTestFinished(async () => void (await asOwner('DELETE FROM "Channel"')))
+  await asOwner(
+    `INSERT INTO "Channel" (kind, "downSince", "lastError") VALUES ('mail', now(), 'sender_full: 554 5.2.2')`,
+  )
+  expect(await doctor()).toMatch(/! 邮件已暂停发送：发件邮箱已满.*554 5\.2\.2/)
+})
+
 test("the doctor warns until somebody confirms that the key is kept elsewhere, and again for another key", async () => {
   await asOwner('DELETE FROM "BackupRun"')
   const warned = await ask()
