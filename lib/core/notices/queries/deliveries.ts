@@ -85,7 +85,7 @@ export async function deliveriesFor(
       count: number
     }[]
   >`
-    SELECT round, max(payload->>'subject') AS title, min("createdAt") AS at, bool_or(paused) AS paused, max("urgentBy") AS "urgentBy", count(*) FILTER (WHERE "failedAt" IS NULL OR fallback = '{}')::int AS count,
+    SELECT round, mode() WITHIN GROUP (ORDER BY payload->>'subject' DESC) AS title, min("createdAt") AS at, bool_or(paused) AS paused, max("urgentBy") AS "urgentBy", count(*) FILTER (WHERE "failedAt" IS NULL OR fallback = '{}')::int AS count,
       min("nextTryAt") FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) AS "nextAt"
     FROM "OutboxMessage" WHERE payload->>'eventId' = ${eventId} AND round <> '' GROUP BY round
     ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC, round DESC LIMIT ${ROUNDS}`

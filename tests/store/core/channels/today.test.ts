@@ -1,4 +1,6 @@
 import { expect, it, onTestFinished } from "vitest"
+import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
+import { enqueue } from "@/lib/core/notices/store/outbox"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -52,6 +54,19 @@ it("Today names a fault of the sending account to administrators and to those wh
   await pumpAt(minute(22))
   expect([smtp.received.length, (await untoldFor(organiser, minute(22))).people]).toEqual([2, 0])
   expect([await shownTo(admin, 22), await shownTo(organiser, 22)]).toEqual([[], []])
+})
+
+it("the delivery log gives a round the subject of most of its messages", async () => {
+  const { organiser, eventId } = await smallSession()
+  const messages = ["A change", "A change", "The first notice"].map((subject, nth) => ({
+    channel: "mail",
+    kind: "test",
+    dedupeKey: String(nth),
+    round: "round",
+    payload: { eventId, name: "王伟", to: "wang@example.cn", subject, text: "" },
+  }))
+  await enqueue(db(), messages, minute(0))
+  expect((await deliveriesFor(organiser, eventId, { round: "", search: "" })).shown.title).toBe("A change")
 })
 
 it("Today shows a busy server only when that lasts", async () => {
