@@ -65,6 +65,23 @@ async function warnOfUnreadableFactors(data: string, databaseUrl: string): Promi
   )
 }
 
+/** The backup cannot know what was sent after it was made. */
+async function warnOfUnsentMessages(databaseUrl: string): Promise<void> {
+  const { rows } = await withClient(databaseUrl, (client) =>
+    client.query<{ count: number }>(
+      `SELECT count(*)::int FROM "OutboxMessage" WHERE "sentAt" IS NULL AND "failedAt" IS NULL AND NOT paused`,
+    ),
+  )
+  const count = rows[0]?.count
+  if (!count) return
+  console.log(
+    `\n${bilingual(
+      `注意：备份中有 ${count} 条消息尚未发出，程序启动后即发送，备份之后已发出的会再次发送。仅需试验备份的，请使用 huiwu backup verify。`,
+      `Warning: the backup holds unsent messages: ${count}. Huiwu sends them when it starts, including any that were sent after the backup was made. To test a backup without sending anything, use huiwu backup verify.`,
+    )}`,
+  )
+}
+
 async function restore(asked: Options, file: string, databaseUrl: string): Promise<void> {
   const from = await backupToOpen(asked, file, databaseUrl)
   const copy = (): Promise<void> => keepReplaced(asked, databaseUrl, from.key).catch(refuseWithoutCopy)
@@ -89,6 +106,7 @@ export async function run(argv: string[]): Promise<number> {
     const shifted = await findShiftedTimes(database.url)
     if (shifted) console.log(`\n${shifted.message}`)
     await warnOfUnreadableFactors(asked.data, database.url)
+    await warnOfUnsentMessages(database.url)
     warnOfMissingUrl(asked.data)
     return 0
   } finally {

@@ -42,6 +42,17 @@ it("takes a back-up of the release that could not seal with a warning, and keeps
   expect(await venues()).toEqual(["文化宫"])
 })
 
+it("says how many unsent messages a restored backup will send", async () => {
+  const file = path.join(data, "queued.huiwu")
+  await ask(
+    database.url,
+    `INSERT INTO "OutboxMessage" (id, channel, kind, "dedupeKey", payload, "sentAt")
+     VALUES ('a', 'mail', 'test', 'a', '{}', NULL), ('b', 'mail', 'test', 'b', '{}', now())`,
+  )
+  await huiwu("backup", file)
+  expect((await huiwu("restore", file, "--force")).out).toContain("unsent messages: 1.")
+})
+
 it.each<[string, () => Promise<unknown>]>([
   ["by the command", () => huiwu("backup", path.join(data, "elsewhere"))],
   [
