@@ -7,7 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { resolveAudience } from "../rules/audience"
-import { hasDeadlinePassed, type PassedDeadline } from "../rules/reply-deadline"
+import { checkReplyDeadline, type DeadlineRefusal } from "../rules/reply-deadline"
 import type { NoticeInput } from "../schema"
 import { createNotice, type SentNotice } from "./create"
 import { eventForNotices, type NoticeRefusal } from "./open"
@@ -15,14 +15,14 @@ import { eventForNotices, type NoticeRefusal } from "./open"
 export type SendRefusal = NoticeRefusal | { readonly code: "nobody_chosen" } | { readonly code: "no_such_meeting" }
 
 /** Sends a notice to its current audience. Writes notice, copies and mails in one transaction. */
-export const sendNotice = async (
+export async function sendNotice(
   actor: Actor,
   input: NoticeInput,
   now: Date,
-): Promise<Outcome<SentNotice, SendRefusal | PassedDeadline>> =>
-  input.wantsAnswer && hasDeadlinePassed(input.answerBy, now)
-    ? refuse({ code: "reply_deadline_passed" })
-    : inTransaction((tx) => writeNotice(tx, actor, input, now))
+): Promise<Outcome<SentNotice, SendRefusal | DeadlineRefusal>> {
+  const wrongDeadline = input.wantsAnswer && checkReplyDeadline(input.answerBy, now)
+  return wrongDeadline ? refuse(wrongDeadline) : inTransaction((tx) => writeNotice(tx, actor, input, now))
+}
 
 /** `sendNotice` in the caller's transaction. `gist`: what a short text says in the place of the body. `letterId`: whose PDF the mails carry. */
 export async function writeNotice(

@@ -5,7 +5,7 @@ import { type EventHead, publishesDirectly } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { followPublished } from "@/lib/core/meetings/store/published-holds"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import { hasDeadlinePassed, type PassedDeadline } from "@/lib/core/notices/rules/reply-deadline"
+import { checkReplyDeadline, type DeadlineRefusal } from "@/lib/core/notices/rules/reply-deadline"
 import { dryRun } from "@/lib/core/notices/store/rounds"
 import { publishedNews } from "@/lib/core/webhooks/rules/published"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
@@ -44,13 +44,14 @@ export const publishVersion = (
   versionId: string,
   now: Date,
   answerBy: Date | null = null,
-): Promise<Outcome<Published, StepRefusal | PassedDeadline>> =>
-  inTransaction(async (tx): Promise<Outcome<Published, StepRefusal | PassedDeadline>> => {
+): Promise<Outcome<Published, StepRefusal | DeadlineRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<Published, StepRefusal | DeadlineRefusal>> => {
     const locked = await lockVersion(tx, actor, versionId)
     if (!locked.ok) return locked
     const { event, membership, version } = locked.value
     if (!mayRunEvent(actor, membership)) return refuse({ code: "not_allowed" })
-    if (hasDeadlinePassed(answerBy, now)) return refuse({ code: "reply_deadline_passed" })
+    const wrongDeadline = checkReplyDeadline(answerBy, now, event)
+    if (wrongDeadline) return refuse(wrongDeadline)
     const step = decideStep(version, "publish", actorId(actor))
     return step.ok ? accept(await publish(tx, actor, event, versionId, now, answerBy)) : step
   })
@@ -68,7 +69,8 @@ export const publishDraft = (actor: Actor, input: PublishDraftInput, now: Date):
     const number = (await latestPublished(tx, event.id))?.number ?? 0
     if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
     if (number >= input.number) return refuse({ code: "already_published", number })
-    if (hasDeadlinePassed(input.answerBy, now)) return refuse({ code: "reply_deadline_passed" })
+    const wrongDeadline = checkReplyDeadline(input.answerBy, now, event)
+    if (wrongDeadline) return refuse(wrongDeadline)
     const proposed = await proposeDraft(tx, actor, event, "", now)
     return proposed.ok
       ? accept(await publish(tx, actor, event, proposed.value.versionId, now, input.answerBy))

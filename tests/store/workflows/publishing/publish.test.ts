@@ -43,7 +43,7 @@ describe("publishing", () => {
     expect(recipients).toBe(5)
   })
 
-  it("refuses a reply deadline that has passed, in a publication and in a notice", async () => {
+  it("refuses a reply deadline that has passed, and in a publication one after the event", async () => {
     const { organiser, eventId } = session
     const versionId = await checked(session)
     const notice = noticeInput.parse({
@@ -56,10 +56,11 @@ describe("publishing", () => {
     })
     expect([
       codeOf(await publishVersion(organiser, versionId, NOW, NOW)),
+      codeOf(await publishVersion(organiser, versionId, NOW, at("2027-01-15", "00:00"))),
       codeOf(await sendNotice(organiser, notice, NOW)),
       await db().notice.count({ where: { eventId } }),
-      codeOf(await publishVersion(organiser, versionId, NOW, at("2027-01-05", "23:59"))),
-    ]).toEqual(["reply_deadline_passed", "reply_deadline_passed", 0, "accepted"])
+      codeOf(await publishVersion(organiser, versionId, NOW, at("2027-01-14", "23:59"))),
+    ]).toEqual(["reply_deadline_passed", "reply_deadline_after_event", "reply_deadline_passed", 0, "accepted"])
   })
 
   it("freezes no needs and no phones", async () => {
