@@ -22,11 +22,14 @@ beforeAll(async () => {
 
 test("administrators are told on their pages that the nightly back-up failed, and health has the details for them", async () => {
   const admin = await signedIn("admin")
+  // Pages reuse the last health check for a minute, and one was made when the server started.
+  await expect
+    .poll(async () => (await admin.request.get("/api/health")).json())
+    .toMatchObject({ status: "ok", troubles: [{ kind: "backup_failed" }] })
+  await admin.reload()
   await admin.getByText("服务器需要检查").waitFor()
   await admin.getByText(/^自动备份失败/).waitFor()
   await axe(admin)
-  const details = await admin.request.get("/api/health")
-  expect(await details.json()).toMatchObject({ status: "ok", troubles: [{ kind: "backup_failed" }] })
 })
 
 test("administrators are asked to keep a copy of the backups' key until one of them confirms it", async () => {
