@@ -8,6 +8,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { inCountryOrder } from "@/lib/kernel/when/date-order"
 import { type DateAlone, endAfterMove, readTyped, type WhenKind } from "@/lib/kernel/when/typed"
 import { shortDay } from "@/lib/kernel/zoned"
+import { useUsualDays } from "./usual-days"
 
 export type WhenValue = {
   /** These, and what `onChange` and the form get, are "2027-01-12", "09:30" or "2027-01-12T09:30"; "" for nothing. */
@@ -45,6 +46,7 @@ export function useWhen(kind: WhenKind, field: WhenValue) {
   const t = useTranslations("shell.when")
   const examples = dayExamples(useLocale() as Locale)
   const unreadable = t(`unreadable.${dateAlone ? "dayWithOptionalTime" : kind}`, examples)
+  const usualDays = useUsualDays()
   const text = useRef<HTMLInputElement>(null)
   const sent = useRef<HTMLInputElement>(null)
   const given = value ?? defaultValue ?? ""
@@ -78,7 +80,9 @@ export function useWhen(kind: WhenKind, field: WhenValue) {
   }
   const read = (): string | null => {
     const today = format(new Date(), "yyyy-MM-dd")
-    const near = (kind !== "time" && (before.current.from || min)?.slice(0, 10)) || today
+    const known = (kind !== "time" && (before.current.from || min)?.slice(0, 10)) || today
+    // The field's own value may be in the wrong year, which the user is about to correct.
+    const near = usualDays ? ([usualDays.startsOn, known, usualDays.endsOn].sort()[1] ?? known) : known
     return readTyped(kind, text.current?.value ?? "", { today, near, dateAlone })
   }
   const check = (): void => {

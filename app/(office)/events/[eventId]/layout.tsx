@@ -3,11 +3,13 @@ import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { AssemblyProvider } from "@/components/core/events/assembly"
+import { UsualDaysProvider } from "@/components/ui/usual-days"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { containedMeeting } from "@/lib/core/events/queries/container"
 import { loadWhomToAsk } from "@/lib/core/events/queries/sharing"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit, OFFICE_ID } from "@/lib/core/events/schema"
+import { pick } from "@/lib/kernel/pick"
 import { requireActor } from "@/lib/platform/auth"
 import { EventFrame } from "../../event-frame"
 import { PlainFrame } from "../../plain-frame"
@@ -40,7 +42,7 @@ export default async function EventLayout({ children, params }: Props) {
   }
   return (
     <EventFrame actor={actor} access={access}>
-      {page}
+      <UsualDaysProvider days={pick(access.event, ["startsOn", "endsOn"])}>{page}</UsualDaysProvider>
     </EventFrame>
   )
 }
