@@ -2,6 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { failureWords } from "@/lib/core/channels/rules"
 import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
@@ -49,6 +50,7 @@ function UndoTick({ message }: { message: HandMessage }): ReactNode {
 /** Somebody who does not know yet, and what to say to them. */
 export function OpenRow({ line, say, now, isBesideGroup, compact, isPartlyTold }: OpenProps): ReactNode {
   const t = useTranslations("byHand")
+  const channels = useTranslations("channels")
   const { round, participationId, name, phone, zone } = line
   const missed = lastNoAnswer(line)
   const call = callUnderWay(line, now)
@@ -67,6 +69,7 @@ export function OpenRow({ line, say, now, isBesideGroup, compact, isPartlyTold }
           <Badge>{t("missed", { time: timeOf(new Date(missed.at), zone), name: missed.by, count })}</Badge>
         ) : null}{" "}
         {call ? <Badge tone="blue">{t("calling", { name: call.by })}</Badge> : null}
+        {line.failure ? <p className="m-0 text-[13px] text-ink-2">{failureWords(line.failure, channels)}</p> : null}
         {say ? <p className="m-0 whitespace-pre-line text-[15px]">{say}</p> : null}
       </div>
       <LineButtons
