@@ -45,6 +45,8 @@ const GROUND_FLOOR = /(?<![\d十])[1一](?![\d十号栋幢座区])/
 const isUpstairs = (floor: string): boolean => /[2-9二三四五六七八九十]|1\d/.test(floor) && !GROUND_FLOOR.test(floor)
 /** Words such as 全体人员 stand for so many categories or more, and not each of them need have people. */
 const COLLECTIVE = 3
+/** In days. */
+const HALF_YEAR = 183
 
 const eachMeeting =
   (find: (meeting: MeetingPlan & { from: number; to: number }, part: PlanPart & EventPart) => DetailHit[] | false) =>
@@ -133,8 +135,11 @@ const ofTimeAndRoom: DetailChecks<PlanPart & EventPart> = {
     severity: "warning",
     area: "venue",
     mendedAt: "meetings",
-    find: eachMeeting(({ from }, { event: { zone, startsOn, endsOn } }) => {
+    find: eachMeeting(({ from, closed }, { event: { zone, startsOn, endsOn } }) => {
       const day = dayOf(fromMinutes(from), zone)
+      const isInOtherYear = day < dayAfter(startsOn, -HALF_YEAR) || day > dayAfter(endsOn, HALF_YEAR)
+      // Messages give days without a year. A year too early also makes the meeting look as if it were over.
+      if (isInOtherYear && !closed) return [{ values: { day }, severity: "blocksPublishing", outlastsClose: true }]
       return (day < startsOn || day > endsOn) && [{ values: { day } }]
     }),
   },
