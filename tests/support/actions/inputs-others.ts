@@ -34,6 +34,7 @@ export const otherInputs: Record<string, Trial> = {
   correctLeavePeriodAction: { input: { eventId, id: leaveId }, mayRefuse: ["no_such_leave", "period_not_past"] },
   correctListedPeriodAction: { input: { eventId, id: personId }, mayRefuse: ["period_not_past"] },
   remindAction: { input: { eventId, noticeId } },
+  replyDeadlineAction: { input: { eventId, noticeId } },
   retryMailAction: { input: { eventId, messageId: mailId } },
 
   // It acts only on the visitor's own list.

@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest"
+import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { noticeInput } from "@/lib/core/notices/schema"
+import { changeReplyDeadline } from "@/lib/core/notices/store/change-deadline"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { db } from "@/lib/platform/db"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
@@ -61,6 +63,28 @@ describe("publishing", () => {
       await db().notice.count({ where: { eventId } }),
       codeOf(await publishVersion(organiser, versionId, NOW, at("2027-01-14", "23:59"))),
     ]).toEqual(["reply_deadline_passed", "reply_deadline_after_event", "reply_deadline_passed", 0, "accepted"])
+  })
+
+  it("changes the reply deadline for everybody, and reminds those who have not replied once", async () => {
+    const { organiser, eventId } = session
+    accepted(await publishVersion(organiser, await checked(session), NOW, at("2027-01-11", "12:00")))
+    const change = (answerBy) => changeReplyDeadline(organiser, { eventId, noticeId: null, answerBy }, NOW)
+    const deadlines = async () => new Set((await receiptRows(db(), eventId, null, false)).map((row) => row.answerBy))
+    const later = at("2027-01-11", "18:00")
+    expect([accepted(await change(later)), accepted(await change(later))]).toEqual([{ count: 5 }, { count: 0 }])
+    expect([...(await deadlines())].map(Number)).toEqual(Array(5).fill(Number(later)))
+    const where = { kind: "reminder", payload: { path: ["eventId"], equals: eventId } }
+    const reminders = await db().outboxMessage.findMany({ where })
+    expect(reminders.map(({ payload }) => payload.text.includes("18:00"))).toEqual([true, true])
+    expect(codeOf(await change(NOW))).toBe("reply_deadline_passed")
+    accepted(await change(null))
+    expect(await deadlines()).toEqual(new Set([null]))
+  })
+
+  it.each(["2026", "2028"])("does not publish a meeting that was typed in %s", async (year) => {
+    const hours = { startsAt: at(`${year}-01-13`, "15:00"), endsAt: at(`${year}-01-13`, "17:00") }
+    await db().meeting.update({ where: { id: session.debate }, data: hours })
+    expect(codeOf(await proposeVersion(session.organiser, session.eventId, "", NOW))).toBe("not_ready")
   })
 
   it("freezes no needs and no phones", async () => {

@@ -12,10 +12,12 @@ import {
   noticeInput,
   noticeSettingsInput,
   remindInput,
+  replyDeadlineInput,
   retryMailInput,
   steerRoundInput,
 } from "@/lib/core/notices/schema"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
+import { changeReplyDeadline } from "@/lib/core/notices/store/change-deadline"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
@@ -107,6 +109,7 @@ export const remindAction = formAction(
   (actor, input) => remindOpen(actor, input.eventId, input.noticeId, clock.now()),
   again,
 )
+export const replyDeadlineAction = timedAction("notice.update", replyDeadlineInput, changeReplyDeadline, again)
 export const retryMailAction = formAction(
   "mail.retry",
   retryMailInput,

@@ -31,6 +31,7 @@ import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { isInChina } from "@/lib/kernel/office-profile"
+import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -39,6 +40,7 @@ import { StepButtons } from "../../../history/step-buttons"
 import { EventUntold } from "../../../today/untold/event-untold"
 import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
+import { DeadlineButton } from "./deadline-button"
 import { listed, requestsIn } from "./listed"
 import { NoticeMenu } from "./notice-tabs"
 import { PeriodsPanel } from "./periods-panel"
@@ -99,6 +101,7 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
   const asking = selected ?? board.notices.find(({ wantsAnswer }) => wantsAnswer)
   const noticeTitle = selected?.kind !== "EXPLICIT" && !isSmall ? null : (asking?.title ?? null)
   const reminder = reminderPreview(access.event.shortTitle, receipts, noticeTitle, words)
+  const deadline = receipts.find(({ answerBy }) => answerBy)?.answerBy
   const base = `/events/${eventId}/notices`
   const ofNotice = noticeId ? `?notice=${noticeId}` : ""
   const linksPath = `/api/events/${eventId}/documents/links?notice=${noticeId ?? ""}`
@@ -113,6 +116,13 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
             <>
               {board.maySend && reminder.count > 0 ? (
                 <RemindButton eventId={eventId} noticeId={noticeId} reminder={reminder} remind={remindAction} />
+              ) : null}
+              {board.maySend && asking?.wantsAnswer ? (
+                <DeadlineButton
+                  {...{ eventId, noticeId, zone }}
+                  current={deadline ? fieldOfInstant(deadline, zone) : ""}
+                  count={reminder.count}
+                />
               ) : null}
               {board.maySend && isInChina() ? <ChainButton href={`${base}/chain${ofNotice}`} /> : null}
             </>

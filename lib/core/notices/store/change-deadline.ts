@@ -1,0 +1,46 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { isOpen } from "@/lib/core/presence/rules/answer"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction } from "@/lib/platform/db"
+import { receiptRows } from "../queries/receipts"
+import { checkReplyDeadline, type DeadlineRefusal } from "../rules/reply-deadline"
+import type { ReplyDeadlineInput } from "../schema"
+import { eventForNotices, type NoticeRefusal } from "./open"
+import { remindRows } from "./remind"
+
+/** Changes or removes the reply deadline of a notice, or of the published plan. Whoever has not replied is reminded of a new one. */
+export const changeReplyDeadline = (
+  actor: Actor,
+  { eventId, noticeId, answerBy }: ReplyDeadlineInput,
+  now: Date,
+): Promise<Outcome<{ count: number }, NoticeRefusal | DeadlineRefusal>> =>
+  inTransaction(async (tx): Promise<Outcome<{ count: number }, NoticeRefusal | DeadlineRefusal>> => {
+    const access = await eventForNotices(tx, actor, eventId)
+    if (!access.ok) return access
+    const { event } = access.value
+    const where = { eventId, wantsAnswer: true, ...(noticeId ? { id: noticeId } : { kind: "PUBLISHED" as const }) }
+    const notices = await tx.notice.findMany({
+      where,
+      select: { title: true, answerBy: true },
+      orderBy: { id: "desc" },
+    })
+    const [newest] = notices
+    if (!newest) return refuse({ code: "no_such_notice" })
+    const wrongDeadline = checkReplyDeadline(answerBy, now, noticeId ? undefined : event)
+    if (wrongDeadline) return refuse(wrongDeadline)
+    const before = notices.find((notice) => notice.answerBy)?.answerBy ?? null
+    if (before?.getTime() === answerBy?.getTime()) return accept({ count: 0 })
+    await tx.notice.updateMany({ where, data: { answerBy } })
+    const rows = answerBy ? await receiptRows(tx, eventId, noticeId, false) : []
+    const open = rows.filter(({ standing }) => isOpen(standing))
+    if (open.length > 0) await remindRows(tx, event, open, { occasion: `deadline-${now.getTime()}`, turn: 0 }, now)
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "notice.update",
+      subject: { kind: "notice", id: noticeId ?? eventId, title: noticeId ? newest.title : event.title },
+      before: { answerBy: before?.toISOString() ?? null },
+      after: { answerBy: answerBy?.toISOString() ?? null },
+    })
+    return accept({ count: open.length })
+  })
