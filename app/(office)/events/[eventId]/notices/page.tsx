@@ -101,7 +101,9 @@ async function Receipts({ actor, access, board, asked, pageData, view }: Receipt
   const asking = selected ?? board.notices.find(({ wantsAnswer }) => wantsAnswer)
   const noticeTitle = selected?.kind !== "EXPLICIT" && !isSmall ? null : (asking?.title ?? null)
   const reminder = reminderPreview(access.event.shortTitle, receipts, noticeTitle, words)
-  const deadline = receipts.find(({ answerBy }) => answerBy)?.answerBy
+  const deadline = noticeId
+    ? selected?.answerBy
+    : board.notices.find(({ kind, answerBy }) => kind === "PUBLISHED" && answerBy)?.answerBy
   const base = `/events/${eventId}/notices`
   const ofNotice = noticeId ? `?notice=${noticeId}` : ""
   const linksPath = `/api/events/${eventId}/documents/links?notice=${noticeId ?? ""}`
