@@ -17,6 +17,8 @@ export type SnapshotMeeting = PlanSnapshot["meetings"][number]
 export type ItineraryEntry = Newest<typeof entriesFormat>[number] & {
   /** The person is away because they may not attend. It is worked out on reading, and never stored. */
   bar?: Bar
+  /** Tells a renamed room from another one. It comes from the plan, and is never stored. */
+  roomId?: string
 }
 /** A difference for one person between two versions. Texts are messages `changes.<code>`. */
 export type Change = Newest<typeof changesFormat>[number]
@@ -35,4 +37,3 @@ export const publishInput = versionInput.extend({ answerBy: z.coerce.date().null
 export const publishDraftInput = publishInput
   .pick({ answerBy: true })
   .extend({ eventId: idInput, draftRevision: z.int().min(0), number: z.int().min(1) })
-export type PublishDraftInput = z.output<typeof publishDraftInput>

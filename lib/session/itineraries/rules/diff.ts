@@ -50,7 +50,8 @@ function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Cha
     const { startsAt: beforeStartsAt, endsAt: beforeEndsAt } = before
     changes.push({ code: "time_changed", ...about, startsAt, endsAt, beforeStartsAt, beforeEndsAt })
   }
-  if (placeOf(before) !== placeOf(after))
+  const isRenamed = before.roomId !== undefined && before.roomId === after.roomId
+  if (placeOf(before) !== placeOf(after) && !isRenamed)
     changes.push({ code: "room_changed", ...about, room: placeOf(after), before: placeOf(before) })
   if (before.role !== after.role)
     changes.push({ code: "role_changed", ...about, role: after.role, before: before.role })

@@ -131,6 +131,7 @@ const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Omit<Itinerar
   title: meeting.title,
   startsAt: meeting.startsAt ?? "",
   endsAt: meeting.endsAt ?? "",
+  roomId: room?.id,
   room: room?.name ?? "",
   floor: room?.floor ?? "",
   venue: room?.venueName ?? "",

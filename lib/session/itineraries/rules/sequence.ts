@@ -1,6 +1,6 @@
 import { isSame } from "@/lib/kernel/same"
 import type { Change, ItineraryEntry } from "../schema"
-import { diffItineraries } from "./diff"
+import { diffItineraries, placeOf } from "./diff"
 
 /** A person's part of the last version. `listed`: the person was in that plan, not only kept for calendars. */
 export type EarlierPart = { entries: readonly ItineraryEntry[]; listed: boolean }
@@ -20,7 +20,9 @@ export function follow(earlier: EarlierPart | null, fresh: readonly ItineraryEnt
   const known = new Map(old.map((entry) => [entry.meetingId, entry]))
   const entries = now.map((entry) => {
     const previous = known.get(entry.meetingId)
-    return { ...entry, sequence: previous ? previous.sequence + (touched.has(entry.meetingId) ? 1 : 0) : 0 }
+    if (!previous) return { ...entry, sequence: 0 }
+    const isRevised = touched.has(entry.meetingId) || placeOf(previous) !== placeOf(entry)
+    return { ...entry, sequence: previous.sequence + Number(isRevised) }
   })
   const present = new Set(now.map((entry) => entry.meetingId))
   for (const gone of old) if (!present.has(gone.meetingId)) entries.push(takenOut(gone))

@@ -67,10 +67,8 @@ async function earlierParts(
   const rows = await tx.$queryRaw<{ id: string; entries: string }[]>`
     SELECT "participationId" AS id, entries::text FROM "Itinerary"
     WHERE "versionId" = ${last.id} AND "participationId" = ANY(${[...people]})`
-  return new Map(
-    rows.map(({ id, entries }) => [
-      id,
-      () => ({ entries: entriesFormat.open(JSON.parse(entries)), listed: listed.has(id) }),
-    ]),
-  )
+  const rooms = new Map(last.snapshot.meetings.map(({ id, roomId }) => [id, roomId ?? undefined]))
+  const open = (entries: string): EarlierPart["entries"] =>
+    entriesFormat.open(JSON.parse(entries)).map((entry) => ({ ...entry, roomId: rooms.get(entry.meetingId) }))
+  return new Map(rows.map(({ id, entries }) => [id, () => ({ entries: open(entries), listed: listed.has(id) })]))
 }
