@@ -56,6 +56,13 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
   }
 }
 
+/** Whether the absent person chairs by their office, as a delegation's head does, and nobody who shares the chair comes. */
+function leavesNoChair(meeting: MeetingPlan, { absence, before }: Change): boolean {
+  if (!absence) return false
+  const chairs = resolveScope(meeting.scopes, before.participants, ["CHAIR"])
+  return chairs.has(absence.person.id) && absence.others(meeting).every(({ id }) => !chairs.has(id))
+}
+
 function withPassing(meeting: MeetingPlan, { key, from, to }: Passing, people: readonly Participant[]): MeetingPlan {
   const { role } = placeOfRole(key)
   if (!from) return meeting
@@ -90,9 +97,11 @@ const roles = passingRoles({
         (meeting) => !meeting.cancelled && (meeting.to ?? Infinity) > toMinutes(change.now) && absence.covers(meeting),
       )
       .flatMap((meeting) =>
-        NAMED_ROLES.filter((role) => holdsRole(meeting, role, absence.person, change.before.participants)).map((role) =>
-          roleAt(meeting, role, absence, change),
-        ),
+        NAMED_ROLES.filter(
+          (role) =>
+            holdsRole(meeting, role, absence.person, change.before.participants) ||
+            (role === "CHAIR" && leavesNoChair(meeting, change)),
+        ).map((role) => roleAt(meeting, role, absence, change)),
       ),
   recast: ({ after }, passings) =>
     after.meetings.flatMap((meeting) => {

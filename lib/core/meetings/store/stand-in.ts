@@ -5,6 +5,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { writtenMeeting } from "../queries/plan"
 import { type NamedRole, namedFor, textsOfRole, withoutName } from "../rules/named-roles"
+import { resolveScope } from "../rules/resolve"
 import { firstHolder, handedOn } from "../rules/stand-ins"
 import { summaryChanges } from "../rules/summary"
 import { openMeetings } from "./open"
@@ -36,7 +37,9 @@ export async function standInAt(
   const inScope = from !== null && named.includes(from.id)
   // A successor who has left the list has left the scope with it.
   const isVacant = from === null || (back && people.every(({ id }) => id !== from.id))
-  const hasRole = from !== null && (inScope || !isSame(texts, old))
+  const hasRole =
+    from !== null &&
+    (inScope || !isSame(texts, old) || (!back && resolveScope(before.scopes, people, [role]).has(from.id)))
   if (!hasRole && !(isVacant && isSame(texts, first.texts))) return accept(false)
 
   if (from && inScope) {
