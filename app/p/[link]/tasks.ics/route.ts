@@ -3,8 +3,7 @@ import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { taskPageData } from "@/lib/session/tasks/queries/tasks"
-import { worksOn } from "@/lib/session/tasks/rules/task"
+import { loadTaskCalendar } from "@/lib/session/tasks/queries/own-sheet"
 
 /** A task stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15
@@ -14,22 +13,23 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
   const delegate = await delegateByToken((await params).link, { forTasks: true })
   if (!delegate) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "tasks")
-  const { tasks, calledOff } = await taskPageData(delegate.eventId)
-  const own = [...tasks, ...calledOff].filter((task) => worksOn(task, delegate.participationId))
-  const entries = own.flatMap((task): IcsEntry[] => {
-    if (!task.dueAt || task.status === "DONE" || task.backupId === delegate.participationId) return []
+  const { eventId, participationId } = delegate
+  const { tasks, version } = await loadTaskCalendar(eventId, participationId)
+  const entries = tasks.flatMap((task): IcsEntry[] => {
+    if (!task.dueAt || task.status === "DONE" || task.backupId === participationId) return []
     const end = new Date(task.dueAt)
     const times = { start: new Date(end.getTime() - MINUTES * 60_000), end, stamp: clock.now(), alarmMinutes: MINUTES }
     return [
       {
         ...times,
         uid: `task-${task.id}@huiwu`,
-        sequence: task.revision,
+        // A deadline also changes when its meeting is published.
+        sequence: task.revision + version,
         title: task.title,
-        place: task.meetingTitle,
+        place: task.meetingId ? (task.meetingTitle ?? "") : "",
         text: task.standard,
         kind: t(`areas.${task.area}`),
-        cancelled: calledOff.includes(task),
+        cancelled: task.calledOff,
       },
     ]
   })

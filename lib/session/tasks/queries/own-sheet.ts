@@ -4,10 +4,10 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { senderAddress } from "@/lib/platform/mail"
 import { hasNewDeadline, type TaskState } from "../rules/reminders"
-import { mayTakeBack } from "../rules/task"
+import { mayTakeBack, worksOn } from "../rules/task"
 import type { TaskDto } from "../schema"
 import { loadTaskStates } from "./fact-source"
-import { ownTasks, STILL_TO_DO } from "./tasks"
+import { STILL_TO_DO, taskPageData, taskRecords } from "./tasks"
 
 export type SheetTask = TaskDto &
   Pick<TaskState, "meetingStart" | "room"> & {
@@ -18,7 +18,8 @@ export type SheetTask = TaskDto &
 
 /** The tasks on the sheet of a personal link. Those that its holder owns come first. */
 export async function loadOwnSheet({ eventId, participationId, name }: DelegateActor): Promise<SheetTask[]> {
-  const tasks = await ownTasks(eventId, participationId)
+  const all = await taskPageData(eventId)
+  const tasks = [...all.tasks, ...all.calledOff].filter((task) => worksOn(task, participationId))
   const ids = tasks.map(({ id }) => id)
   const [states, { closedIds }, facts] = await Promise.all([
     loadTaskStates(db(), eventId, ids),
@@ -26,11 +27,14 @@ export async function loadOwnSheet({ eventId, participationId, name }: DelegateA
     db().heardFact.findMany({ where: { participationId, part: "tasks" }, select: { key: true, value: true } }),
   ])
   return tasks
+    .filter(({ id }) => !states.get(id)?.calledOff)
     .map((task): SheetTask => {
       const state = states.get(task.id)
       const heard = facts.filter(({ key }) => key === task.id).map(({ value }) => value)
       return {
         ...task,
+        dueAt: state ? state.dueAt : task.dueAt,
+        meetingTitle: task.meetingTitle && (state?.meetingTitle ?? task.meetingTitle),
         meetingStart: state?.meetingStart ?? null,
         room: state?.room ?? "",
         isOwn: task.ownerId === participationId,
@@ -40,6 +44,26 @@ export async function loadOwnSheet({ eventId, participationId, name }: DelegateA
       }
     })
     .sort((a, b) => Number(b.isOwn) - Number(a.isOwn))
+}
+
+/** Somebody's tasks for their calendar, and the number of published versions. Callers check permissions. */
+export async function loadTaskCalendar(
+  eventId: string,
+  participationId: string,
+): Promise<{ tasks: (TaskState & { revision: number })[]; version: number }> {
+  const records = (await taskRecords(eventId)).filter((task) => worksOn(task, participationId))
+  const states = await loadTaskStates(
+    db(),
+    eventId,
+    records.map(({ id }) => id),
+  )
+  return {
+    tasks: records.flatMap(({ id, revision }) => {
+      const state = states.get(id)
+      return state ? { ...state, revision } : []
+    }),
+    version: await db().planVersion.count({ where: { eventId, status: "PUBLISHED" } }),
+  }
 }
 
 type Assigner = { readonly name: string; readonly email: string | null }

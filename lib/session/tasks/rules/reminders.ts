@@ -21,6 +21,7 @@ export type TaskState = TaskRecord & {
   readonly ownerName: string
   /** What it is for: the meeting's id, start and room id, or "event" and the first day, separated by spaces. */
   readonly occasion: string
+  readonly meetingTitle?: string
   readonly meetingStart: Date | null
   readonly room: string
   /** Whether its meeting is cancelled. */
@@ -38,6 +39,9 @@ const PRESSING = 2 * 3_600_000
 /** The mark that says that the owner knows of the task and its present deadline. */
 const deadlineMark = ({ ownerId, assignedAt, dueAt }: Pick<TaskRecord, "ownerId" | "assignedAt" | "dueAt">): string =>
   `due ${ownerId} ${assignedAt} ${dueAt}`
+
+export const wasDeadlineAnnounced = (task: Pick<TaskState, "ownerId" | "assignedAt" | "dueAt" | "marks">): boolean =>
+  deadlineMark(task) in task.marks
 
 /** Stands in the place of the deadline of a task that is called off. */
 const OFF = "off"
