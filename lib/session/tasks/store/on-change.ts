@@ -13,9 +13,14 @@ const say = wordsOf("tasks")
 /** Deadlines move with their meetings by themselves. This counts them, and keeps the ids of their owners, whom publishing tells. */
 const deadlines: Responder = {
   title: () => say((t) => t("title")),
-  async answer({ event, moved }, tx) {
+  async answer({ event, moved, before }, tx) {
     const context = await leadContextOf(event, tx)
-    const meetings = context.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
+    // The review asks after the move. The same deadlines would then move back.
+    const meetings = context.meetings.map((meeting) => {
+      const is = moved.find(({ id }) => id === meeting.id)
+      const isWritten = is?.from === meeting.from && is.to === meeting.to && is.cancelled === meeting.cancelled
+      return (isWritten ? before.meetings.find(({ id }) => id === meeting.id) : is) ?? meeting
+    })
     const meetingOf = new Map(meetings.map((meeting) => [meeting.id, meeting]))
     const moving = movedDeadlines(await openDeadlinesOf(event.id, tx), context.meetings, {
       ...context,

@@ -10,12 +10,16 @@ export type GivenAnswer = AnswerPart & Answer
 /** The answers of those who have something to say of a change: either those that come before the seats, or the others. */
 export async function askNouns(
   change: Omit<Change, "chosen">,
-  { beforeSeats, chosen }: { beforeSeats: boolean; chosen: ChangeInput["answers"] },
+  {
+    beforeSeats,
+    chosen,
+    unasked,
+  }: { beforeSeats: boolean; chosen: ChangeInput["answers"]; unasked?: readonly string[] },
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []
   for (const [by, responder] of respondersTo(kindsOf(change))) {
-    if ((responder.beforeSeats ?? false) !== beforeSeats) continue
+    if ((responder.beforeSeats ?? false) !== beforeSeats || unasked?.includes(by)) continue
     const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })
   }

@@ -1,12 +1,11 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { leaveMarks, mayApproveAlone } from "@/lib/core/leave/queries/marks"
-import { mentions } from "@/lib/core/meetings/rules/named-roles"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { sitsOrSpeaks } from "../rules/sits-or-speaks"
 
 const WAITING = { decision: "PENDING", noticeId: null, endedAt: null } as const
 
@@ -65,17 +64,6 @@ export async function needsOtherApprover(
 ): Promise<boolean> {
   const { approver } = (await leaveMarks(event, tx)).get(id) ?? {}
   return !mayApproveAlone(actorId(actor), event, saidById, { approver })
-}
-
-function sitsOrSpeaks(plan: PlanSnapshot, meeting: PlanSnapshot["meetings"][number], id: string): boolean {
-  const seats = plan.seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? []
-  const name = plan.people.find((person) => person.id === id)?.name ?? ""
-  const texts = [meeting.chairText, ...meeting.agenda.map(({ speaker }) => speaker)]
-  return (
-    [...meeting.chair, ...meeting.speak].includes(id) ||
-    seats.some(({ participationId }) => participationId === id) ||
-    (name !== "" && texts.some((text) => mentions(text, name, plan.people)))
-  )
 }
 
 /**

@@ -1,34 +1,23 @@
 import { createHash } from "node:crypto"
-import type { AnswerLine, Change, EventState, Named } from "@/lib/core/contracts/change"
+import type { Change, EventState, Named, Writing } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
-import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { listingMoment } from "@/lib/core/people/queries/listing"
-import { groupsOf } from "@/lib/core/people/queries/participants"
-import { readRequestedPlaces } from "@/lib/core/people/queries/placeholders"
-import { barsIn } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { withoutBars } from "@/lib/core/presence/rules/bars"
-import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
-import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { db, type Tx } from "@/lib/platform/db"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import { PROBLEMS } from "../rules/problems"
-import { type Before, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
-import { absenceOf, cardsToMove, meetingsOf, newChairs, stillToCome, touchedOf, withMeetings } from "../rules/touched"
-import type { ChangeInput, WhatHappened } from "../schema"
-import type { AnswerPart, ChangeLines, PlacesLines } from "../schema/lines"
+import { NO_SEATS } from "../rules/suppose"
+import { cardsToMove, newChairs, touchedOf, withMeetings } from "../rules/touched"
+import type { ChangeInput } from "../schema"
+import type { ChangeLines } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { askNouns, type GivenAnswer } from "./answers"
-import { brokenSeat } from "./broken-seat"
-import { LAST_DAY } from "./last-day"
-import { FOLLOWERS, lostTime, newPlaces } from "./places"
+import { type Happening, happeningOf } from "./happening"
 import { problemsOf } from "./problems"
-import { type LeaveRequest, type NamedSubstitute, waitingRequest } from "./requests"
+import type { LeaveRequest, NamedSubstitute } from "./requests"
 import { reprintLines, seatsLines } from "./seats-lines"
 import { standingLeave } from "./standing-leave"
 
@@ -61,20 +50,6 @@ export type WorkedOut = {
   readonly after: EventState
 }
 
-/** What has happened, before any noun has answered. `seats` null: no card is moved within a plan. */
-type Happening = Pick<Change, "meetings"> &
-  Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom" | "lastDay">> & {
-    readonly days?: ChangeRecord["days"]
-    readonly subject: WorkedOut["subject"]
-    readonly seats: SeatChange | null
-    readonly request?: LeaveRequest | null
-    readonly approvedId?: string | null
-    readonly substitute?: NamedSubstitute | null
-    readonly places?: PlacesLines
-    readonly offers?: AnswerPart
-    readonly undrawn?: readonly AnswerLine[]
-  }
-
 const UNSOLVED = { solved: undefined, problems: { worse: [], excused: [] } }
 
 /** The people and meetings of an event as they are stored. `known`: the plan, if it has been read already. */
@@ -105,8 +80,24 @@ export async function workOut(
   const leaving = input.happened.what === "leave" ? [input.happened.who] : []
   const before = { ...state, presence: withoutBars(state.presence, leaving) }
   const found = await happeningOf({ ...before, event }, input, now, tx)
-  if (!found) return null
+  const asking = { what: input.happened.what, seats: input.seats, answers: input.answers, compared }
+  return found && findConsequences({ tx, event, now, read, before }, found, asking)
+}
+
+type Ground = Omit<Writing, "actor"> & { readonly read: KnownPlan; readonly before: EventState }
+type Asking = Pick<ChangeInput, "seats" | "answers"> & {
+  readonly what: Change["what"]
+  readonly compared: string | null
+}
+
+/** What follows from something that has happened, or is about to. Writes nothing. Callers check permissions. */
+export async function findConsequences(
+  { tx, event, now, read, before }: Ground,
+  found: Happening,
+  { what, compared, ...input }: Asking,
+): Promise<WorkedOut> {
   const {
+    unasked,
     seats: seatChange,
     places,
     offers,
@@ -117,10 +108,9 @@ export async function workOut(
     substitute = null,
     ...happening
   } = found
-  const { what } = input.happened
   const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
   const asked = { what, event, now, before, ...usual, ...happening }
-  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: input.answers }, tx)
+  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: input.answers, unasked }, tx)
   const recast = beforeSeats.flatMap((answer) => answer.recast ?? [])
   const after = { ...asked.after, meetings: withMeetings(asked.after.meetings, recast) }
   const touched = new Set([...found.meetings, ...recast].map(({ id }) => id))
@@ -130,7 +120,7 @@ export async function workOut(
     ? await seatsLines(event, context, change, { chosen: input.seats, compared }, tx)
     : { seats: what === "details" ? await reprintLines(event, context, found.subject.id, tx) : [], ...UNSOLVED }
   const seated = { ...asked, after, meetings: context.meetings, cards: cardsToMove(seats) }
-  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: input.answers }, tx)
+  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: input.answers, unasked }, tx)
   const { part, excused } = await problemsOf(seated, { read, seats: problems, first: undrawn }, tx)
   const own = [...(part.lines.length > 0 ? [part] : []), ...(offers ? [offers] : [])]
   const lines: ChangeLines = {
@@ -164,102 +154,6 @@ export async function workOut(
     read,
     before,
     after,
-  }
-}
-
-function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
-  const { happened } = input
-  if (happened.what === "time" || happened.what === "hall" || happened.what === "days")
-    return ofPlaces(before, input, now, tx)
-  return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now, tx)
-}
-
-async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): Promise<Happening | null> {
-  const regroups = happened.what === "delegation"
-  const requestId = "requestId" in happened ? happened.requestId : undefined
-  const request = requestId && "reason" in happened ? await waitingRequest(requestId, happened, tx) : null
-  const approvedId = request?.substitute?.id ? request.id : null
-  if (requestId && !request) return null
-  const places =
-    happened.what === "joins"
-      ? readRequestedPlaces(before.event, { ...happened, unit: happened.details?.unit ?? "" })
-      : null
-  const listedFrom = happened.what === "joins" ? await listingMoment(tx, before.event.id, now) : null
-  const supposed = suppose(
-    happened,
-    { ...before, listedFrom },
-    regroups ? await groupsOf(before.event.id, tx) : [],
-    now,
-    request,
-    places,
-  )
-  if (!supposed) return null
-  const { subject, seats, participants, presence } = supposed
-  const { id, name } = subject
-  const after = { participants, presence, meetings: before.meetings }
-  const scope = request?.scope ?? ("scope" in happened ? scopeOfPart(happened.scope, before.event) : null)
-  const bar = scope && happened.what === "leave" ? (await barsIn(before.event.id, [id], tx))(id, scope, now) : null
-  // Since asking, they may have said that they come to one of its meetings.
-  const isMissed = (meeting: MeetingPlan): boolean => !request || absentOf([id], presence, heldOf(meeting)).length > 0
-  const oldName = before.participants.find((person) => person.id === id)?.name ?? name
-  const rosters = regroups ? (seats.regrouped ? [before.participants, participants] : []) : [participants]
-  const own = new Set(rosters.flatMap((people) => meetingsOf(id, before.meetings, indexRoster(people), scope, now)))
-  return {
-    subject: {
-      id,
-      name,
-      group: before.participants.find((person) => person.id === id)?.groupName ?? subject.groupName,
-    },
-    after,
-    meetings: before.meetings.filter((meeting) => own.has(meeting) && isMissed(meeting)),
-    request: bar || approvedId ? null : request,
-    approvedId,
-    substitute: request?.substitute,
-    absence: scope && {
-      ...absenceOf(subject, scope, seats.substitutes[0]?.in ?? null, after),
-      ...(bar && { bar }),
-      ...(request && !approvedId && { isRequested: true }),
-    },
-    renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
-    seats: happened.what === "details" ? null : seats,
-  }
-}
-
-async function ofSeat(
-  before: Before,
-  happened: Extract<WhatHappened, { what: "seat" }>,
-  now: Date,
-  tx: Tx,
-): Promise<Happening | null> {
-  const seat = await brokenSeat(before.event, happened, tx)
-  if (!seat) return null
-  return {
-    subject: { id: seat.id, name: seat.name, group: "" },
-    meetings: before.meetings.filter((meeting) => seat.meetingIds.has(meeting.id) && stillToCome(meeting, now)),
-    seats: { ...NO_SEATS, broken: [seat.id] },
-  }
-}
-
-async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
-  const found = await newPlaces(before, input, now, tx)
-  if (!found) return null
-  const { subject, cancelled, lines, offers, undrawn } = found
-  const meetings = [...found.meetings, ...cancelled]
-  const lastDay = input.happened.what === "days" ? input.happened.day : undefined
-  const { by, title } = lastDay ? LAST_DAY : { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title }
-  const slot = input.happened.what === "hall" ? lostTime(before, input.happened, now) : null
-  return {
-    subject: { ...subject, group: "" },
-    after: { ...before, meetings: withMeetings(before.meetings, meetings) },
-    meetings,
-    moved: meetings,
-    lostRoom: slot && { roomId: subject.id, slot },
-    seats: null,
-    places: lines,
-    undrawn,
-    offers: { by, title: title(), lines: offers },
-    lastDay,
-    days: lastDay ? { was: before.event.endsOn, is: lastDay, cancelledIds: cancelled.map(({ id }) => id) } : undefined,
   }
 }
 

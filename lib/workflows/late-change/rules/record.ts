@@ -23,9 +23,12 @@ type Worked = Pick<ChangeRecord, "recastIds" | "standingLeaveId" | "days"> & {
   absence: Absence | null
 }
 
+/** What a record says of its cause. `name`: of the substitute or newcomer. */
+export type Cause = Pick<WhatHappened, "what"> & Partial<Record<"reason" | "approvedBy" | "name" | "groupId", string>>
+
 /** What is kept of a change: enough to read it later, and to take it back. */
 export function recordOf(
-  happened: WhatHappened,
+  happened: Cause,
   { lines, subject, change, recastIds, standingLeaveId, request, absence, days }: Worked,
   { newcomerId, ...written }: Written,
 ): ChangeRecord {
@@ -38,7 +41,7 @@ export function recordOf(
     ...(days && { days }),
     recastIds,
     standingLeaveId,
-    newGroupId: happened.what === "delegation" ? happened.groupId : null,
+    newGroupId: happened.what === "delegation" ? (happened.groupId ?? null) : null,
     wasRequest: request !== null,
     bar,
     undo: null,
@@ -46,7 +49,7 @@ export function recordOf(
     subject: { id: own(subject.id), name: subject.name },
     reason: request?.reason ?? away?.reason ?? "",
     approvedBy: away?.approvedBy ?? "",
-    newcomer: newcomerId !== null && "name" in happened ? { id: newcomerId, name: happened.name } : null,
+    newcomer: newcomerId !== null && happened.name !== undefined ? { id: newcomerId, name: happened.name } : null,
     meetings: [...lines.meetings],
     seats: lines.seats.flatMap(({ meetingId, title, startsAt, planId, strip, cards }) =>
       cards.length === 0

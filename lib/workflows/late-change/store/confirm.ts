@@ -1,25 +1,18 @@
-import { writeAudit } from "@/lib/core/audit/store"
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { actorId, type UserActor } from "@/lib/kernel/actor"
+import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { wordsFor } from "@/lib/platform/messages"
-import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
 import { publish } from "@/lib/workflows/publishing/store/publish"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
-import { writeWaiver } from "@/lib/workflows/readiness/store/waive"
 import { workOut } from "../queries/work-out"
-import { recordOf } from "../rules/record"
-import { isToPerson, resolveId } from "../rules/suppose"
+import { isToPerson } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
-import { recordFormat } from "../schema/record"
-import { applyAnswers, storedOwnParts } from "./answers"
+import { applyConsequences } from "./apply"
 import { blockersAt, changeTransaction, proposeChanges } from "./propose"
 import { writeDays } from "./write-days"
 import { NOTHING, writePeople } from "./write-people"
 import { writePlaces } from "./write-places"
-import { writeSeats } from "./write-seats"
 
 export type Confirmed = { eventId: string; changeId: string; versionId: string | null }
 
@@ -57,53 +50,26 @@ export async function confirmChange(
     const days = await writeDays({ tx, actor, event, now }, worked.days)
     if (!days.ok) return days
     const changed = worked.days ? { ...event, endsOn: worked.days.is } : event
-    const places = await writePlaces(tx, actor, event, worked)
+    const places = await writePlaces(actor, event.id, worked)
     if (!places.ok) return places
-    const { newcomerId, furtherIds } = people.value
-    const applying = { tx, actor, event: changed, now, idOf: (id: string) => resolveId(id, people.value) }
-    const first = await applyAnswers(applying, worked.beforeSeats)
-    if (!first.ok) return first
-    const seats = await writeSeats(tx, actor, event.id, worked, newcomerId, furtherIds)
-    if (!seats.ok) return seats
-    const reason = wordsFor(officeLocale(), "lateChange")("problems.waiver")
-    for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })
-    const rest = await applyAnswers(applying, worked.afterSeats)
-    if (!rest.ok) return rest
-    const answers = [...storedOwnParts(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
-    const remarks = [...first.value.told, ...rest.value.told, ...(await differences())]
-    const { planMarks, before: plansBefore } = places.value
+    const { newcomerId } = people.value
     // A request that names no other approver is approved by the user.
-    const decided =
+    const cause =
       worked.request && "approvedBy" in happened
         ? { ...happened, approvedBy: happened.approvedBy || actor.name }
         : happened
-    const record = recordOf(decided, worked, { ...people.value, hadBlockers, planMarks, answers, told: remarks })
-    const change = await tx.lateChange.create({
-      data: {
-        eventId: event.id,
-        subjectName: worked.subject.name,
-        record: recordFormat.freeze(record),
-        before: plansBefore.length === 0 ? undefined : keptPlansFormat.freeze({ plans: [...plansBefore] }),
-        at: now,
-        byId: actorId(actor),
-        byName: actor.name,
-      },
-      select: { id: true },
-    })
-    await writeAudit(tx, actor, {
-      eventId: event.id,
-      action: "change.confirm",
-      subject: { kind: "change", id: change.id, title: worked.subject.name },
-      after: { what: happened.what, meetings: worked.lines.meetings.map(({ title }) => title) },
-    })
+    const written = { cause, people: people.value, differences, hadBlockers }
+    const applied = await applyConsequences({ tx, actor, event: changed, now }, worked, written)
+    if (!applied.ok) return applied
+    const changeId = applied.value
     // Leave changes the list only through a substitute.
     const hasSubstitute =
       newcomerId !== null || worked.before.participants.some(({ standsForId }) => standsForId === worked.subject.id)
     const hasSameRoster = happened.what === "leave" && !hasSubstitute
-    const proposal = { changeId: change.id, goesOut: true, hasSameRoster, note: input.ahead, locale }
+    const proposal = { changeId, goesOut: true, hasSameRoster, note: input.ahead, locale }
     const proposed = input.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
     if (!proposed.ok) return proposed
     if (input.ahead !== "" && proposed.value) await publish(tx, actor, changed, proposed.value, now, null)
-    return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value })
+    return accept({ eventId: event.id, changeId, versionId: proposed.value })
   })
 }

@@ -56,7 +56,7 @@ export async function changeTransaction<T>(
 /** What blocks publishing at these meetings, before the change is made. */
 export async function blockersAt(
   tx: Tx,
-  { event, read }: OpenedForChange,
+  { event, read }: Pick<OpenedForChange, "event" | "read">,
   meetings: readonly { meetingId: string }[],
 ): Promise<ChangeRecord["hadBlockers"]> {
   if (meetings.length === 0) return []

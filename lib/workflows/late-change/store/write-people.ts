@@ -27,7 +27,7 @@ type PeopleRefusal =
   | ValueRefusal
   | { readonly code: "nothing_known" }
   | { readonly code: "one_unit_at_a_time" }
-type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group" | "furtherIds"> & {
+export type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group" | "furtherIds"> & {
   newcomerId: string | null
 }
 export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null, group: null }

@@ -1,11 +1,10 @@
-import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { type Away, absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -21,31 +20,31 @@ import { leaveHall, takeToHall } from "@/lib/seating/store/rehall"
 import type { WorkedOut } from "../queries/work-out"
 import type { HallLine } from "../schema/lines"
 
-type PlacesRefusal = MeetingRefusal | RuleRefusal | SeatingRefusal
 type Written = { readonly planMarks: Record<string, string>; readonly before: readonly KeptPlan[] }
 
-/**
- * Moves the meetings as shown, and takes the seating plans to their new halls.
- * Refused like any other move when a room is taken, or when a rule set to block saving is broken.
- */
+/** Moves the meetings as shown. Refused like any other move when a room is taken, or when a rule set to block saving is broken. */
 export async function writePlaces(
-  tx: Tx,
   actor: UserActor,
-  event: EventHead,
+  eventId: string,
+  { lines }: WorkedOut,
+): Promise<Outcome<unknown, MeetingRefusal | RuleRefusal>> {
+  const moves = lines.places.map(({ meetingId, revision, is: { from, to, roomId } }) => ({
+    meetingId,
+    revision,
+    from,
+    to,
+    roomId,
+  }))
+  return moves.length > 0 ? changePlan(moveMeetings)(actor, { eventId, moves }) : accept(null)
+}
+
+/** Takes the seating plans of moved meetings to their new halls, and frees the seats of people who are away at the new time. */
+export async function takeSeatsAlong(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
   { lines, read }: WorkedOut,
-): Promise<Outcome<Written, PlacesRefusal>> {
-  const eventId = event.id
-  if (lines.places.length > 0) {
-    const moves = lines.places.map(({ meetingId, revision, is: { from, to, roomId } }) => ({
-      meetingId,
-      revision,
-      from,
-      to,
-      roomId,
-    }))
-    const moved = await changePlan(moveMeetings)(actor, { eventId, moves })
-    if (!moved.ok) return moved
-  }
+): Promise<Outcome<Written, SeatingRefusal>> {
   const before: KeptPlan[] = []
   for (const line of lines.halls) {
     const kept = await keepPlan(tx, line.planId)
@@ -77,7 +76,7 @@ export async function writePlaces(
 /** A meeting may have moved into somebody's leave. Returns its plan as it was, if they had a seat. */
 async function freeSeats(
   tx: Tx,
-  actor: UserActor,
+  actor: Actor,
   { eventId, meetingId }: { eventId: string; meetingId: string },
   absent: readonly Away[],
 ): Promise<Outcome<KeptPlan | null, SeatingRefusal>> {
@@ -96,7 +95,7 @@ async function freeSeats(
 
 async function takeAlong(
   tx: Tx,
-  actor: UserActor,
+  actor: Actor,
   eventId: string,
   { planId, hall, anew }: HallLine,
 ): Promise<Outcome<unknown, SeatingRefusal>> {
