@@ -52,6 +52,15 @@ const kinds = new WeakMap<Tx, Consequences["kind"]>()
 /** Whatever is asked in this transaction confirms an undo or a redo. */
 export const askAs = (tx: Tx, kind: "undo" | "redo"): void => void kinds.set(tx, kind)
 
+const collected = new WeakMap<Tx, Consequences["parts"][number][]>()
+
+/** From now on, what this transaction would ask about is gathered in the result instead, for a page that lists it. */
+export function collectConsequences(tx: Tx): Consequences["parts"] {
+  const parts: Consequences["parts"][number][] = []
+  collected.set(tx, parts)
+  return parts
+}
+
 /** Parts with the same heading stand together, and a line is said once. */
 export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
   [...groupedBy(parts, ({ title }) => JSON.stringify(title)).values()].map((alike) => ({
@@ -65,7 +74,8 @@ export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
  */
 export function askFirst(tx: Tx, parts: Consequences["parts"], kind: "follows" | "remains" = "follows"): void {
   const edit = edits.getStore()
-  if (!edit || parts.length === 0) return
+  collected.get(tx)?.push(...parts)
+  if (!edit || parts.length === 0 || collected.has(tx)) return
   if ((kinds.get(tx) ?? "remains") === "remains") kinds.set(tx, kind)
   const ask = async (): Promise<Outcome<null>> => {
     const all = merged(toAsk.get(tx) ?? [])

@@ -27,24 +27,26 @@ const STATE = Prisma.sql`CASE WHEN "failedAt" IS NOT NULL THEN CASE WHEN fallbac
   WHEN "deliveredAt" IS NOT NULL THEN 'delivered' ELSE 'accepted' END`
 const ROUNDS = 30
 
-/** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
-export async function roundSummary(tx: Tx, round: string, name = "") {
+/** These messages as they leave, with their links masked, and what they take and cost. Callers check permissions. */
+export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhereInput) {
   const { sign = "", price = 0 } = (await openChannels(tx)).get("sms") ?? {}
   const origin = await loadLinkAddress(tx)
   const address = origin && `${origin}/s/${"*".repeat(43)}`
   const rows = (
     await tx.outboxMessage.findMany({
-      where: { round },
+      where,
       select: { channel: true, fallback: true, failedAt: true, sentAt: true, payload: true },
       orderBy: { number: "asc" },
     })
   ).map((row) => {
-    const { text, short, pageOf = "", name: to } = mailPayload.parse(row.payload)
+    const { subject, text, short, pageOf = "", name: to } = mailPayload.parse(row.payload)
     const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {
       ...row,
       channel: z.enum(SENDING_CHANNELS).parse(row.channel),
       name: to,
+      pageOf,
+      subject: row.channel === "mail" ? subject : "",
       text: row.channel === "mail" ? withOwnPage(text, pageOf, address) : shortShown,
       segments: smsSegments(shortShown.length, sign),
     }
@@ -54,15 +56,22 @@ export async function roundSummary(tx: Tx, round: string, name = "") {
   const perhaps = segmentsOf(
     rows.filter(({ fallback, failedAt, sentAt }) => !failedAt && !sentAt && fallback.includes("sms")),
   )
-  const byChannel = [...groupedBy(rows, ({ channel }) => channel)]
-  const examples = [...new Set([...byChannel.flatMap(([, own]) => own.slice(0, 1)), ...rows])]
-    .filter((row) => row.name.includes(name))
-    .slice(0, 5)
   return {
-    channels: byChannel.map(([channel, own]) => ({ channel, count: own.length })),
+    rows,
+    channels: Array.from(
+      groupedBy(rows, ({ channel }) => channel),
+      ([channel, own]) => ({ channel, count: own.length }),
+    ),
     sms: { segments, yuan: (segments * price).toFixed(2), most: ((segments + perhaps) * price).toFixed(2) },
-    examples: examples.map((row) => pick(row, ["channel", "name", "text"])),
   }
+}
+
+/** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
+export async function roundSummary(tx: Tx, round: string, name = "") {
+  const { rows, channels, sms } = await loadShownMessages(tx, { round })
+  const firsts = channels.flatMap(({ channel }) => rows.find((row) => row.channel === channel) ?? [])
+  const examples = [...new Set([...firsts, ...rows])].filter((row) => row.name.includes(name)).slice(0, 5)
+  return { channels, sms, examples: examples.map((row) => pick(row, ["channel", "name", "text"])) }
 }
 export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
 

@@ -7,6 +7,7 @@ import { isNews } from "../queries/by-hand"
 import { IS_SAID_ON_HOME } from "../queries/news-lines"
 import type { handWords } from "../schema/by-hand"
 import { isFree } from "./take"
+import { noteMessageKeys } from "./written-keys"
 
 export type NewHandMessage = {
   readonly key: string
@@ -24,14 +25,20 @@ const ON_TODAY = ["task", "follow-up"]
 const HAND_DAYS = 180
 
 /** Puts messages on the list 待通知 in the caller's transaction. Those with an existing key are ignored. Returns the number of new ones. */
-export const listByHand = (tx: Tx, messages: readonly NewHandMessage[], now: Date): Promise<number> =>
-  tx.$executeRaw`
+export function listByHand(tx: Tx, messages: readonly NewHandMessage[], now: Date): Promise<number> {
+  noteMessageKeys(
+    tx,
+    "byHand",
+    messages.map(({ key }) => key),
+  )
+  return tx.$executeRaw`
     INSERT INTO "HandMessage" (key, round, kind, "participationId", words, urgent, due, "createdAt")
     SELECT key, round, kind, "participationId", words, urgent, due, ${now}
     FROM json_populate_recordset(NULL::"HandMessage", ${JSON.stringify(messages)}::json)
     WHERE kind <> ALL(${ON_TODAY}) OR NOT EXISTS (SELECT FROM "Participation" place JOIN "User" u ON u."personId" = place."personId"
       WHERE place.id = "participationId" AND u."disabledAt" IS NULL)
     ON CONFLICT DO NOTHING`
+}
 
 /**
  * SQL: lists the messages of the outbox in `failed` that have no channel left. Each says the paragraphs of its mail, without the

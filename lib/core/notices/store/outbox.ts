@@ -6,6 +6,7 @@ import { newId } from "@/lib/platform/new-id"
 import { insertRows } from "@/lib/platform/row-sql"
 import { UNDO_SECONDS } from "../rules/retry"
 import type { MailPayload } from "../schema"
+import { noteMessageKeys } from "./written-keys"
 
 export type OutgoingMail = {
   kind: string
@@ -26,6 +27,11 @@ export type OutgoingMail = {
 export async function enqueue(tx: Tx, messages: readonly OutgoingMail[], now: Date): Promise<number> {
   if (messages.length === 0) return 0
   const rows = messages.map((message) => ({ ...message, id: newId() }))
+  noteMessageKeys(
+    tx,
+    "outbox",
+    rows.map(({ dedupeKey }) => dedupeKey),
+  )
   return tx.$executeRaw`
       INSERT INTO "OutboxMessage" (id, kind, "dedupeKey", payload, "urgentBy", "orderKey", channel, fallback, round, "nextTryAt", "createdAt")
       SELECT id, kind, "dedupeKey", payload, "urgentBy", "orderKey", coalesce(channel, 'mail'), coalesce(fallback, '{}'), coalesce(round, ''),
