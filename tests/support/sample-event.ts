@@ -11,7 +11,7 @@ import { saveHall } from "@/lib/core/venues/store/hall"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
-import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { makeUser } from "./users"
 
 const NOW = new Date("2027-01-08T08:00:00Z")

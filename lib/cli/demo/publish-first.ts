@@ -1,8 +1,8 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
-import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { must } from "./must"
 
 /** Version 1 of the sample: proposed by the organiser, checked by a second person, published. */

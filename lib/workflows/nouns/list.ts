@@ -66,6 +66,7 @@ import { links } from "@/lib/workflows/links/noun"
 import { placeholders } from "@/lib/workflows/placeholders/noun"
 import { publishing } from "@/lib/workflows/publishing/noun"
 import { readiness } from "@/lib/workflows/readiness/noun"
+import { review } from "@/lib/workflows/review/noun"
 import { smallMeetings } from "@/lib/workflows/small-meetings/noun"
 import { start } from "@/lib/workflows/start/noun"
 import { terms } from "@/lib/workflows/terms/noun"
@@ -147,6 +148,7 @@ export const DECLARED = [
   undo,
   links,
   byHand,
+  review,
 ] as const
 
 export const NOUNS: readonly Noun[] = [...DECLARED]

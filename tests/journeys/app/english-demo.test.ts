@@ -100,7 +100,7 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
     .waitFor()
 
   await page.getByRole("link", { name: "Preview and publish" }).click()
-  await page.getByRole("button", { name: "Publish and notify" }).waitFor()
+  await page.getByRole("button", { name: "Publish and notify", disabled: false }).waitFor()
   await lookAt(page, "en-publish")
   await page.getByRole("button", { name: "Publish and notify" }).press("Enter")
   await seeText(page, "Everything is published.")

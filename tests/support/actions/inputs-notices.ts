@@ -9,7 +9,6 @@ const mayRefuse = ["changed_meanwhile"]
 
 export const noticeInputs: Record<string, Trial> = {
   tryNoticeAction: { input: { eventId, title: "通知", body: "请到会", audience: { everybody: true } } },
-  tryPublishingAction: { input: { eventId }, mayRefuse: ["nobody_chosen"] },
   steerRoundAction: { input: { eventId, round: "notice:1", how: "pause" }, mayRefuse: ["no_such_message"] },
   noticeSettingsAction: { input: { eventId, headsFirst: true } },
   chooseChannelsAction: { input: { eventId, participationIds: [personId], channels: ["sms"] } },

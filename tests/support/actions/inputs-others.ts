@@ -44,6 +44,7 @@ export const otherInputs: Record<string, Trial> = {
   checkAction: { input: { versionId }, allowedFor: ["checker"] },
   returnAction: { input: { versionId, reason: "座位未定" }, allowedFor: ["checker"] },
   publishDraftAction: { input: { eventId, draftRevision: 0, number: 1 }, mayRefuse: ["check_comes_first"] },
+  previewReviewAction: { input: { eventId } },
   withdrawAction: { input: { versionId } },
   publishAction: { input: { versionId, answerBy: null }, mayRefuse: ["not_yet_checked"] },
 

@@ -118,6 +118,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "OPTIONS /api/v1/[...path]": { stranger: 405, params: { path: "people" } },
   "GET /api/background/menu": { stranger: 401, search: `?event=${eventId}` },
   "GET /api/background/findings": { stranger: 401, search: `?event=${eventId}` },
+  "GET /api/background/unpublished": { stranger: 401, search: `?event=${eventId}` },
   "GET /api/background/progress": { stranger: 401 },
   "GET /api/search": { stranger: 401 },
   "GET /api/events/[eventId]/schedule/revision": { stranger: 401, params: { eventId } },

@@ -51,7 +51,7 @@ async function printedAmong({ event, cards }: Cause, tx: Tx): Promise<(CardsToMo
  */
 async function cardTasksFor(
   cause: Cause,
-  way: "move" | "restore",
+  way: "move" | "restore" | "reseat",
   heirs: ReadonlyMap<string, Named | null>,
   tx: Tx,
 ): Promise<CardTask[]> {
@@ -176,6 +176,17 @@ export async function raiseCardTasksForHolders(writing: Writing, ids: readonly s
   if (tasks.length === 0) return accept(null)
   const raised = await unnoted(tx, () => raise(writing, tasks))
   return raised.ok ? accept(null) : raised
+}
+
+/** Asks the owners of the printed cards to move these. Callers check permissions. */
+export async function raiseCardTasksForSeats(
+  writing: Writing,
+  cards: readonly CardsToMove[],
+): Promise<Outcome<unknown>> {
+  const { tx, event, now } = writing
+  const all = await cardTasksFor({ event, now, subject: { id: "", name: "" }, cards }, "reseat", new Map(), tx)
+  const tasks = all.filter(({ owner }) => owner !== null)
+  return tasks.length > 0 ? unnoted(tx, () => raise(writing, tasks)) : accept(null)
 }
 
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */

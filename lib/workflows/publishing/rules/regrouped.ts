@@ -1,6 +1,7 @@
 import type { Regrouping } from "@/lib/core/contracts/absences"
 import type { CardsToMove } from "@/lib/core/contracts/change"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { movedCards } from "./moved-cards"
 
 /** What is kept of a change of delegation lies under this key. */
 export const regroupingKey = ({ id, from, to }: Regrouping): string => JSON.stringify([id, from, to])
@@ -30,21 +31,10 @@ export function cardsByPerson(
   now: Date,
 ): Map<string, CardsToMove[]> {
   const byPerson = new Map<string, CardsToMove[]>()
-  for (const { id: meetingId, startsAt, endsAt, cancelled } of after.meetings) {
-    const seatsIn = ({ seating }: typeof before) => {
-      const plan = seating.find((other) => other.meetingId === meetingId)
-      return plan && new Map(plan.seats.map(({ participationId, seatId }) => [participationId, seatId]))
-    }
-    const was = seatsIn(before)
-    const is = seatsIn(after)
-    if (!was || !is || cancelled || (endsAt !== null && new Date(endsAt) <= now)) continue
-    const moves = (id: string): boolean => was.get(id) !== is.get(id)
-    const first = ids.find(moves)
-    if (first === undefined) continue
-    const moved = [...new Set([...was.keys(), ...is.keys()])].filter(moves)
-    const onStage = moved.filter((id) => (was.get(id) ?? is.get(id))?.startsWith("stage/")).length
-    const cards = moved.map((id) => ({ participationId: id, from: was.get(id) ?? null, to: is.get(id) ?? null }))
-    byPerson.set(first, [...(byPerson.get(first) ?? []), { meetingId, startsAt, onStage, moves: cards }])
+  for (const cards of movedCards(before, after, now)) {
+    const moved = new Set(cards.moves.map(({ participationId }) => participationId))
+    const first = ids.find((id) => moved.has(id))
+    if (first !== undefined) byPerson.set(first, [...(byPerson.get(first) ?? []), cards])
   }
   return byPerson
 }

@@ -1,12 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, publishesDirectly } from "@/lib/core/events/schema"
-import { lockForDay } from "@/lib/core/events/store/lock"
+import type { EventHead } from "@/lib/core/events/schema"
 import { followPublished } from "@/lib/core/meetings/store/published-holds"
-import { maySendNotices } from "@/lib/core/notices/policy"
 import { checkReplyDeadline, type DeadlineRefusal } from "@/lib/core/notices/rules/reply-deadline"
-import { dryRun } from "@/lib/core/notices/store/rounds"
 import { publishedNews } from "@/lib/core/webhooks/rules/published"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -16,7 +13,7 @@ import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
-import type { PlanSnapshot, PublishDraftInput } from "@/lib/session/itineraries/schema"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
 import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
@@ -24,9 +21,9 @@ import { withoutParticipants } from "../rules/limited"
 import { announceVersion } from "./announce"
 import { followVersion } from "./at-once"
 import { saveUntoldBeforeLeave } from "./before-leave"
+import { raiseTasksForMovedCards } from "./card-tasks"
 import { checkLocked, type StepRefusal } from "./check"
-import { lockEventToRun, lockVersion } from "./lock"
-import { proposeDraft } from "./propose"
+import { lockVersion } from "./lock"
 import { followDelegations } from "./regrouped"
 import { askToTellSpeakers, tellRemoved } from "./unlisted"
 import { writeItineraries } from "./write-itineraries"
@@ -54,27 +51,6 @@ export const publishVersion = (
     if (wrongDeadline) return refuse(wrongDeadline)
     const step = decideStep(version, "publish", actorId(actor))
     return step.ok ? accept(await publish(tx, actor, event, versionId, now, answerBy)) : step
-  })
-
-/**
- * Publishes the draft, seats included, in an event without a second person's check. Refuses a draft that changed after the
- * preview, and a second press of the button.
- */
-export const publishDraft = (actor: Actor, input: PublishDraftInput, now: Date): Promise<Outcome<Published>> =>
-  inTransaction(async (tx): Promise<Outcome<Published>> => {
-    const locked = await lockEventToRun(tx, actor, input.eventId)
-    if (!locked.ok) return locked
-    const { event } = locked.value
-    if (!publishesDirectly(event)) return refuse({ code: "check_comes_first" })
-    const number = (await latestPublished(tx, event.id))?.number ?? 0
-    if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
-    if (number >= input.number) return refuse({ code: "already_published", number })
-    const wrongDeadline = checkReplyDeadline(input.answerBy, now, event)
-    if (wrongDeadline) return refuse(wrongDeadline)
-    const proposed = await proposeDraft(tx, actor, event, "", now)
-    return proposed.ok
-      ? accept(await publish(tx, actor, event, proposed.value.versionId, now, input.answerBy))
-      : proposed
   })
 
 /**
@@ -142,6 +118,7 @@ export async function publish(
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
   await followVersion(writing, plan, last?.snapshot)
   await announceMeetingChange(writing)
+  if (last) await raiseTasksForMovedCards(writing, last.snapshot, plan, version.lateChangeIds)
   await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {
@@ -158,21 +135,3 @@ async function checkClosed(tx: Tx, plan: PlanSnapshot, published: PlanSnapshot):
   const changed = closedChangedBy(plan, published, (await closedOf(plan.event.id, tx)).closedIds)
   return changed ? refuse({ code: "version_changes_closed", title: changed.title }) : accept(null)
 }
-
-/** What publishing the proposal, or a draft that needs no check, would send and cost. Nothing is kept. Refusals: nobody_chosen, and those of `lockForDay`. */
-export const tryPublishing = (actor: Actor, { eventId, name }: { eventId: string; name: string }, now: Date) =>
-  dryRun(async (tx) => {
-    const access = await lockForDay(tx, actor, eventId, maySendNotices)
-    if (!access.ok) return access
-    const where = { eventId, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
-    if (publishesDirectly(access.value.event) && (await tx.planVersion.count({ where })) === 0) {
-      const proposed = await proposeDraft(tx, actor, access.value.event, "", now)
-      if (!proposed.ok) return proposed
-    }
-    const version = await tx.planVersion.findFirst({ where, select: { id: true } })
-    const done = version && (await publish(tx, actor, access.value.event, version.id, now, null))
-    const notice = version && (await tx.notice.findFirst({ where: { versionId: version.id } }))
-    return done && notice
-      ? accept({ noticeId: notice.id, recipients: done.affected })
-      : refuse({ code: "nobody_chosen" })
-  }, name)

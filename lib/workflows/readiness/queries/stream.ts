@@ -39,7 +39,7 @@ const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
  * Identifies the state of an event and the office, for every change writes an audit entry. The event's newest alone is not
  * enough, because entries are not committed in order.
  */
-async function stateOf({ id: eventId, draftRevision }: EventHead): Promise<string> {
+export async function stateOf({ id: eventId, draftRevision }: EventHead): Promise<string> {
   const entries = await db().$queryRaw<{ id: bigint }[]>`
     ${PREPARED} (SELECT id FROM "AuditEntry" WHERE "eventId" IS NULL ORDER BY "eventId" DESC, id DESC LIMIT 1)
     UNION ALL (SELECT id FROM "AuditEntry" WHERE "eventId" = ${eventId} ORDER BY id DESC LIMIT 40)`

@@ -11,7 +11,9 @@ import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
-import { publish, tryPublishing } from "@/lib/workflows/publishing/store/publish"
+import { publish } from "@/lib/workflows/publishing/store/publish"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
 import { accepted, checked, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -213,9 +215,8 @@ it("sends a first schedule by its own SMS template, with the day, time and place
 it("a dry run of a version says when and where, and publishes nothing", async () => {
   await use("gateway")
   await checked(session)
-  const { examples } = accepted(
-    await tryPublishing(session.organiser, { eventId: session.eventId, name: "王伟" }, minute(0)),
-  )
-  expect(examples).toMatchObject([{ text: expect.stringMatching(/王伟.*1月13日.*08:30.*大礼堂/) }])
+  const asked = previewInput.parse({ eventId: session.eventId, name: "王伟" })
+  const { messages } = accepted(await previewReview(session.organiser, asked, minute(0), "zh-CN"))
+  expect(messages.texts).toMatchObject([{ text: expect.stringMatching(/王伟.*1月13日.*08:30.*大礼堂/) }])
   expect([await latestPublished(db(), session.eventId), await arrivedAt(minute(1))]).toEqual([null, 0])
 })

@@ -22,7 +22,7 @@ import { loadParticipantPreview } from "@/lib/session/itineraries/queries/previe
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { publishDraft } from "@/lib/workflows/publishing/store/publish"
+import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { approveSubstitute } from "@/tests/support/approve-substitute"
 import { freshDatabase } from "@/tests/support/database"
 import { jar } from "@/tests/support/framework/headers"

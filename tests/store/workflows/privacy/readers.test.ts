@@ -147,6 +147,7 @@ function variantsOf(path: string): Asked[] {
       { params: { participationId: event.workerId } },
     ],
     "/api/background/menu": [{ search: "" }, { search: `event=${event.params.eventId}` }],
+    "/api/background/unpublished": [{ search: `event=${event.params.eventId}` }],
     "/api/background/findings": [{ search: `event=${event.params.eventId}` }],
     "/api/search": ["赵四", "电池", "137", "钱"].map((text) => ({ search: `q=${text}&event=${event.params.eventId}` })),
   }

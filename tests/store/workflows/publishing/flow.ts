@@ -1,7 +1,7 @@
 import type { Outcome } from "@/lib/kernel/outcome"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
-import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { type Published, publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import type { SmallSession } from "./session"
 
 export const NOW = new Date("2027-01-05T02:00:00.000Z")

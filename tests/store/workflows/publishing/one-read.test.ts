@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { applyMoves } from "@/lib/seating/store/move"
-import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
 import { readsOf, statementsOf } from "@/tests/support/statements"
 import { checked, NOW } from "./flow"

@@ -59,7 +59,6 @@ import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/rep
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
-import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
 
@@ -119,11 +118,6 @@ export const retryMailAction = formAction(
 
 export const tryNoticeAction = timedAction("notice.check", noticeInput.extend(dryRunOf), (actor, input, now) =>
   dryRun((tx) => writeNotice(tx, actor, input, now), input.name),
-)
-export const tryPublishingAction = timedAction(
-  "version.check",
-  templateInput.extend(dryRunOf),
-  runAside("lib/workflows/publishing/store/publish", { tryPublishing }),
 )
 export const steerRoundAction = timedAction("mail.update", steerRoundInput, steerRound, again)
 export const noticeSettingsAction = timedAction("event.settings", noticeSettingsInput, saveNoticeSettings, again)

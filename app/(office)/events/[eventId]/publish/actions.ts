@@ -3,23 +3,20 @@
 import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import {
-  proposeInput,
-  publishDraftInput,
-  publishInput,
-  returnInput,
-  versionInput,
-} from "@/lib/session/itineraries/schema"
+import { currentLocale } from "@/lib/platform/i18n"
+import { publishInput, returnInput, versionInput } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
-import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
-import { publishDraft, publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { previewInput, publishNowInput, submitInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
+import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 
 const again = () => refresh()
 
 export const proposeAction = formAction(
   "version.propose",
-  proposeInput,
-  (actor, input) => proposeVersion(actor, input.eventId, input.note, clock.now(), input.checkerId),
+  submitInput,
+  (actor, input) => proposeVersion(actor, input.eventId, input.note, clock.now(), input.checkerId, input.review),
   again,
 )
 export const checkAction = formAction(
@@ -46,4 +43,7 @@ export const publishAction = formAction(
   (actor, input) => publishVersion(actor, input.versionId, clock.now(), input.answerBy),
   again,
 )
-export const publishDraftAction = timedAction("version.publish_draft", publishDraftInput, publishDraft, again)
+export const publishDraftAction = timedAction("version.publish_draft", publishNowInput, publishDraft, again)
+export const previewReviewAction = formAction("version.check", previewInput, async (actor, input) =>
+  previewReview(actor, input, clock.now(), await currentLocale()),
+)

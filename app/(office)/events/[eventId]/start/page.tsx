@@ -1,6 +1,7 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
@@ -11,7 +12,6 @@ import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { guideFor } from "@/lib/workflows/start/queries/guide"
 import { JobRows } from "../_overview/job-rows"
-import { PublishDraftPanel } from "../publish/publish-draft-panel"
 import { CheckerStep } from "./_components/checker-step"
 import { FilesStep } from "./_components/files-step"
 import { OwnersStep } from "./_components/owners-step"
@@ -57,7 +57,9 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
             <SeatsStep guide={guide} />
             {publishesDirectly(guide.event) ? (
               <div className="p-4">
-                <PublishDraftPanel actor={actor} pageData={pageData} />
+                <LinkButton tone="primary" href={`/events/${eventId}/publish`}>
+                  {(await getTranslations("review"))("title")}
+                </LinkButton>
               </div>
             ) : (
               <>

@@ -56,7 +56,7 @@ const edited = (scene: Scene, who: Place, patch: object): Promise<Done> =>
   )
 
 /** Imports a list of one person. */
-async function importPerson({ organiser, eventId }: Scene, cells: Record<string, string>): Promise<void> {
+export async function importPerson({ organiser, eventId }: Scene, cells: Record<string, string>): Promise<void> {
   const bytes = csv([Object.keys(cells), Object.values(cells)])
   const { digest } = accepted(
     await previewImport(organiser, { eventId, file: { name: "list.csv", bytes }, answers: {} }),

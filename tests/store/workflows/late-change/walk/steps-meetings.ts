@@ -58,7 +58,7 @@ export async function drag({ organiser }: Scene, is: Meeting): Promise<void> {
   await press(organiser, schedule.moveMeetingsAction, { eventId, moves })
 }
 
-async function fillIn({ organiser }: Scene, is: Meeting): Promise<void> {
+export async function fillIn({ organiser }: Scene, is: Meeting): Promise<void> {
   const { code, title, kind, layout, scopeText, chairText } = await db().meeting.findUniqueOrThrow({
     where: { id: is.id },
   })
@@ -66,7 +66,7 @@ async function fillIn({ organiser }: Scene, is: Meeting): Promise<void> {
   await press(organiser, schedule.updateMeetingAction, { ...(await seen(is)), ...form })
 }
 
-async function importRow({ organiser, eventId }: Scene, is: Meeting): Promise<void> {
+export async function importRow({ organiser, eventId }: Scene, is: Meeting): Promise<void> {
   const { day, from, to } = timesOf(is)
   const bytes = csv([
     ["编号", "日期", "开始", "结束", "会议名称", "地点"],
@@ -119,7 +119,7 @@ function placed(kind: keyof typeof CHANGES): Step[] {
   ]
 }
 
-async function movedAtDesk(scene: Scene, is: Meeting, roomId = ""): Promise<Done> {
+export async function movedAtDesk(scene: Scene, is: Meeting, roomId = ""): Promise<Done> {
   const { day, from } = timesOf(is)
   return atDesk(scene, { what: "time", meetingId: is.id, day, from, roomId })
 }

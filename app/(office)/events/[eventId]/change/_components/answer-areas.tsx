@@ -28,7 +28,7 @@ export function AnswerAreas({ answers, onChoose }: Props) {
   ))
 }
 
-function Line({
+export function Line({
   line: { words, tone, ticked, choice },
   onChoose,
 }: {

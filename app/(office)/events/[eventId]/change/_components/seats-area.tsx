@@ -34,7 +34,7 @@ export function SeatsArea({ lines, zone, onMethod, onCompare }: Props) {
   )
 }
 
-function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omit<Props, "lines">) {
+export function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omit<Props, "lines">) {
   const t = useTranslations("lateChange")
   const change = useTranslations("seatChange")
   const seatNames = useTranslations("changes")

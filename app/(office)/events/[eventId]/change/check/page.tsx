@@ -8,10 +8,13 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { listed } from "@/lib/kernel/listed"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
+import { listChanges } from "@/lib/workflows/review/queries/changes"
+import { ChangesPanel } from "../../publish/_components/changes-panel"
 import { returnAction } from "../../publish/actions"
 import { CheckButtons } from "../_components/check-buttons"
 import { Grounds } from "../_components/grounds"
@@ -45,6 +48,7 @@ export default async function CheckChangePage({ params }: Props) {
       </>
     )
   const { event, changes, versionId, number, told, besides, ahead } = found
+  const others = (await listChanges(event, clock.now(), locale, versionId))?.filter(({ changeId }) => !changeId) ?? []
   const seated = new Set(changes.flatMap(({ record }) => record.seats.map(({ meetingId }) => meetingId))).size
   const problems = changes
     .flatMap(({ record, undone }) => (undone ? [] : record.answers))
@@ -78,6 +82,7 @@ export default async function CheckChangePage({ params }: Props) {
             <RecordAreas record={undone ? wayBack(record) : record} zone={event.zone} />
           </article>
         ))}
+        {others.length > 0 ? <ChangesPanel eventId={eventId} changes={others} /> : null}
         {besides.count === 0 ? null : (
           <Callout
             tone="amber"

@@ -1,0 +1,99 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { type ReactElement, useState } from "react"
+import { SendToCheckDialog } from "@/components/session/itinerary/send-to-check-dialog"
+import { WordsDialog } from "@/components/session/itinerary/words-dialog"
+import { Button } from "@/components/ui/button"
+import { useAction } from "@/components/ui/use-action"
+import type { CheckerChoice } from "@/lib/core/events/schema/checker"
+import type { Outcome } from "@/lib/kernel/outcome"
+import type { Reviewed } from "@/lib/workflows/review/schema"
+import { proposeAction, publishDraftAction } from "../actions"
+
+/** How the version goes out: at once, or through one of these checkers. `mayGoAhead`: it may also be checked afterwards. */
+export type Route = {
+  readonly isDirect: boolean
+  readonly mayGoAhead: boolean
+  readonly checkers: readonly CheckerChoice[]
+}
+
+type Props = Route & {
+  draft: { eventId: string; draftRevision: number; number: number; answerBy: Date | null }
+  /** Null while there is no current preview that can be published. */
+  review: Reviewed | null
+  people: number
+  /** The plan has changed since the preview. */
+  onOutdated: () => void
+}
+
+export function SubmitButtons({
+  draft,
+  review,
+  people,
+  isDirect,
+  mayGoAhead,
+  checkers,
+  onOutdated,
+}: Props): ReactElement {
+  const t = useTranslations("publishing")
+  const own = useTranslations("review")
+  const ahead = useTranslations("lateChange.ahead")
+  const [dialog, setDialog] = useState<"propose" | "ahead" | null>(null)
+  const close = (): void => setDialog(null)
+  const propose = useAction(proposeAction, { done: t("proposed"), onDone: close })
+  const publish = useAction(publishDraftAction, {
+    done: ({ number, affected, mails }) => t("published", { number, affected, mails }),
+    onDone: close,
+  })
+  const afterwards = (outcome: Outcome<unknown> | null): void => {
+    if (outcome?.ok !== false) return
+    close()
+    onOutdated()
+  }
+  const publishNow = (reason?: string): void => {
+    if (review) void publish.run({ ...draft, review, ahead: reason }).then(afterwards)
+  }
+  if (isDirect)
+    return (
+      <Button tone="primary" busy={publish.busy} disabled={!review} onClick={() => publishNow()}>
+        {review ? own("publish", { count: people }) : t("direct.publish")}
+      </Button>
+    )
+  return (
+    <>
+      {mayGoAhead ? (
+        <Button disabled={!review} onClick={() => setDialog("ahead")}>
+          {ahead("button")}
+        </Button>
+      ) : null}
+      <Button tone="primary" disabled={!review} onClick={() => setDialog("propose")}>
+        {t("propose")}
+      </Button>
+      {review && dialog === "propose" ? (
+        <SendToCheckDialog
+          title={t("proposeTitle")}
+          lead={t("proposeLead")}
+          label={t("note")}
+          confirm={t("propose")}
+          busy={propose.busy}
+          checkers={checkers}
+          onClose={close}
+          onConfirm={(sent) => void propose.run({ eventId: draft.eventId, review, ...sent }).then(afterwards)}
+        />
+      ) : null}
+      {dialog === "ahead" ? (
+        <WordsDialog
+          title={ahead("title")}
+          lead={ahead("lead")}
+          label={ahead("reason")}
+          confirm={ahead("confirm")}
+          busy={publish.busy}
+          least={2}
+          onClose={close}
+          onConfirm={publishNow}
+        />
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,72 @@
+import { z } from "zod"
+import type { Writing } from "@/lib/core/contracts/change"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { cardKey } from "@/lib/session/tasks/rules/card-moves"
+import { raiseCardTasksForSeats } from "@/lib/session/tasks/store/card-tasks"
+import { movedCards, withMoves } from "../rules/moved-cards"
+import { attempt } from "./carry-out"
+
+const seat = z.object({ seatId: z.string() }).nullable()
+/** What publishing reads of LateChange.record. */
+const ofRecord = z.object({
+  seats: z.array(
+    z.object({
+      meetingId: z.string(),
+      cards: z.array(z.object({ participationId: z.string(), from: seat, to: seat })),
+    }),
+  ),
+})
+
+/** Where these late changes, or their undos, have put cards. Each has raised its own tasks, unless its author declined them. */
+async function loadArranged({ tx }: Writing, changeIds: readonly string[]): Promise<Set<string>> {
+  const where = { id: { in: [...changeIds] } }
+  const rows =
+    changeIds.length > 0 ? await tx.lateChange.findMany({ where, select: { record: true, undoneAt: true } }) : []
+  return new Set(
+    rows.flatMap(({ record, undoneAt }) =>
+      ofRecord
+        .parse(record)
+        .seats.flatMap(({ meetingId, cards }) =>
+          cards.map(
+            (card) => `${cardKey(meetingId, card.participationId)} ${card[undoneAt ? "from" : "to"]?.seatId ?? null}`,
+          ),
+        ),
+    ),
+  )
+}
+
+/**
+ * Gives the owner of printed name cards a task for those that a version moves within their hall, however they were moved.
+ * A change of delegation raises its own.
+ */
+export async function raiseTasksForMovedCards(
+  writing: Writing,
+  before: PlanSnapshot,
+  after: PlanSnapshot,
+  changeIds: readonly string[],
+): Promise<void> {
+  const hallAt = ({ seating }: PlanSnapshot, id: string): string | undefined =>
+    seating.find(({ meetingId }) => meetingId === id)?.hallId
+  const moved = movedCards(before, after, writing.now).filter(
+    ({ meetingId }) => hallAt(before, meetingId) === hallAt(after, meetingId),
+  )
+  if (moved.length === 0) return
+  const groups = new Map(before.people.map(({ id, groupId }) => [id, groupId]))
+  const regrouped = new Set(
+    after.people.flatMap(({ id, groupId }) => (groups.has(id) && groups.get(id) !== groupId ? id : [])),
+  )
+  const arranged = await loadArranged(writing, changeIds)
+  const cards = moved
+    .filter(({ moves }) => moves.every(({ participationId }) => !regrouped.has(participationId)))
+    .map((line) =>
+      withMoves(
+        line,
+        line.moves.filter(
+          ({ participationId, to }) => !arranged.has(`${cardKey(line.meetingId, participationId)} ${to}`),
+        ),
+      ),
+    )
+    .filter(({ moves }) => moves.length > 0)
+  // The outdated cards are reported as well, so a refused task does not stop the version.
+  if (cards.length > 0) await attempt(writing.tx, () => raiseCardTasksForSeats(writing, cards))
+}

@@ -1,0 +1,127 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import { isArchived } from "@/lib/core/events/queries/closed"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
+import { PLAN_AREAS } from "@/lib/core/undo-steps/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { Recent } from "@/lib/kernel/recent"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { mayReadVersions } from "@/lib/session/itineraries/policy"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { stateOf } from "@/lib/workflows/readiness/queries/stream"
+import { meetingIdsOf } from "../rules/blockers"
+import { describePart, type Wording } from "../rules/sentences"
+import type { Part } from "../schema"
+import { loadPending } from "./pending"
+
+export type ListedChange = {
+  readonly key: string
+  /** Its first parts in words, and the number of the others. */
+  readonly sentences: readonly string[]
+  readonly more: number
+  readonly meetingIds: readonly string[]
+  /** It is an answer, which already counts. */
+  readonly isAnswer: boolean
+  /** Who made it, if that is known. */
+  readonly byNames: readonly string[]
+  /** The step that undoes all of it, if there is one. */
+  readonly stepId: string | null
+  /** Its late change, if it has one. */
+  readonly changeId: string | null
+}
+
+const NAMED = 6
+type Step = { readonly id: bigint; readonly byName: string; readonly touches: (part: Part) => boolean }
+
+async function loadSteps(eventId: string, since: Date): Promise<Step[]> {
+  const rows = await db().step.findMany({
+    where: { eventId, area: { in: [...PLAN_AREAS] }, undoneAt: null, at: { gte: since } },
+    select: { id: true, byName: true, planId: true, touched: true },
+    orderBy: { id: "desc" },
+  })
+  const plans = await db().seatingPlan.findMany({ where: { eventId }, select: { id: true, meetingId: true } })
+  return rows.map(({ id, byName, planId, touched }) => {
+    const ids = new Set(touched)
+    const seated = plans.find((plan) => plan.id === planId)?.meetingId
+    return { id, byName, touches: (part) => (part.kind === "seats" ? part.id === seated : ids.has(part.id)) }
+  })
+}
+
+/** The changes of the draft, or of one version, in words. Null before the first version. Callers check permissions. */
+export async function listChanges(
+  event: EventHead,
+  now: Date,
+  locale: Locale,
+  versionId?: string,
+): Promise<ListedChange[] | null> {
+  const where = { id: versionId, eventId: event.id }
+  const select = { ...PLAN_KEY, lateChangeIds: true, number: true }
+  const version = versionId ? await db().planVersion.findFirst({ where, select }) : null
+  const earlier = await db().planVersion.findFirst({
+    where: { eventId: event.id, status: "PUBLISHED", number: { lt: version?.number ?? undefined } },
+    select: { ...PLAN_KEY, draftRevision: true, publishedAt: true },
+    orderBy: { number: "desc" },
+  })
+  if (!earlier?.publishedAt) return null
+  const published = { ...earlier, snapshot: await storedPlan(db(), earlier) }
+  const submitted = version ? { ...version, snapshot: await storedPlan(db(), version) } : undefined
+  const { pair, changes, records } = await loadPending(db(), event, published, now, submitted)
+  const steps = changes.length > 0 ? await loadSteps(event.id, earlier.publishedAt) : []
+  const late = wordsFor(locale, "lateChange")
+  const wording: Wording = {
+    t: wordsFor(locale, "review"),
+    locale,
+    recordOf(id) {
+      const { record, authorIds } = records.find((row) => row.id === id) ?? {}
+      const what = record ? late(`whats.${record.what}`, { assembly: assemblyOf(event) }) : ""
+      return { what, subject: record?.subject.name ?? "", isUndone: authorIds?.length === 0 }
+    },
+  }
+  return changes.map(({ key, parts }) => {
+    const own = steps.filter(({ touches }) => parts.some(touches))
+    const [only, another] = own
+    return {
+      key,
+      sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
+      more: Math.max(0, parts.length - NAMED),
+      meetingIds: meetingIdsOf(parts),
+      isAnswer: parts.some(({ kind }) => kind === "absence" || kind === "return"),
+      byNames: [...new Set(own.map(({ byName }) => byName))],
+      stepId: only && !another && parts.every(only.touches) ? String(only.id) : null,
+      changeId: parts.find(({ kind }) => kind === "record")?.id ?? null,
+    }
+  })
+}
+
+/** `isSubmitted`: a version waits for its check or its publication. */
+export type UnpublishedCount = { readonly count: number; readonly isSubmitted: boolean }
+
+/** Milliseconds for which a count is kept. The clock alone can end a change, when its meeting is over. */
+const FRESH = 60_000
+const counts = new Recent<{ state: string; at: number; count: number }>(32)
+
+/** How many changes of a published event wait for the review. Null when the actor may not see them. */
+export async function countUnpublished(actor: Actor, eventId: string, now: Date): Promise<UnpublishedCount | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadVersions(actor)) return null
+  const { event } = access
+  const state = await stateOf(event)
+  let known = counts.get(eventId)
+  if (known?.state !== state || Math.abs(now.getTime() - known.at) > FRESH) {
+    const published = (await isArchived(eventId, db())) ? null : await latestPublished(db(), eventId)
+    const count = published ? (await loadPending(db(), event, published, now)).changes.length : 0
+    known = counts.set(eventId, { state, at: now.getTime(), count })
+  }
+  const where = { eventId, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
+  return { count: known.count, isSubmitted: known.count > 0 && (await db().planVersion.count({ where })) > 0 }
+}
+
+/** The late changes that a version has published, whose pages say who has seen them and what to reprint. Callers check permissions. */
+export async function loadPublishedRecords(versionId: string): Promise<{ id: string; subjectName: string }[]> {
+  const version = await db().planVersion.findUnique({ where: { id: versionId }, select: { lateChangeIds: true } })
+  const where = { id: { in: version?.lateChangeIds ?? [] } }
+  return db().lateChange.findMany({ where, select: { id: true, subjectName: true }, orderBy: { id: "asc" } })
+}

@@ -1,0 +1,54 @@
+import { openChannels } from "@/lib/core/channels/queries"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { loadShownMessages } from "@/lib/core/notices/queries/deliveries"
+import type { MessageKeys } from "@/lib/core/notices/store/written-keys"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { loadLines } from "@/lib/workflows/by-hand/queries/lines"
+import { personText } from "@/lib/workflows/by-hand/rules/texts"
+import type { Messages, MessageText } from "../schema"
+
+/** As many different texts as a preview shows, and as many messages by hand as it words. A name finds the others. */
+const SHOWN_TEXTS = 50
+const WORDED_BY_HAND = 200
+const NAMED = 3
+
+/** The messages with these keys, as their readers get them. `name`: only the texts for people so called. Callers check permissions. */
+export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now: Date): Promise<Messages> {
+  const open = [...(await openChannels(tx)).keys()]
+  const { rows, channels, sms } = await loadShownMessages(tx, { dedupeKey: { in: keys.outbox }, channel: { in: open } })
+  const waiting = await handMessages(tx, Prisma.sql`m.key = ANY(${keys.byHand}) AND ${stillWaits(now)}`, now)
+  const isWanted = (reader: { name: string }): boolean => reader.name.toLowerCase().includes(name.toLowerCase())
+  const wanted = waiting.filter(isWanted)
+  const t = wordsFor(officeLocale(), "byHand")
+  const all: Omit<MessageText, "count">[] = [
+    ...rows
+      .filter(isWanted)
+      .map(({ name: reader, channel, subject, text }) => ({ name: reader, channel, subject, text })),
+    ...(await loadLines(tx, wanted.slice(0, WORDED_BY_HAND), now)).map((line) => ({
+      name: line.name,
+      channel: null,
+      subject: "",
+      text: personText(line, null, t),
+    })),
+  ]
+  const alike = groupedBy(all, (own) => JSON.stringify([own.channel, own.subject, own.text.replace(own.name, "")]))
+  const texts = [...alike.values()]
+    .flatMap((own) => own.slice(0, 1).map((first) => ({ ...first, count: own.length })))
+    .sort((a, b) => b.count - a.count)
+  const hidden = texts.slice(SHOWN_TEXTS).reduce((sum, { count }) => sum + count, 0)
+  const byHand = new Map(waiting.map((message) => [message.participationId, message.name]))
+  const readers = rows.filter(({ channel }) => channel !== "robot").map((row) => row.pageOf || row.name)
+  return {
+    channels,
+    sms,
+    people: new Set([...readers, ...byHand.keys()]).size,
+    byHand: byHand.size,
+    byHandNames: [...byHand.values()].slice(0, NAMED),
+    texts: texts.slice(0, SHOWN_TEXTS),
+    more: hidden + Math.max(0, wanted.length - WORDED_BY_HAND),
+  }
+}

@@ -1,0 +1,35 @@
+import { keyOf, type Part, type PendingChange } from "../schema"
+import { type PlanPair, partsOfMeeting } from "./compare"
+
+type Blocker = { readonly noun: string; readonly meetingIds: readonly string[] }
+
+const OF_MEETING: readonly Part["kind"][] = ["place", "words", "roles", "audience", "seats"]
+
+export const meetingIdsOf = (parts: readonly Part[]): string[] => [
+  ...new Set(parts.filter(({ kind }) => OF_MEETING.includes(kind)).map(({ id }) => id)),
+]
+
+/** The meetings whose own facts, people or seats differ between two plans. */
+export const changedMeetings = (pair: PlanPair): string[] =>
+  [...new Set([...pair.meetings.was.keys(), ...pair.meetings.is.keys()])].filter(
+    (id) => partsOfMeeting(pair, id).length > 0,
+  )
+
+/**
+ * The problems of the draft that stop a later version: those of the meetings that it changes, except conflicts with a time or room
+ * that stays in the draft. Problems of the whole event stop only a version that publishes all of the draft.
+ */
+export function blockersOf<B extends Blocker>(
+  all: readonly B[],
+  meetingIds: readonly string[],
+  heldKeys: ReadonlySet<string>,
+): B[] {
+  return all.filter(({ noun, meetingIds: own }) => {
+    if (own.length === 0) return heldKeys.size === 0
+    const isOfHeldPlace = noun === "occupancy" && own.some((id) => heldKeys.has(keyOf("place", id)))
+    return own.some((id) => meetingIds.includes(id)) && !isOfHeldPlace
+  })
+}
+
+export const includedParts = (changes: readonly PendingChange[], heldKeys: ReadonlySet<string>): Part[] =>
+  changes.filter(({ key }) => !heldKeys.has(key)).flatMap(({ parts }) => parts)

@@ -1,0 +1,128 @@
+import { isSame } from "@/lib/kernel/same"
+import { byId } from "@/lib/kernel/tables/rows"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { keyOf, type Part, type PartKind } from "../schema"
+
+export type Person = PlanSnapshot["people"][number]
+export type Chart = PlanSnapshot["seating"][number]
+
+/** The fields of a meeting, by the part to which they belong. Its lists of people are compared person by person. */
+export const MEETING_FIELDS = {
+  place: ["parentId", "startsAt", "endsAt", "roomId", "cancelled"],
+  words: ["code", "title", "kind", "note", "dress", "externalId"],
+  roles: ["chairText", "agenda", "calls"],
+  audience: ["scopeText", "open"],
+} as const satisfies Partial<Record<PartKind, readonly (keyof SnapshotMeeting)[]>>
+export const MEETING_PARTS = ["place", "words", "roles", "audience"] as const
+
+export const LISTS = ["attend", "notOpenTo", "chair", "speak", "serve"] as const
+export type ListName = (typeof LISTS)[number]
+
+/** The fields by which a meeting's scope can name a person. */
+const SCOPE_FIELDS = ["groupId", "category", "duty", "presidiumDuty", "executiveGroup", "entryKind"] as const
+
+const differsIn = <T>(was: T, is: T, fields: readonly (keyof T)[]): boolean =>
+  fields.some((field) => !isSame(was[field], is[field]))
+
+export function inOnlyOne(first: readonly string[] = [], second: readonly string[] = []): string[] {
+  const ids = new Set(first)
+  for (const id of new Set(second)) if (!ids.delete(id)) ids.add(id)
+  return [...ids]
+}
+
+const chartsOf = ({ seating }: PlanSnapshot): Map<string, Chart> =>
+  new Map(seating.map((chart) => [chart.meetingId, chart]))
+
+/** Two plans with their rows by id. Both have to be in the frozen format. */
+export class PlanPair {
+  readonly meetings: Readonly<Record<"was" | "is", Map<string, SnapshotMeeting>>>
+  readonly people: Readonly<Record<"was" | "is", Map<string, Person>>>
+  readonly charts: Readonly<Record<"was" | "is", Map<string, Chart>>>
+
+  constructor(
+    readonly was: PlanSnapshot,
+    readonly is: PlanSnapshot,
+  ) {
+    this.meetings = { was: byId(was.meetings), is: byId(is.meetings) }
+    this.people = { was: byId(was.people), is: byId(is.people) }
+    this.charts = { was: chartsOf(was), is: chartsOf(is) }
+  }
+
+  /** Whether a person is added, removed, or changed in a way that gives them other meetings. */
+  changesScope(id: string): boolean {
+    const was = this.people.was.get(id)
+    const is = this.people.is.get(id)
+    return !was || !is || differsIn(was, is, SCOPE_FIELDS)
+  }
+
+  /** The part that explains why somebody is on a meeting's list in only one of the plans. */
+  causeOf(meetingId: string, list: ListName, id: string): Part {
+    if (this.changesScope(id)) return { kind: "person", id }
+    return { kind: list === "attend" || list === "notOpenTo" ? "audience" : "roles", id: meetingId }
+  }
+
+  /** The people whose seat at a meeting differs. */
+  reseatedAt(meetingId: string): string[] {
+    const seats = ({ hallId, seats: own }: Chart): [string, unknown][] =>
+      own.map((seat) => [seat.participationId, { ...seat, hallId }])
+    const [was, is] = [this.charts.was, this.charts.is].map((charts) => {
+      const chart = charts.get(meetingId)
+      return new Map(chart && seats(chart))
+    }) as [Map<string, unknown>, Map<string, unknown>]
+    return [...new Set([...was.keys(), ...is.keys()])].filter((id) => !isSame(was.get(id), is.get(id)))
+  }
+
+  isHallRedrawn(hallId: string): boolean {
+    const [was, is] = [this.was, this.is].map(({ halls }) => halls.find(({ id }) => id === hallId))
+    return was !== undefined && is !== undefined && !isSame(was, is)
+  }
+}
+
+export function partsOfMeeting(pair: PlanPair, id: string): Part[] {
+  const was = pair.meetings.was.get(id)
+  const is = pair.meetings.is.get(id)
+  if (!was || !is) return [{ kind: "place", id }]
+  const ofLists = LISTS.flatMap((list) => inOnlyOne(was[list], is[list]).map((who) => pair.causeOf(id, list, who)))
+  const before = pair.charts.was.get(id)
+  const after = pair.charts.is.get(id)
+  const isReseated =
+    !isSame([before?.hallId, before?.companions], [after?.hallId, after?.companions]) ||
+    pair.isHallRedrawn(after?.hallId ?? "") ||
+    pair.reseatedAt(id).length > 0
+  return [
+    ...MEETING_PARTS.filter((kind) => differsIn<SnapshotMeeting>(was, is, MEETING_FIELDS[kind])).map((kind) => ({
+      kind,
+      id,
+    })),
+    ...ofLists,
+    ...(isReseated ? [{ kind: "seats" as const, id }] : []),
+  ]
+}
+
+/** The names of a person's group belong to the groups. */
+const ownFields = (person: Person | undefined): object | undefined =>
+  person && { ...person, groupName: "", groupShortName: "", groupPosition: 0 }
+
+export const uniqueParts = (parts: readonly Part[]): Part[] => [
+  ...new Map(parts.map((part) => [keyOf(part.kind, part.id), part])).values(),
+]
+
+/** How the draft differs from the published plan. Who is away is no difference, because answers count without publication. */
+export function findParts(pair: PlanPair): Part[] {
+  const { was, is, meetings, people } = pair
+  const rooms = byId(was.rooms)
+  const groups = byId(was.groups)
+  return uniqueParts([
+    ...(isSame(was.event, is.event) ? [] : [{ kind: "event" as const, id: "" }]),
+    ...(is.groups.some((group) => groups.has(group.id) && !isSame(group, groups.get(group.id)))
+      ? [{ kind: "groups" as const, id: "" }]
+      : []),
+    ...is.rooms
+      .filter((room) => rooms.has(room.id) && !isSame(room, rooms.get(room.id)))
+      .map(({ id }) => ({ kind: "room" as const, id })),
+    ...[...new Set([...people.is.keys(), ...people.was.keys()])]
+      .filter((id) => !isSame(ownFields(people.was.get(id)), ownFields(people.is.get(id))))
+      .map((id) => ({ kind: "person" as const, id })),
+    ...[...new Set([...meetings.is.keys(), ...meetings.was.keys()])].flatMap((id) => partsOfMeeting(pair, id)),
+  ])
+}

@@ -1,0 +1,206 @@
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { touchedBy } from "@/lib/workflows/late-change/rules/record"
+import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
+import { keyOf, PART_KINDS, type Part, type PendingChange } from "../schema"
+import type { OpenAnswer } from "./answers"
+import { inOnlyOne, LISTS, type PlanPair } from "./compare"
+
+/** The keys of parts that have to be published together. Keys of parts that do not differ are ignored. */
+export type Tie = readonly string[]
+
+/** More additions, removals or edits of people than this are listed as one change each. */
+const LISTED_SINGLY = 8
+
+const peopleAt = ({ attend, chair, speak }: SnapshotMeeting): string[] => [...attend, ...chair, ...speak]
+
+const overlap = (a?: SnapshotMeeting, b?: SnapshotMeeting): boolean =>
+  Boolean(a?.startsAt && a.endsAt && b?.startsAt && b.endsAt && a.startsAt < b.endsAt && b.startsAt < a.endsAt) &&
+  !a?.cancelled &&
+  !b?.cancelled
+
+/** Whether two meetings want the same room or the same people at the same time. */
+function clash(a?: SnapshotMeeting, b?: SnapshotMeeting): boolean {
+  if (!a || !b || !overlap(a, b)) return false
+  if (a.roomId !== null && a.roomId === b.roomId) return true
+  const people = new Set(peopleAt(a))
+  return peopleAt(b).some((id) => people.has(id))
+}
+
+function isOutside({ event }: PlanSnapshot, meeting?: SnapshotMeeting): boolean {
+  const day = meeting?.startsAt && !meeting.cancelled ? dayOf(new Date(meeting.startsAt), event.zone) : null
+  return day !== null && (day < event.startsOn || day > event.endsOn)
+}
+
+const removedFrom = ({ people }: PlanPair, meeting?: SnapshotMeeting): string[] =>
+  meeting ? peopleAt(meeting).filter((id) => !people.is.has(id)) : []
+
+/** A meeting goes with its parent, with the event's days, with those that move alike, and with one whose place it takes. */
+function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
+  const { was, is } = pair.meetings
+  const place = (id?: string | null): string => keyOf("place", id ?? "")
+  const retimed = ids.filter((id) => was.has(id) && is.has(id) && was.get(id)?.startsAt !== is.get(id)?.startsAt)
+  const alike = groupedBy(retimed, (id) => `${was.get(id)?.startsAt} ${is.get(id)?.startsAt}`)
+  return [
+    ...Array.from(alike.values(), (own) => own.map(place)),
+    ...ids.flatMap((id): Tie[] => [
+      [place(id), place(was.get(id)?.parentId), place(is.get(id)?.parentId)],
+      is.has(id) ? [] : [place(id), ...removedFrom(pair, was.get(id)).map((who) => keyOf("person", who))],
+      was.get(id)?.roomId === is.get(id)?.roomId ? [] : [place(id), keyOf("seats", id)],
+      isOutside(pair.was, is.get(id)) || isOutside(pair.is, was.get(id)) ? [place(id), keyOf("event")] : [],
+      ...ids
+        .filter((other) => clash(is.get(id), was.get(other)) && !clash(was.get(id), was.get(other)))
+        .map((other) => [place(id), place(other)]),
+    ]),
+  ]
+}
+
+/** A chart goes with whatever brings people to its meeting or takes them away, and with the charts that share its hall. */
+function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[]): Tie[] {
+  const moves = meetingIds.flatMap((meetingId) => {
+    const chart = pair.charts.is.get(meetingId)
+    const seatOf = new Map(chart?.seats.map(({ participationId, seatId }) => [participationId, seatId]))
+    const hallId = chart?.hallId ?? ""
+    const marks = pair
+      .reseatedAt(meetingId)
+      .flatMap((id) => (seatOf.has(id) ? `${hallId} ${id} ${seatOf.get(id)}` : []))
+    return [...marks, ...(pair.isHallRedrawn(hallId) ? [hallId] : [])].map((mark) => ({ meetingId, mark }))
+  })
+  const shared = Array.from(groupedBy(moves, ({ mark }) => mark).values(), (own) =>
+    own.map(({ meetingId }) => keyOf("seats", meetingId)),
+  )
+  const own = meetingIds.map((meetingId): Tie => {
+    const was = pair.meetings.was.get(meetingId)
+    const is = pair.meetings.is.get(meetingId)
+    const causes = LISTS.flatMap((list) =>
+      inOnlyOne(was?.[list], is?.[list]).map((id) => pair.causeOf(meetingId, list, id)),
+    )
+    const changed = pair
+      .reseatedAt(meetingId)
+      .filter((id) => pair.changesScope(id) || pair.people.was.get(id)?.rank !== pair.people.is.get(id)?.rank)
+    return [
+      keyOf("seats", meetingId),
+      ...causes.map(({ kind, id }) => keyOf(kind, id)),
+      ...changed.map((id) => keyOf("person", id)),
+    ]
+  })
+  return [...shared, ...own]
+}
+
+/** Ranks shift together, a substitute comes with the absence, and a changed scope goes with the people whom it takes in. */
+function tiesOfPeople(pair: PlanPair, ids: readonly string[]): Tie[] {
+  const { was, is } = pair.people
+  const reranked = ids.filter((id) => was.has(id) && is.has(id) && was.get(id)?.rank !== is.get(id)?.rank)
+  const ofMeetings = pair.is.meetings.flatMap((meeting): Tie[] => {
+    const old = pair.meetings.was.get(meeting.id)
+    const substitutes = [...(old?.away ?? []), ...(meeting.away ?? [])].flatMap(({ participationId, substituteId }) =>
+      substituteId
+        ? [[keyOf("person", substituteId), keyOf("absence", participationId), keyOf("return", participationId)]]
+        : [],
+    )
+    if (!old) return substitutes
+    const scopes = LISTS.flatMap((list) => {
+      const own = keyOf(list === "attend" || list === "notOpenTo" ? "audience" : "roles", meeting.id)
+      return inOnlyOne(old[list], meeting[list])
+        .filter((id) => pair.changesScope(id))
+        .map((id) => [own, keyOf("person", id)])
+    })
+    return [...substitutes, ...scopes]
+  })
+  return [reranked.map((id) => keyOf("person", id)), ...ofMeetings]
+}
+
+/** An answer goes with the seats and roles that it will change, and with a new meeting or time that has caused it. */
+export const tieOfAnswer = (
+  pair: PlanPair,
+  presence: Presence,
+  kind: "absence" | "return",
+  { id, meetingIds }: OpenAnswer,
+): Tie => [
+  keyOf(kind, id),
+  ...meetingIds.flatMap((meetingId) => {
+    const was = pair.meetings.was.get(meetingId)
+    const is = pair.meetings.is.get(meetingId)
+    const startsAt = was?.startsAt ? new Date(was.startsAt) : null
+    const isByMove = !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
+    const hasRole = is?.chair.includes(id) || is?.speak.includes(id)
+    return [
+      keyOf("seats", meetingId),
+      ...(hasRole ? [keyOf("roles", meetingId)] : []),
+      ...(isByMove ? [keyOf("place", meetingId)] : []),
+    ]
+  }),
+]
+
+export function tieOfRecord(id: string, record: ChangeRecord): Tie {
+  const { movedIds, cancelledIds, recastIds, personIds, changesDays } = touchedBy([record])
+  return [
+    keyOf("record", id),
+    ...[...movedIds, ...cancelledIds].map((meetingId) => keyOf("place", meetingId)),
+    ...[...recastIds].map((meetingId) => keyOf("roles", meetingId)),
+    ...[...record.seats, ...record.halls].map(({ meetingId }) => keyOf("seats", meetingId)),
+    ...[...personIds].flatMap((who) => [keyOf("person", who), keyOf("absence", who), keyOf("return", who)]),
+    ...(changesDays ? [keyOf("event")] : []),
+  ]
+}
+
+function joined(groups: readonly (readonly Part[])[], ties: readonly Tie[]): Part[][] {
+  const groupOf = new Map<string, Part[]>()
+  for (const parts of groups.map((group) => [...group]))
+    for (const { kind, id } of parts) groupOf.set(keyOf(kind, id), parts)
+  for (const tie of ties) {
+    const [first, ...others] = [
+      ...new Set(tie.flatMap((key) => (groupOf.has(key) ? [groupOf.get(key) as Part[]] : []))),
+    ].sort((a, b) => b.length - a.length)
+    for (const part of others.flat()) {
+      first?.push(part)
+      groupOf.set(keyOf(part.kind, part.id), first as Part[])
+    }
+  }
+  return [...new Set(groupOf.values())]
+}
+
+export const personVerb = ({ people }: PlanPair, id: string): "added" | "removed" | "changed" =>
+  people.was.has(id) ? (people.is.has(id) ? "changed" : "removed") : "added"
+
+const byKind = (a: Part, b: Part): number => PART_KINDS.indexOf(a.kind) - PART_KINDS.indexOf(b.kind)
+
+/** Gathers the parts into changes, each of which can be published without the others. */
+export function groupParts(pair: PlanPair, parts: readonly Part[], known: readonly Tie[]): PendingChange[] {
+  const idsOf = (wanted: Part["kind"]): string[] => parts.filter(({ kind }) => kind === wanted).map(({ id }) => id)
+  const tied = joined(
+    parts.map((part) => [part]),
+    [
+      ...known,
+      ...tiesOfPlaces(pair, idsOf("place")),
+      ...tiesOfSeats(pair, idsOf("seats")),
+      ...tiesOfPeople(pair, idsOf("person")),
+    ],
+  )
+  const singles = tied.flatMap(([part, ...more]) => (part?.kind === "person" && more.length === 0 ? part.id : []))
+  const crowds = [...groupedBy(singles, (id) => personVerb(pair, id)).values()].filter(
+    (ids) => ids.length > LISTED_SINGLY,
+  )
+  const position = new Map(parts.map((part, at) => [part, at]))
+  const inOrder = (a: Part, b: Part): number => byKind(a, b) || (position.get(a) ?? 0) - (position.get(b) ?? 0)
+  return joined(
+    tied,
+    crowds.map((ids) => ids.map((id) => keyOf("person", id))),
+  )
+    .map((own) => own.sort(inOrder) as [Part, ...Part[]])
+    .sort(([a], [b]) => inOrder(a, b))
+    .map((own) => ({ key: keyOf(own[0].kind, own[0].id), parts: own }))
+}
+
+/** The keys of all parts of the changes that contain one of these keys. */
+export function heldParts(changes: readonly PendingChange[], keys: readonly string[]): Set<string> {
+  const wanted = new Set(keys)
+  return new Set(
+    changes
+      .map(({ parts }) => parts.map(({ kind, id }) => keyOf(kind, id)))
+      .filter((own) => own.some((key) => wanted.has(key)))
+      .flat(),
+  )
+}

@@ -1,0 +1,146 @@
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { pick } from "@/lib/kernel/pick"
+import { byId } from "@/lib/kernel/tables/rows"
+import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import { keyOf, type PartKind } from "../schema"
+import { type Chart, inOnlyOne, LISTS, type ListName, MEETING_FIELDS, MEETING_PARTS, type PlanPair } from "./compare"
+
+type IsHeld = (kind: PartKind, id?: string) => boolean
+type Holding = { readonly pair: PlanPair; readonly isHeld: IsHeld; readonly listed: ReadonlySet<string> }
+
+/** The draft's rows, with those that are held as they were published: changed back, left out or put back. */
+function restored<Row extends { readonly id: string }>(
+  was: ReadonlyMap<string, Row>,
+  is: ReadonlyMap<string, Row>,
+  isHeld: (id: string) => boolean,
+): Row[] {
+  return [
+    ...[...is.values()].flatMap((row) => (isHeld(row.id) ? (was.get(row.id) ?? []) : row)),
+    ...[...was.values()].filter(({ id }) => !is.has(id) && isHeld(id)),
+  ]
+}
+
+function restoreList({ pair, isHeld, listed }: Holding, meeting: SnapshotMeeting, list: ListName): readonly string[] {
+  const was = pair.meetings.was.get(meeting.id)?.[list]
+  const is = pair.meetings.is.get(meeting.id)?.[list]
+  const isInBoth = pair.meetings.was.has(meeting.id) && pair.meetings.is.has(meeting.id)
+  const heldIds = new Set(
+    (isInBoth ? inOnlyOne(was, is) : []).filter((id) => {
+      const cause = pair.causeOf(meeting.id, list, id)
+      return isHeld(cause.kind, cause.id)
+    }),
+  )
+  const ids = isInBoth
+    ? [...(is ?? []).filter((id) => !heldIds.has(id)), ...(was ?? []).filter((id) => heldIds.has(id))]
+    : (meeting[list] ?? [])
+  const kept = ids.filter((id) => listed.has(id))
+  return was && heldIds.size > 0 && inOnlyOne(was, kept).length === 0 ? was : kept
+}
+
+/** Answers are live, so they are read for the time that is published. Only a return that is held back waits for its seats. */
+function awayAt(
+  { pair, isHeld, listed }: Holding,
+  meeting: SnapshotMeeting,
+  presence: Presence,
+): SnapshotMeeting["away"] {
+  const { id: meetingId, startsAt, attend, chair, speak, serve } = meeting
+  const occasion = { meetingId, startsAt: startsAt ? new Date(startsAt) : null }
+  const live = absentOf([...attend, ...chair, ...speak, ...serve], presence, occasion).map(
+    ({ participationId, standing, substituteId }) => ({
+      participationId,
+      standing: standing === "substituted" ? ("substituted" as const) : ("onLeave" as const),
+      substituteId: substituteId && listed.has(substituteId) ? substituteId : null,
+    }),
+  )
+  const returning = (pair.meetings.was.get(meetingId)?.away ?? []).filter(
+    ({ participationId: id }) => isHeld("return", id) && live.every((away) => away.participationId !== id),
+  )
+  return live.length + returning.length > 0 ? [...live, ...returning] : undefined
+}
+
+function restoreMeeting(holding: Holding, meeting: SnapshotMeeting): SnapshotMeeting {
+  const { pair, isHeld, listed } = holding
+  const was = pair.meetings.was.get(meeting.id)
+  let fields = meeting
+  for (const kind of MEETING_PARTS)
+    if (was && isHeld(kind, meeting.id))
+      fields = { ...fields, ...Object.fromEntries(MEETING_FIELDS[kind].map((field) => [field, was[field]])) }
+  const [attend = [], notOpenTo = [], chair = [], speak = [], serve = []] = LISTS.map((list) =>
+    restoreList(holding, meeting, list),
+  )
+  const calls = fields.calls?.filter(({ participationId }) => listed.has(participationId))
+  return {
+    ...fields,
+    attend,
+    chair,
+    speak,
+    serve,
+    notOpenTo: notOpenTo.length > 0 ? notOpenTo : undefined,
+    calls: calls?.length ? calls : undefined,
+  }
+}
+
+/** The rows with these ids, each from the draft unless it is held or only published. */
+function needed<Row extends { readonly id: string }>(
+  was: readonly Row[],
+  is: readonly Row[],
+  ids: readonly (string | null)[],
+  isHeld: (id: string) => boolean,
+): Row[] {
+  const published = byId(was)
+  const drafted = byId(is)
+  return [...new Set([...drafted.keys(), ...published.keys()])]
+    .filter((id) => ids.includes(id))
+    .flatMap(
+      (id) => (isHeld(id) ? (published.get(id) ?? drafted.get(id)) : (drafted.get(id) ?? published.get(id))) ?? [],
+    )
+}
+
+/** The draft without the parts that are held back, as the next version publishes it. */
+export function withoutHeld(pair: PlanPair, heldKeys: ReadonlySet<string>, presence: Presence): PlanSnapshot {
+  const { was, is } = pair
+  if (heldKeys.size === 0) return is
+  const isHeld: IsHeld = (kind, id) => heldKeys.has(keyOf(kind, id))
+  const listedPeople = restored(pair.people.was, pair.people.is, (id) => isHeld("person", id))
+  const groupIds = [...is.groups.map(({ id }) => id), ...new Set(listedPeople.map(({ groupId }) => groupId))]
+  const groups = needed(was.groups, is.groups, groupIds, () => isHeld("groups"))
+  const groupOf = byId(groups)
+  const people = listedPeople.map((person) => {
+    const group = groupOf.get(person.groupId ?? "")
+    return group
+      ? { ...person, groupName: group.name, groupShortName: group.shortName, groupPosition: group.position }
+      : person
+  })
+  const holding = { pair, isHeld, listed: new Set(people.map(({ id }) => id)) }
+  const isInOne = (id: string): boolean => pair.meetings.was.has(id) !== pair.meetings.is.has(id)
+  const meetings = restored(pair.meetings.was, pair.meetings.is, (id) => isInOne(id) && isHeld("place", id))
+    .map((meeting) => restoreMeeting(holding, meeting))
+    .map((meeting) => ({ ...meeting, away: awayAt(holding, meeting, presence) }))
+  const keepsChart = (id: string): boolean => isHeld("seats", id) || !pair.meetings.is.has(id)
+  const seating = meetings
+    .flatMap(({ id }): Chart | [] => pair.charts[keepsChart(id) ? "was" : "is"].get(id) ?? [])
+    .map((chart) => ({ ...chart, seats: chart.seats.filter((seat) => holding.listed.has(seat.participationId)) }))
+    .sort((a, b) => a.meetingId.localeCompare(b.meetingId))
+  const isHallHeld = (id: string): boolean =>
+    seating.some((chart) => chart.hallId === id && keepsChart(chart.meetingId))
+  return {
+    ...pick(is, ["format"]),
+    event: isHeld("event") ? was.event : is.event,
+    groups,
+    people,
+    rooms: needed(
+      was.rooms,
+      is.rooms,
+      meetings.map(({ roomId }) => roomId),
+      (id) => isHeld("room", id),
+    ),
+    halls: needed(
+      was.halls,
+      is.halls,
+      seating.map(({ hallId }) => hallId),
+      isHallHeld,
+    ),
+    meetings,
+    seating,
+  }
+}

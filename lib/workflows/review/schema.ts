@@ -1,0 +1,103 @@
+import { z } from "zod"
+import { idInput } from "@/lib/core/events/schema"
+import type { SendingChannel } from "@/lib/kernel/channels"
+import type { Consequences } from "@/lib/kernel/editing"
+import { proposeInput, publishDraftInput } from "@/lib/session/itineraries/schema"
+import { changeInput } from "@/lib/workflows/late-change/schema"
+import type { ChangeLines } from "@/lib/workflows/late-change/schema/lines"
+
+/** What can differ between the published plan and the draft. The earliest kind in a change gives it its heading. */
+export const PART_KINDS = [
+  "record",
+  "event",
+  "place",
+  "absence",
+  "return",
+  "person",
+  "roles",
+  "audience",
+  "seats",
+  "words",
+  "room",
+  "groups",
+] as const
+export type PartKind = (typeof PART_KINDS)[number]
+
+/** One difference. `id`: of its late change, meeting, participation or room, or "" for the event and its groups. */
+export type Part = { readonly kind: PartKind; readonly id: string }
+export const keyOf = (kind: PartKind, id: string = ""): string => `${kind}:${id}`
+
+/** Parts that can only be published together. */
+export type PendingChange = { readonly key: string; readonly parts: readonly Part[] }
+
+const key = z.string().max(100)
+const decisions = changeInput.pick({ seats: true, answers: true })
+export type Decisions = z.output<typeof decisions>
+
+export const reviewChoices = z.object({
+  /** The keys of the changes that stay in the draft. */
+  held: z.array(key).max(5000).default([]),
+  /** By the key of a `FollowUp`. What is missing stays as proposed. */
+  decisions: z.record(key, decisions).default({}),
+  /** The meeting for which all ways to reseat people are worked out. */
+  compared: idInput.nullable().default(null),
+})
+export type ReviewChoices = z.output<typeof reviewChoices>
+
+/** `name`: only the messages to people whose name contains it. */
+export const previewInput = reviewChoices.extend({
+  eventId: idInput,
+  name: z.string().trim().max(50).default(""),
+  answerBy: z.coerce.date().nullable().default(null),
+})
+export type PreviewInput = z.output<typeof previewInput>
+
+/** `shown` identifies the preview. Without a review, everything is published with the proposed decisions. */
+const review = reviewChoices.extend({ shown: z.string().max(100) }).optional()
+export type Reviewed = NonNullable<z.output<typeof review>>
+
+export const submitInput = proposeInput.extend({ review })
+/** `ahead`: why it is published before a second person has checked it. */
+export const publishNowInput = publishDraftInput.extend({ review, ahead: z.string().trim().max(500).optional() })
+export type PublishNowInput = z.output<typeof publishNowInput>
+
+/** What one absence, the newcomers or the moved meetings mean for seats, roles and work. */
+export type FollowUp = Pick<ChangeLines, "answers" | "seats" | "halls" | "places"> & {
+  readonly key: string
+  /** The absent person; "" for the others. */
+  readonly name: string
+}
+
+/** One wording, for `count` people of whom `name` is the first. Without a channel, staff pass it on. */
+export type MessageText = {
+  readonly name: string
+  readonly count: number
+  readonly channel: SendingChannel | null
+  readonly subject: string
+  readonly text: string
+}
+
+export type Messages = {
+  readonly channels: readonly { readonly channel: SendingChannel; readonly count: number }[]
+  /** What the SMS cost in yuan, and at `most` if all other channels fail. */
+  readonly sms: { readonly segments: number; readonly yuan: string; readonly most: string }
+  readonly people: number
+  /** The first of the `byHand` people whom no channel reaches. */
+  readonly byHandNames: readonly string[]
+  readonly byHand: number
+  readonly texts: readonly MessageText[]
+  /** The number of messages that `texts` leave out. */
+  readonly more: number
+}
+
+export type ReviewPreview = {
+  readonly shown: string
+  readonly followUps: readonly FollowUp[]
+  /** What else publishing does. */
+  readonly consequences: Consequences["parts"]
+  /** The first of the problems that block publishing, and their number. */
+  readonly blockers: readonly string[]
+  readonly blockerCount: number
+  /** Null while publishing is blocked. */
+  readonly messages: Messages | null
+}

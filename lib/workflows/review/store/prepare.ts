@@ -1,0 +1,94 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
+import { actorId } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
+import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
+import type { Proposal } from "@/lib/workflows/publishing/store/propose"
+import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
+import { loadPending } from "../queries/pending"
+import { blockersOf, changedMeetings, includedParts } from "../rules/blockers"
+import { PlanPair } from "../rules/compare"
+import { heldParts } from "../rules/dependencies"
+import { withoutHeld } from "../rules/hold-back"
+import { type FollowUp, keyOf, type ReviewChoices } from "../schema"
+import { followUp } from "./follow-up"
+
+export type Prepared = {
+  /** With the revision that the follow-ups have left. */
+  readonly event: EventHead
+  readonly proposal: Omit<Proposal, "note">
+  readonly followUps: readonly FollowUp[]
+  readonly blockers: readonly JudgedFinding[]
+  /** Identifies the draft, the changes and the decisions. */
+  readonly mark: string
+}
+
+const loadBlockers = async ({ tx }: Writing, event: EventHead): Promise<JudgedFinding[]> =>
+  readinessOf((await findingStream(event, tx)).findings).blockers
+
+async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
+  const { tx, event } = writing
+  const snapshot = await draftPlan(tx, event)
+  if (snapshot.meetings.length === 0) return refuse({ code: "nothing_to_publish" })
+  const { draftRevision } = event
+  const proposal = { snapshot, draftRevision, lateChangeIds: await unpublishedChanges(tx, event.id) }
+  const blockers = await loadBlockers(writing, event)
+  return accept({ event, proposal, followUps: [], blockers, mark: String(draftRevision) })
+}
+
+/**
+ * Writes what follows from the changes that are not held back, and puts the next version together. Previewing, submitting and
+ * publishing all begin here. The transaction is a `ledgerTransaction` that has locked the event for somebody who runs it.
+ */
+export async function prepareVersion(writing: Writing, choices: ReviewChoices): Promise<Outcome<Prepared>> {
+  const { tx, actor, now } = writing
+  const published = await latestPublished(tx, writing.event.id)
+  if (!published) return prepareFirst(writing)
+  const pending = await loadPending(tx, writing.event, published, now)
+  if (pending.pair.is.meetings.length === 0) return refuse({ code: "nothing_to_publish" })
+  const heldKeys = heldParts(pending.changes, choices.held)
+  const parts = includedParts(pending.changes, heldKeys)
+  if (heldKeys.size > 0 && parts.length === 0) return refuse({ code: "all_held_back" })
+  // What follows is undone as a whole, by its record.
+  keepNoSteps(tx)
+  const followed = await followUp(writing, pending, parts, choices)
+  if (!followed.ok) return followed
+  const { followUps, marks, hasWritten } = followed.value
+  const event = (hasWritten && (await eventFor(actor, writing.event.id, tx))?.event) || writing.event
+  const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, undefined, pending.presence)) : null
+  const snapshot = withoutHeld(
+    draft ? new PlanPair(published.snapshot, draft) : pending.pair,
+    heldKeys,
+    pending.presence,
+  )
+  const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
+  const meetingIds = [
+    ...new Set([...changedMeetings(new PlanPair(published.snapshot, snapshot)), ...followed.value.meetingIds]),
+  ]
+  const authorIds = pending.records.flatMap(({ id, authorIds: own }) => (lateChangeIds.includes(id) ? own : []))
+  const proposal = {
+    snapshot,
+    lateChangeIds,
+    // A version without some changes is still behind the draft.
+    draftRevision: heldKeys.size > 0 ? published.draftRevision : event.draftRevision,
+    meetingIds: heldKeys.size > 0 ? meetingIds : [],
+    urgent: meetingIds.length > 0 && touchesSoon({ before: published.snapshot, after: snapshot }, meetingIds, now),
+    coAuthorIds: [...new Set(authorIds)].filter((id) => id !== actorId(actor)),
+  }
+  const keys = parts.map(({ kind, id }) => keyOf(kind, id))
+  return accept({
+    event,
+    proposal,
+    followUps,
+    blockers: blockersOf(await loadBlockers(writing, event), meetingIds, heldKeys),
+    mark: fingerprint(JSON.stringify([writing.event.draftRevision, published.number, keys, marks])),
+  })
+}

@@ -1,0 +1,66 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { collectAddressees } from "@/lib/core/notices/store/tell-people"
+import { collectMessageKeys } from "@/lib/core/notices/store/written-keys"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { collectConsequences, merged } from "@/lib/platform/editing"
+import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
+import { writeProposal } from "@/lib/workflows/publishing/store/propose"
+import { publish } from "@/lib/workflows/publishing/store/publish"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { loadMessages } from "../queries/messages"
+import type { PreviewInput, ReviewPreview } from "../schema"
+import { type Prepared, prepareVersion } from "./prepare"
+import { shownOf } from "./submit"
+
+/** As many problems as a preview names. */
+const NAMED = 5
+
+type Trial = Omit<Prepared, "proposal"> & { readonly versionId: string | null }
+
+/** The version that is submitted already, or else the next one. It has no id while problems block it. */
+async function findVersion(writing: Writing, input: PreviewInput): Promise<Outcome<Trial>> {
+  const { tx, actor, event, now } = writing
+  const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
+  const open = await tx.planVersion.findFirst({ where, select: { id: true } })
+  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], mark: "" })
+  const prepared = await prepareVersion(writing, input)
+  if (!prepared.ok) return prepared
+  const { proposal, ...trial } = prepared.value
+  if (trial.blockers.length > 0) return accept({ ...trial, versionId: null })
+  return accept({ ...trial, ...(await writeProposal(tx, actor, trial.event, { ...proposal, note: "" }, now)) })
+}
+
+/** Really publishes the next version, reads what that has done and written to people, and rolls all of it back. */
+export async function previewReview(
+  actor: Actor,
+  input: PreviewInput,
+  now: Date,
+  locale: Locale,
+): Promise<Outcome<ReviewPreview>> {
+  let preview: ReviewPreview | undefined
+  const rolledBack = await ledgerTransaction<never, Refusal>(async (tx) => {
+    preview = undefined
+    const locked = await lockEventToRun(tx, actor, input.eventId)
+    if (!locked.ok) return locked
+    const consequences = collectConsequences(tx)
+    const addressees = collectAddressees(tx)
+    const keys = collectMessageKeys(tx)
+    const found = await findVersion({ tx, actor, event: locked.value.event, now }, input)
+    if (!found.ok) return found
+    const { event, versionId, followUps, blockers, mark } = found.value
+    if (versionId) await publish(tx, actor, event, versionId, now, input.answerBy)
+    preview = {
+      shown: shownOf(mark, addressees),
+      followUps,
+      consequences: merged(consequences),
+      blockers: blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
+      blockerCount: blockers.length,
+      messages: versionId ? await loadMessages(tx, keys, input.name, now) : null,
+    }
+    return refuse({ code: "changed_meanwhile" })
+  })
+  return preview ? accept(preview) : rolledBack
+}

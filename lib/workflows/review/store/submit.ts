@@ -1,0 +1,80 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { publishesDirectly } from "@/lib/core/events/schema"
+import { admitChecker } from "@/lib/core/events/store/checker"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { checkReplyDeadline } from "@/lib/core/notices/rules/reply-deadline"
+import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
+import type { Actor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { collectConsequences } from "@/lib/platform/editing"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
+import { writeProposal } from "@/lib/workflows/publishing/store/propose"
+import { type Published, publish } from "@/lib/workflows/publishing/store/publish"
+import { type PublishNowInput, type Reviewed, reviewChoices } from "../schema"
+import { type Prepared, prepareVersion } from "./prepare"
+
+/** What a preview has shown: the changes with their decisions, and who is told. */
+export const shownOf = (mark: string, { sent, toCall }: Addressees): string =>
+  `${mark} ${fingerprint([...sent.keys(), ...toCall.keys()].sort().join())}`
+
+/** Refuses a version with open problems, and one that is not what its review showed. */
+async function prepareReviewed(writing: Writing, review: Reviewed | undefined): Promise<Outcome<Prepared>> {
+  // The review has listed them, so nobody is asked again.
+  if (review) collectConsequences(writing.tx)
+  const prepared = await prepareVersion(writing, review ?? reviewChoices.parse({}))
+  if (!prepared.ok) return prepared
+  const { mark, blockers } = prepared.value
+  if (review && !review.shown.startsWith(`${mark} `)) return refuse({ code: "draft_changed" })
+  return blockers.length > 0 ? refuse({ code: "not_ready", count: blockers.length }) : prepared
+}
+
+/**
+ * 送审: freezes the next version for a second person's check, in place of an open proposal. Refuses `not_ready`, with their
+ * number, while findings block publishing and are not waived.
+ */
+export const proposeVersion = (
+  actor: Actor,
+  eventId: string,
+  note: string,
+  now: Date,
+  checkerId?: string,
+  review?: Reviewed,
+): Promise<Outcome<{ versionId: string }>> =>
+  ledgerTransaction<{ versionId: string }, Refusal>(async (tx) => {
+    const locked = await lockEventToRun(tx, actor, eventId)
+    if (!locked.ok) return locked
+    const prepared = await prepareReviewed({ tx, actor, event: locked.value.event, now }, review)
+    if (!prepared.ok) return prepared
+    const proposed = await writeProposal(tx, actor, prepared.value.event, { ...prepared.value.proposal, note }, now)
+    const admitted = await admitChecker(tx, actor, eventId, checkerId)
+    return admitted.ok ? accept(proposed) : admitted
+  })
+
+/**
+ * Publishes the next version in an event without a second person's check, or `ahead` of that check where the event allows it.
+ * Refuses a draft that changed after the preview, other recipients than it showed, and a second press of the button.
+ */
+export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): Promise<Outcome<Published>> =>
+  ledgerTransaction<Published, Refusal>(async (tx) => {
+    const { review, answerBy, ahead = "" } = input
+    const locked = await lockEventToRun(tx, actor, input.eventId)
+    if (!locked.ok) return locked
+    const { event } = locked.value
+    const number = (await latestPublished(tx, event.id))?.number ?? 0
+    const isAhead = !publishesDirectly(event) && ahead !== "" && event.settings.checkAfterwards && number > 0
+    if (!publishesDirectly(event) && !isAhead) return refuse({ code: "check_comes_first" })
+    if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
+    if (number >= input.number) return refuse({ code: "already_published", number })
+    const wrongDeadline = checkReplyDeadline(answerBy, now, event)
+    if (wrongDeadline) return refuse(wrongDeadline)
+    const addressees = collectAddressees(tx)
+    const prepared = await prepareReviewed({ tx, actor, event, now }, review)
+    if (!prepared.ok) return prepared
+    const { proposal, mark } = prepared.value
+    const about = isAhead ? { note: ahead, urgent: true } : { note: "" }
+    const { versionId } = await writeProposal(tx, actor, prepared.value.event, { ...proposal, ...about }, now)
+    const published = await publish(tx, actor, prepared.value.event, versionId, now, answerBy)
+    return review && review.shown !== shownOf(mark, addressees) ? refuse({ code: "draft_changed" }) : accept(published)
+  })
