@@ -1,6 +1,7 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { OfficeShell } from "@/components/shell/office-shell"
+import { ReviewBar } from "@/components/workflows/review/review-bar"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventStage } from "@/lib/core/events/queries/stage"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
@@ -9,6 +10,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { instantOf, shortDay } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
+import { mayReadVersions } from "@/lib/session/itineraries/policy"
 import { ServerTroubles } from "./server-troubles"
 
 /** The layout of an event's pages: its name, days and navigation. Callers check permissions. */
@@ -43,6 +45,7 @@ export async function EventFrame({
     >
       <ServerTroubles actor={actor} />
       {children}
+      {mayReadVersions(actor) ? <ReviewBar eventId={event.id} drawing={crypto.randomUUID()} /> : null}
     </OfficeShell>
   )
 }
