@@ -1,9 +1,10 @@
 "use client"
 
+import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useMemo, useState } from "react"
+import { type ReactElement, useMemo, useState } from "react"
 import { Badge } from "@/components/ui/badge"
-import { Button, LinkButton } from "@/components/ui/button"
+import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
@@ -13,14 +14,33 @@ import { formTime, movedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-chan
 import { fromMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { dayOf } from "@/lib/kernel/zoned"
+import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Placement } from "./board-geometry"
-import { lateChangeAddress } from "./late-change-address"
 import { RoomChoice } from "./room-choice"
 import type { Scene } from "./scene"
 import { TouchesList } from "./touches-list"
 import type { PreviewMove } from "./types"
 import type { DeskActs } from "./use-desk-acts"
 import { useSlotMove } from "./use-slot-move"
+
+function Fit({ scene, findings }: { scene: Scene; findings: readonly Finding[] }): ReactElement {
+  const board = useTranslations("board")
+  const bad = findings.some(blocksPublishing)
+  return (
+    <>
+      <Badge tone={bad ? "seal" : findings.length > 0 ? "amber" : "pine"} mark>
+        {board(bad ? "unfit" : findings.length > 0 ? "fitsWithNote" : "fits")}
+      </Badge>
+      {findings.length > 0 ? (
+        <ul className="mt-2 mb-0 list-disc pl-5 text-[14px]">
+          {findings.map((finding) => (
+            <li key={finding.key}>{scene.words.finding(finding)}</li>
+          ))}
+        </ul>
+      ) : null}
+    </>
+  )
+}
 
 /** 移动到…: sets another time or room, or confirms a drag. Shows the effects before saving. */
 export function MoveDialog({
@@ -42,7 +62,8 @@ export function MoveDialog({
 }) {
   const t = useTranslations("schedule")
   const board = useTranslations("board")
-  const { plan } = scene
+  const router = useRouter()
+  const { plan, offersPreview } = scene
   const { zone } = plan
   const [day, setDay] = useState(dayOf(fromMinutes(placement.from), zone))
   const [from, setFrom] = useState(formTime(fromMinutes(placement.from), zone))
@@ -64,18 +85,18 @@ export function MoveDialog({
     [wanted, meeting],
   )
   const { slot, slotField, findings } = useSlotMove(scene, inHand, placement.alone)
-  const bad = findings.some(blocksPublishing)
   const input = wanted ? { eventId: meeting.eventId, revision: seen, family, slot, ...wanted } : null
-  const address = scene.offersPreview && wanted && lateChangeAddress(meeting, wanted, family || slot, zone)
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
   const now =
     meeting.from === null ? t("meeting.unscheduled") : `${scene.roomName(meeting.roomId)} ${scene.stampOf(meeting)}`
-  const move = async () => {
+  const move = async (opensReview: boolean) => {
     if (!wanted) return
     setBusy(true)
-    if (await save(meeting, wanted, family, seen, slot)) onClose()
-    else setBusy(false)
+    if (!(await save(meeting, wanted, family, seen, slot))) return setBusy(false)
+    onClose()
+    if (opensReview) router.push(`/events/${meeting.eventId}/publish?only=${meeting.id}`)
   }
+  const isDisabled = !input || meeting.revision > seen
 
   return (
     <Dialog
@@ -87,17 +108,17 @@ export function MoveDialog({
         <>
           <Button onClick={onClose}>{t("form.cancel")}</Button>
           <Button
-            tone={address ? undefined : "primary"}
+            tone={offersPreview ? undefined : "primary"}
             busy={busy}
-            disabled={!input || meeting.revision > seen}
-            onClick={move}
+            disabled={isDisabled}
+            onClick={() => move(false)}
           >
             {t("move.confirm")}
           </Button>
-          {address ? (
-            <LinkButton tone="primary" href={address} data-submits>
+          {offersPreview ? (
+            <Button tone="primary" busy={busy} disabled={isDisabled} onClick={() => move(true)}>
               {t("move.preview")}
-            </LinkButton>
+            </Button>
           ) : null}
         </>
       }
@@ -126,20 +147,11 @@ export function MoveDialog({
         ) : null}
       </div>
       <div className="mt-4" aria-live="polite">
-        <Badge tone={bad ? "seal" : findings.length > 0 ? "amber" : "pine"} mark>
-          {board(bad ? "unfit" : findings.length > 0 ? "fitsWithNote" : "fits")}
-        </Badge>
-        {findings.length > 0 ? (
-          <ul className="mt-2 mb-0 list-disc pl-5 text-[14px]">
-            {findings.map((finding) => (
-              <li key={finding.key}>{scene.words.finding(finding)}</li>
-            ))}
-          </ul>
-        ) : null}
+        {wanted ? <Fit scene={scene} findings={findings} /> : null}
         <h3 className="mt-4 mb-1 font-semibold text-[15px]">{t("move.touches")}</h3>
         <TouchesList input={input} preview={preview} nameOf={nameOf} />
       </div>
-      {address ? <p className="mt-3 mb-0 text-ink-2 text-sm">{t("move.draftOnly")}</p> : null}
+      {offersPreview ? <p className="mt-3 mb-0 text-ink-2 text-sm">{t("form.draftOnly")}</p> : null}
     </Dialog>
   )
 }

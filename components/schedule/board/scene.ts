@@ -49,7 +49,7 @@ export type Scene = {
   hasOpenSessions: boolean
   /** The number of the latest published version. */
   publishedVersion: number | null
-  /** A move can go out at once, as a late change. */
+  /** The user can go on to review and publish an edit. */
   offersPreview: boolean
   /** Meetings that somebody else has just changed. */
   fresh: ReadonlySet<string>

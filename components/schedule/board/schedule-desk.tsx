@@ -37,7 +37,7 @@ import { useTileFocus } from "./use-tile-focus"
 type BoardState = {
   bound: BoundByMeeting
   publishedVersion: number | null
-  /** A move can go out at once, as a late change. */
+  /** The user can go on to review and publish an edit. */
   offersPreview: boolean
   revision: number
   cursor: string

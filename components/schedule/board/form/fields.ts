@@ -1,5 +1,5 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { formTime, resolveLocalSpan } from "@/lib/kernel/clock-change"
+import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { Placement } from "../board-geometry"
@@ -48,18 +48,6 @@ export function fieldsOf(
     note: meeting?.note ?? "",
     dress: meeting?.dress ?? "",
   }
-}
-
-/** The time and room of a form, without its other fields. */
-export function pickPlaceFields({ day, from, to, endDay, roomId }: MeetingFields): Partial<MeetingFields> {
-  return { day, from, to, endDay, roomId }
-}
-
-/** Where the form puts the meeting. Null while its times are missing or invalid. */
-export function readPlacement(meetingId: string, fields: MeetingFields, zone: Zone): Placement | null {
-  const span = resolveLocalSpan(fields, zone)
-  if (!span.ok || span.value.to <= span.value.from) return null
-  return { meetingId, roomId: fields.roomId || null, ...span.value }
 }
 
 /** The values as the server expects them. Without a day the meeting is unscheduled, whatever the times are. */

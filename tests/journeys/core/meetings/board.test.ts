@@ -202,7 +202,7 @@ test("the sample's faults: one by dragging, the others by what is offered; after
   const move = page.getByRole("dialog", { name: /^移动“清溪乡/ })
   await move.waitFor()
   await move.getByText(/第 1 版已发布/).waitFor()
-  expect(await move.getByRole("link", { name: "预览并通知" }).getAttribute("href")).toContain("/change?what=time")
+  expect(await move.getByRole("button", { name: "预览并通知" }).isEnabled()).toBe(true)
   await move.getByText(/\d+ 人的日程/).click()
   await axe(page)
   await move.getByRole("button", { name: "移动", exact: true }).click()

@@ -4,7 +4,6 @@ import { alive } from "@/tests/journeys/steps/board"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { openMoreFields } from "@/tests/journeys/steps/more"
-import { sendAndCheck } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -99,8 +98,23 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
   )
   await owners.scrollIntoViewIfNeeded()
   await lookAt(page, "deadlines-move")
-  expect(await deadlines("开门通风")).toEqual({ 开门通风: "01-14 06:30" })
-  await sendAndCheck(page, /^第二次全体会议：/)
+  const { phone, path } = await phoneOf(eventId, await staffId("田思旭"))
+  await phone.goto(`${path}/tasks`)
+  await seeText(phone, /1月14日.*06:30 · 第二次全体会议/)
+  await pressButton(page, "送审")
+  await page.getByRole("dialog").getByRole("button", { name: "送审" }).click()
+  await seeText(page, "本版由您送审")
+  const checker = await signedIn("shenhe", `/events/${eventId}/publish`)
+  await seeText(checker, /“第二次全体会议”由 0?8:30.* 改为 0?9:00/)
+  await pressButton(checker, "审核通过")
+  await seeText(checker, /审核通过，可以发布。$/)
+  await page.reload()
+  await pressButton(page, /^发布第 \d+ 版$/)
+  await page
+    .getByRole("dialog")
+    .getByRole("button", { name: /^发布第/ })
+    .click()
+  await page.getByRole("link", { name: "知悉情况和重印材料：第二次全体会议" }).click()
   expect(await deadlines(...titles)).toEqual({
     收回文件: "01-14 12:00",
     借用钥匙: "01-13 17:30",
@@ -111,7 +125,6 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
   await page.goto(`/events/${eventId}/notices`)
   await postAndUndo(page, sentence, "notices-untold")
 
-  const { phone, path } = await phoneOf(eventId, await staffId("田思旭"))
   await phone.goto(`${path}/tasks`)
   await seeText(phone, /1月14日.*07:00 · 第二次全体会议/)
   expect(await (await phone.request.get(`${path}/tasks.ics`)).text()).toContain("DTEND:20270113T230000Z")

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto"
 import { beforeAll, expect, test } from "vitest"
 import { migrate } from "@/lib/platform/migrate"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
+import { alive } from "@/tests/journeys/steps/board"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -62,6 +63,53 @@ async function importFiles(page) {
   await pressButton(page, "Create and import")
   await seeText(page, /These rooms will be created.*Hudson Hall/)
   await pressButton(page, "Import 2 rows")
+}
+
+async function moveSession(page, address, title, start, button) {
+  await page.goto(address)
+  await alive(page)
+  await page.locator("[data-board] [data-meeting]", { hasText: title }).click()
+  await page.getByRole("dialog").getByRole("button", { name: "Move to…" }).click()
+  const dialog = page.getByRole("dialog", { name: `Move “${title}”` })
+  await dialog.getByLabel("Start", { exact: true }).fill(start)
+  await dialog.getByRole("button", { name: button, exact: true }).click()
+  await dialog.waitFor({ state: "hidden" })
+}
+
+/** Two sessions move. One move is announced, and the other is held back. */
+async function announceMoves(page, overview) {
+  const bar = page.getByRole("region", { name: "Unpublished changes" })
+  await moveSession(page, `${overview}/schedule?day=2027-03-14`, "Business meeting", "10:00", "Move")
+  await bar.getByText("1 change is not published.").waitFor()
+  await lookAt(page, "lone-bar")
+  await moveSession(page, `${overview}/schedule?day=2027-03-13`, "Opening session", "09:30", "Preview and notify")
+  const other = page.getByRole("checkbox", { name: /^Business meeting on .* moves/ })
+  await seeText(page, "1 of 2 changes will be published.")
+  await other.press("Space")
+  await seeText(page, "2 of 2 changes will be published.")
+  await other.press("Space")
+  await seeText(page, "1 of 2 changes will be published.")
+  const publish = page.getByRole("button", { name: "Publish and notify 5 people", disabled: false })
+  await publish.waitFor()
+  const words = await page
+    .locator("section", { has: page.getByRole("heading", { name: "What they will read" }) })
+    .innerText()
+  expect([words.includes("Opening session"), words.includes("Business meeting")]).toEqual([true, false])
+  await lookAt(page, "lone-review")
+  await publish.press("Enter")
+  await seeText(page, "One change will be published.")
+  const [{ meetings }] = await rows(`select snapshot->'meetings' as meetings from "PlanVersion" where number = 2`)
+  expect(meetings.map(({ startsAt }) => startsAt).sort()).toEqual([
+    "2027-03-13T14:30:00.000Z",
+    "2027-03-14T13:00:00.000Z",
+  ])
+  await page.setViewportSize(PHONE)
+  await publish.waitFor()
+  await lookAt(page, "lone-review-phone")
+  await page.goto(overview)
+  await bar.getByRole("link", { name: "Review and notify" }).click()
+  await publish.click()
+  await seeText(page, "Everything is published.")
 }
 
 beforeAll(async () => {
@@ -127,4 +175,5 @@ test("an organiser in New York publishes a seated two-day event alone, in at mos
     "2027-03-13T14:00:00.000Z",
     "2027-03-14T13:00:00.000Z",
   ])
+  await announceMoves(page, overview)
 }, 300_000)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { askOfFields, fieldsOf, pickPlaceFields, readPlacement } from "@/components/schedule/board/form/fields"
+import { askOfFields, fieldsOf } from "@/components/schedule/board/form/fields"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
 
@@ -36,25 +36,5 @@ describe("what the server is asked", () => {
     ["a room and what it lies below", { roomId: "a", parentId: "b" }, { roomId: "a", parentId: "b" }],
   ])("%s", (_, part, input) => {
     expect(askOfFields({ ...fields, ...part })).toMatchObject(input)
-  })
-})
-
-describe("a move typed into the form", () => {
-  const fields = fieldsOf(null, null, "2027-01-12", ZONE)
-  const usual = { meetingId: "m", roomId: null, from: at("2027-01-12", "09:00"), to: at("2027-01-12", "10:00") }
-  it.each([
-    ["takes the room", { roomId: "a" }, { ...usual, roomId: "a" }],
-    ["may end days later", { endDay: "2027-01-14" }, { ...usual, to: at("2027-01-14", "10:00") }],
-    ["needs a day", { day: "" }, null],
-    ["needs a whole time", { from: "9:" }, null],
-    ["needs an end after the start", { to: "09:00" }, null],
-  ])("%s", (_, part, placement) => {
-    expect(readPlacement("m", { ...fields, ...part }, ZONE)).toEqual(placement)
-  })
-
-  it("can be left out while the other edits are kept", () => {
-    const edited = { ...fields, title: "Budget", note: "Bring the papers" }
-    const moved = { ...edited, day: "2027-01-13", from: "14:00", to: "15:00", endDay: "2027-01-14", roomId: "a" }
-    expect({ ...moved, ...pickPlaceFields(fields) }).toEqual(edited)
   })
 })
