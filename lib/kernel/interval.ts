@@ -13,6 +13,10 @@ export const contains = (outer: Interval, inner: Interval): boolean => outer.fro
 /** Converts an instant to minutes since the epoch, rounded down. */
 export const toMinutes = (instant: Date): Minutes => Math.floor(instant.getTime() / 60_000)
 export const fromMinutes = (minutes: Minutes): Date => new Date(minutes * 60_000)
+/** `toMinutes` for an ISO 8601 instant that may be missing. */
+export const minutesOrNull = (instant: string | null): Minutes | null =>
+  instant === null ? null : toMinutes(new Date(instant))
+
 /** An instant as JSON holds it: ISO 8601, or milliseconds since the epoch. */
 export const dateOrNull = (instant: string | number | null): Date | null =>
   instant === null ? null : new Date(instant)

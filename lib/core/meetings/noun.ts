@@ -19,6 +19,7 @@ export const meetings = {
     { kinds: [...AWAY, "renamed"], tables: "MeetingScope", answeredBy: ["roles"] },
     { kinds: ["added"], tables: "MeetingScope", answeredBy: ["groups"] },
     { kinds: ["moved", "relocated"], answeredBy: ["unlistedSpeakers"] },
+    { kinds: ["moved"], answeredBy: ["remarks"] },
     { kinds: ["regrouped"], followedBy: "lib/core/meetings/rules/resolve.ts" },
     { kinds: ["removed"], namedBy: ["without_chair", "scope_without_people"] },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },

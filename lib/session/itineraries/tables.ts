@@ -42,7 +42,7 @@ export const itineraryTables = {
     },
     {
       unique: [["eventId", "number"]],
-      internal: "publisherId snapshotStamp lateChangeIds coAuthorIds",
+      internal: "publisherId snapshotStamp lateChangeIds coAuthorIds heldBack",
       inFile: "status = 'PUBLISHED'",
     },
   ),

@@ -198,7 +198,7 @@ describe("an invalid field stops the submission", () => {
     await page.context().addCookies([{ name: "huiwu-locale", value: "en", url: product().baseUrl }])
     await page.reload()
     const deadline = page.getByLabel("RSVP by")
-    const publish = button(page, "Publish and notify")
+    const publish = button(page, /^Publish and notify/)
     await deadline.fill("32 Feb")
     await expectStopped(publish, deadline, "Enter a date")
     await deadline.fill("12 Feb")

@@ -1,4 +1,4 @@
-import type { Absence, Change, OnChange } from "@/lib/core/contracts/change"
+import type { Absence, Change, OnChange, Responder } from "@/lib/core/contracts/change"
 import { type Passing, passingRoles, type Role } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
@@ -16,6 +16,7 @@ import {
   withName,
   withoutName,
 } from "../rules/named-roles"
+import { fixedTimesIn } from "../rules/note-times"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
 import { placeOfRole } from "../rules/stand-ins"
@@ -114,4 +115,22 @@ const roles = passingRoles({
     standInAt(writing, placeOfRole(passing.key).meetingId, placeOfRole(passing.key).role, passing),
 })
 
-export const onChange = { roles, groups: joinGroups, unlistedSpeakers } satisfies OnChange
+/** Points out the times in the remarks of a meeting that starts at another time. */
+const remarks: Responder = {
+  title: () => say((t) => t("onChange.remarksTitle")),
+  answer: async ({ moved, before }) => ({
+    lines: moved
+      .filter(({ id, from, cancelled }) => !cancelled && before.meetings.find((old) => old.id === id)?.from !== from)
+      .flatMap(({ id, title, note }) =>
+        fixedTimesIn(note)
+          .slice(0, 1)
+          .map((time) => ({
+            key: `remarks ${id}`,
+            tone: "warning" as const,
+            words: say((t) => t("onChange.remarks", { title, time })),
+          })),
+      ),
+  }),
+}
+
+export const onChange = { roles, groups: joinGroups, unlistedSpeakers, remarks } satisfies OnChange

@@ -1,6 +1,6 @@
 import { hasLeadTime, type LeadContext, movedDeadlines } from "@/lib/core/events/rules/lead-time"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import { toMinutes } from "@/lib/kernel/interval"
+import { minutesOrNull } from "@/lib/kernel/interval"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { TaskRecord } from "../schema"
 import { wasDeadlineAnnounced } from "./reminders"
@@ -26,8 +26,6 @@ export function publishedOccasion(drafted: Occasion, { event, meetings, rooms }:
   return { ...drafted, title, cancelled, start, roomId, room: room ? roomTitle(room) : "", firstDay: event.startsOn }
 }
 
-const minutesOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
-
 /**
  * The deadlines that have followed an unpublished move, as they were before it, by task. One that was set by hand since is given
  * directly, and stands. `draft`: the draft's meetings, with the published days of the event.
@@ -41,7 +39,7 @@ export function publishedDeadlines(
   const meetings = draft.meetings.map((meeting) => {
     const own = published.get(meeting.id)
     return own
-      ? { id: own.id, from: minutesOf(own.startsAt), to: minutesOf(own.endsAt), cancelled: own.cancelled }
+      ? { id: own.id, from: minutesOrNull(own.startsAt), to: minutesOrNull(own.endsAt), cancelled: own.cancelled }
       : { ...meeting, cancelled: true }
   })
   const open = tasks

@@ -1,17 +1,16 @@
 import type { PassingMove } from "@/lib/core/contracts/before-copy"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, minutesOrNull } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { FileTables } from "../schema/tables"
 
 type Meeting = FileTables["Meeting"][number]
 
-const minutesOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
 const isoOf = (minutes: number | null): string | null => (minutes === null ? null : fromMinutes(minutes).toISOString())
 
 /** A time that somebody has set since the move is the plan. */
 function before(meeting: Meeting, { meetingId, was, is }: PassingMove): Meeting {
   const isLeft =
-    meetingId === meeting.id && minutesOf(meeting.startsAt) === is.from && minutesOf(meeting.endsAt) === is.to
+    meetingId === meeting.id && minutesOrNull(meeting.startsAt) === is.from && minutesOrNull(meeting.endsAt) === is.to
   return isLeft && (was.from !== is.from || was.to !== is.to)
     ? { ...meeting, startsAt: isoOf(was.from), endsAt: isoOf(was.to) }
     : meeting

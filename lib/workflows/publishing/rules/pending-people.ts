@@ -1,14 +1,9 @@
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 
 type Seating = PlanSnapshot["seating"][number]
 type Subjects = { readonly personIds: ReadonlySet<string>; readonly recastIds: ReadonlySet<string> }
-
-function inOnlyOne(first: readonly string[] = [], second: readonly string[] = []): string[] {
-  const ids = new Set(first)
-  for (const id of new Set(second)) if (!ids.delete(id)) ids.add(id)
-  return [...ids]
-}
 
 /** The people whose part in this meeting the draft has changed, although neither a late change nor leave concerns them. */
 function findPending(

@@ -6,7 +6,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import { toMinutes } from "@/lib/kernel/interval"
+import { minutesOrNull, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
@@ -112,10 +112,9 @@ export async function followVersion(writing: Writing, plan: PlanSnapshot, last?:
     isServed ||= await servesMeetings(writing.event.id, writing.tx)
   if (!isServed) return
   const read = await readPlan(writing.event, writing.tx)
-  const minuteOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
   const published = new Set(
     plan.meetings.map(({ id, startsAt, endsAt, roomId, cancelled }) =>
-      [id, minuteOf(startsAt), minuteOf(endsAt), roomId, cancelled].join(),
+      [id, minutesOrNull(startsAt), minutesOrNull(endsAt), roomId, cancelled].join(),
     ),
   )
   const settled = read.meetings.filter(
@@ -123,7 +122,10 @@ export async function followVersion(writing: Writing, plan: PlanSnapshot, last?:
       !closed && (to ?? Infinity) > toMinutes(writing.now) && published.has([id, from, to, roomId, cancelled].join()),
   )
   const were = new Map(
-    last?.meetings.map(({ id, startsAt, endsAt }) => [id, { from: minuteOf(startsAt), to: minuteOf(endsAt) }]),
+    last?.meetings.map(({ id, startsAt, endsAt }) => [
+      id,
+      { from: minutesOrNull(startsAt), to: minutesOrNull(endsAt) },
+    ]),
   )
   await applyAgreed(await answersTo(writing, read, settled, { were, isPublishing: true }))
 }

@@ -13,6 +13,7 @@ export type Proposal = {
   urgent?: boolean
   lateChangeIds: string[]
   coAuthorIds?: string[]
+  heldBack?: string[]
 }
 
 /** Writes a proposal in place of the open one, if any. For a transaction that has locked the event. */

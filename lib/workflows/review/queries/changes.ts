@@ -14,7 +14,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { stateOf } from "@/lib/workflows/readiness/queries/stream"
 import { meetingIdsOf } from "../rules/blockers"
 import { describePart, type Wording } from "../rules/sentences"
-import type { Part } from "../schema"
+import { keyOf, type Part } from "../schema"
 import { loadPending } from "./pending"
 
 export type ListedChange = {
@@ -23,6 +23,8 @@ export type ListedChange = {
   readonly sentences: readonly string[]
   readonly more: number
   readonly meetingIds: readonly string[]
+  /** An earlier review has held it back. */
+  readonly wasHeld: boolean
   /** It is an answer, which already counts. */
   readonly isAnswer: boolean
   /** Who made it, if that is known. */
@@ -50,6 +52,16 @@ async function loadSteps(eventId: string, since: Date): Promise<Step[]> {
   })
 }
 
+/** What the last review has held back. Versions without some changes keep the revision of the last one that had all. */
+async function loadHeldBack(eventId: string, draftRevision: number): Promise<string[]> {
+  const version = await db().planVersion.findFirst({
+    where: { eventId, status: "PUBLISHED", draftRevision, heldBack: { isEmpty: false } },
+    select: { heldBack: true },
+    orderBy: { number: "desc" },
+  })
+  return version?.heldBack ?? []
+}
+
 /** The changes of the draft, or of one version, in words. Null before the first version. Callers check permissions. */
 export async function listChanges(
   event: EventHead,
@@ -70,6 +82,7 @@ export async function listChanges(
   const submitted = version ? { ...version, snapshot: await storedPlan(db(), version) } : undefined
   const { pair, changes, records } = await loadPending(db(), event, published, now, submitted)
   const steps = changes.length > 0 ? await loadSteps(event.id, earlier.publishedAt) : []
+  const heldKeys = changes.length > 0 ? await loadHeldBack(event.id, earlier.draftRevision) : []
   const late = wordsFor(locale, "lateChange")
   const wording: Wording = {
     t: wordsFor(locale, "review"),
@@ -88,6 +101,7 @@ export async function listChanges(
       sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
       more: Math.max(0, parts.length - NAMED),
       meetingIds: meetingIdsOf(parts),
+      wasHeld: parts.some(({ kind, id }) => heldKeys.includes(keyOf(kind, id))),
       isAnswer: parts.some(({ kind }) => kind === "absence" || kind === "return"),
       byNames: [...new Set(own.map(({ byName }) => byName))],
       stepId: only && !another && parts.every(only.touches) ? String(only.id) : null,

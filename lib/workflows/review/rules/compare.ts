@@ -1,3 +1,4 @@
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { isSame } from "@/lib/kernel/same"
 import { byId } from "@/lib/kernel/tables/rows"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
@@ -23,12 +24,6 @@ const SCOPE_FIELDS = ["groupId", "category", "duty", "presidiumDuty", "executive
 
 const differsIn = <T>(was: T, is: T, fields: readonly (keyof T)[]): boolean =>
   fields.some((field) => !isSame(was[field], is[field]))
-
-export function inOnlyOne(first: readonly string[] = [], second: readonly string[] = []): string[] {
-  const ids = new Set(first)
-  for (const id of new Set(second)) if (!ids.delete(id)) ids.add(id)
-  return [...ids]
-}
 
 const chartsOf = ({ seating }: PlanSnapshot): Map<string, Chart> =>
   new Map(seating.map((chart) => [chart.meetingId, chart]))

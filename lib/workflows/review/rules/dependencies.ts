@@ -1,12 +1,13 @@
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { touchedBy } from "@/lib/workflows/late-change/rules/record"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { keyOf, PART_KINDS, type Part, type PendingChange } from "../schema"
 import type { OpenAnswer } from "./answers"
-import { inOnlyOne, LISTS, type PlanPair } from "./compare"
+import { LISTS, type PlanPair } from "./compare"
 
 /** The keys of parts that have to be published together. Keys of parts that do not differ are ignored. */
 export type Tie = readonly string[]

@@ -1,9 +1,10 @@
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { pick } from "@/lib/kernel/pick"
 import { byId } from "@/lib/kernel/tables/rows"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { keyOf, type PartKind } from "../schema"
-import { type Chart, inOnlyOne, LISTS, type ListName, MEETING_FIELDS, MEETING_PARTS, type PlanPair } from "./compare"
+import { type Chart, LISTS, type ListName, MEETING_FIELDS, MEETING_PARTS, type PlanPair } from "./compare"
 
 type IsHeld = (kind: PartKind, id?: string) => boolean
 type Holding = { readonly pair: PlanPair; readonly isHeld: IsHeld; readonly listed: ReadonlySet<string> }

@@ -1,13 +1,14 @@
 import type { Say } from "next-intl"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import { toMinutes } from "@/lib/kernel/interval"
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
+import { minutesOrNull } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, shortIsoDay, spanLabel } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { placeText } from "@/lib/workflows/late-change/rules/place-text"
 import type { PlaceOf } from "@/lib/workflows/late-change/schema/lines"
 import type { Part } from "../schema"
-import { inOnlyOne, type PlanPair } from "./compare"
+import type { PlanPair } from "./compare"
 import { personVerb } from "./dependencies"
 
 /** `recordOf`: what a late change was, and whom or what it concerned. */
@@ -17,11 +18,9 @@ export type Wording = {
   readonly recordOf: (id: string) => { readonly what: string; readonly subject: string; readonly isUndone: boolean }
 }
 
-const minutesOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
-
 export function placeIn({ rooms }: PlanSnapshot, { startsAt, endsAt, roomId }: SnapshotMeeting): PlaceOf {
   const room = rooms.find(({ id }) => id === roomId)
-  return { from: minutesOf(startsAt), to: minutesOf(endsAt), roomId, room: room ? roomTitle(room) : "" }
+  return { from: minutesOrNull(startsAt), to: minutesOrNull(endsAt), roomId, room: room ? roomTitle(room) : "" }
 }
 
 function dayAndSpan(

@@ -81,6 +81,7 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
     draftRevision: heldKeys.size > 0 ? published.draftRevision : event.draftRevision,
     meetingIds: heldKeys.size > 0 ? meetingIds : [],
     urgent: meetingIds.length > 0 && touchesSoon({ before: published.snapshot, after: snapshot }, meetingIds, now),
+    heldBack: [...heldKeys],
     coAuthorIds: [...new Set(authorIds)].filter((id) => id !== actorId(actor)),
   }
   const keys = parts.map(({ kind, id }) => keyOf(kind, id))

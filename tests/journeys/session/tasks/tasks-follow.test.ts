@@ -114,7 +114,7 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
     .getByRole("dialog")
     .getByRole("button", { name: /^发布第/ })
     .click()
-  await page.getByRole("link", { name: "知悉情况和重印材料：第二次全体会议" }).click()
+  await page.getByRole("link", { name: "第二次全体会议：知悉情况和重印材料" }).click()
   expect(await deadlines(...titles)).toEqual({
     收回文件: "01-14 12:00",
     借用钥匙: "01-13 17:30",

@@ -97,17 +97,20 @@ async function announceMoves(page, overview) {
   expect([words.includes("Opening session"), words.includes("Business meeting")]).toEqual([true, false])
   await lookAt(page, "lone-review")
   await publish.press("Enter")
-  await seeText(page, "One change will be published.")
+  await seeText(page, "The change is held back.")
   const [{ meetings }] = await rows(`select snapshot->'meetings' as meetings from "PlanVersion" where number = 2`)
   expect(meetings.map(({ startsAt }) => startsAt).sort()).toEqual([
     "2027-03-13T14:30:00.000Z",
     "2027-03-14T13:00:00.000Z",
   ])
   await page.setViewportSize(PHONE)
+  await page.goto(overview)
+  await bar.waitFor()
+  await lookAt(page, "lone-bar-phone")
+  await bar.getByRole("link", { name: "Review and notify" }).click()
+  await other.check()
   await publish.waitFor()
   await lookAt(page, "lone-review-phone")
-  await page.goto(overview)
-  await bar.getByRole("link", { name: "Review and notify" }).click()
   await publish.click()
   await seeText(page, "Everything is published.")
 }

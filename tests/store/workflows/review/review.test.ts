@@ -17,7 +17,7 @@ import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
-import { type LateDesk, lateDesk, later } from "../late-change/desk"
+import { type LateDesk, lateDesk, later, saidBy } from "../late-change/desk"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
 
@@ -140,7 +140,7 @@ test("an absence goes out alone with its successor and its cards, and the held m
   })
   expect(seating[0].seats.map(({ participationId }) => participationId)).not.toContain(late.idOf("李龚"))
   expect(await db().task.count({ where: { oneOff: true, ownerId: late.idOf("周海燕") } })).toBe(1)
-  expect((await listed()).map(({ key: own }) => own)).toEqual(held)
+  expect(await listed()).toMatchObject([{ key: held[0], wasHeld: true }])
   accepted(await publish())
   expect([await startOf(opening), await listed()]).toEqual([at("2027-01-13", "09:00").toISOString(), []])
 })
@@ -154,6 +154,13 @@ test("a problem stops the version that changes its meeting, and no other", async
   expect(codeOf(await publish())).toBe("not_ready")
   accepted(await publish({ held: [`place:${opening}`] }))
   expect(await startOf(opening)).toBe(at("2027-01-13", "08:30").toISOString())
+})
+
+test("points out a time in the remarks of a moved meeting", async () => {
+  const { debate } = late.session
+  await db().meeting.update({ where: { id: debate }, data: { note: "请于14:15前入场，提前10分钟签到" } })
+  await move(debate, "15:00", "17:30")
+  expect(saidBy((await preview()).followUps[0], "meetings.remarks")).toEqual([expect.stringContaining("14:15")])
 })
 
 test("refuses to publish when everything is held back", async () => {

@@ -22,7 +22,7 @@ import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { compareVersions, type PublishPageData, publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { type ListedChange, listChanges } from "@/lib/workflows/review/queries/changes"
 import { SignUpWarning } from "../schedule/sign-up-warning"
-import { CheckTurnedOff, NoMail, UpToDate } from "./_components/callouts"
+import { CheckTurnedOff, FollowUpLinks, NoMail, UpToDate } from "./_components/callouts"
 import { ChangesPanel } from "./_components/changes-panel"
 import { DraftFindings } from "./_components/draft-findings"
 import { Review, SubmittedMessages } from "./_components/review"
@@ -155,6 +155,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
           findings={<DraftFindings pageData={pageData} />}
           blockerCount={pageData.readiness.blockers.length}
         >
+          {published ? <FollowUpLinks eventId={eventId} versionId={published.id} /> : null}
           {isDirect && pageData.toTell > 0 ? <NoMail actor={actor} /> : null}
         </Review>
       ) : compared ? (

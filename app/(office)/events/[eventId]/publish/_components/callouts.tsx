@@ -34,7 +34,27 @@ export async function NoMail({ actor }: { actor: UserActor }): Promise<ReactNode
   return <Callout tone="amber" title={t("direct.noMail")} action={setUp} />
 }
 
-/** Nothing waits. Leads to the prints, and to the follow-up of the last version's late changes. */
+/** Leads to the pages of a version's late changes, which say who has seen them and what to reprint. */
+export async function FollowUpLinks({
+  eventId,
+  versionId,
+}: {
+  eventId: string
+  versionId: string
+}): Promise<ReactNode> {
+  const [t, records] = await Promise.all([getTranslations("review"), loadPublishedRecords(versionId)])
+  return records.length === 0 ? null : (
+    <div className="flex flex-wrap gap-2">
+      {records.map(({ id, subjectName }) => (
+        <LinkButton key={id} size="sm" href={`/events/${eventId}/change/${id}`}>
+          {t("followUp", { subject: subjectName })}
+        </LinkButton>
+      ))}
+    </div>
+  )
+}
+
+/** Nothing waits. Leads to the prints. */
 export async function UpToDate({ eventId, version }: { eventId: string; version: VersionHead }): Promise<ReactNode> {
   const [t, review] = await Promise.all([getTranslations("publishing"), getTranslations("review")])
   const base = `/events/${eventId}`
@@ -45,11 +65,7 @@ export async function UpToDate({ eventId, version }: { eventId: string; version:
       action={<LinkButton href={`${base}/print`}>{t("direct.print")}</LinkButton>}
     >
       <div className="mt-1 flex flex-wrap gap-2">
-        {(await loadPublishedRecords(version.id)).map(({ id, subjectName }) => (
-          <LinkButton key={id} size="sm" href={`${base}/change/${id}`}>
-            {review("followUp", { subject: subjectName })}
-          </LinkButton>
-        ))}
+        <FollowUpLinks eventId={eventId} versionId={version.id} />
         <LinkButton tone="quiet" size="sm" href={`${base}/publish?again=${(version.number ?? 0) + 1}`}>
           {review("again")}
         </LinkButton>

@@ -34,9 +34,9 @@ type Props = {
 
 const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
 
-function heldBeside(changes: readonly ListedChange[], meetingId = ""): string[] {
+function heldAtFirst(changes: readonly ListedChange[], meetingId = ""): string[] {
   const others = changes.filter(({ meetingIds }) => !meetingIds.includes(meetingId))
-  return others.length < changes.length ? others.map(({ key }) => key) : []
+  return (others.length < changes.length ? others : changes.filter(({ wasHeld }) => wasHeld)).map(({ key }) => key)
 }
 
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
@@ -55,7 +55,7 @@ export function Review({
   const publishing = useTranslations("publishing")
   const refusalWords = useRefusalWords()
   const router = useRouter()
-  const [chosen, setChosen] = useState({ ...NO_CHOICES, held: heldBeside(changes ?? [], only) })
+  const [chosen, setChosen] = useState({ ...NO_CHOICES, held: heldAtFirst(changes ?? [], only) })
   const [deadline, setDeadline] = useState("")
   const [name, setName] = useState("")
   const [tries, setTries] = useState(0)

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "PlanVersion" ADD COLUMN     "heldBack" TEXT[] DEFAULT ARRAY[]::TEXT[];
