@@ -182,6 +182,8 @@ export type Responder = {
   readonly beforeSeats?: boolean
   /** It reads little, and so is asked about each person however many change delegation together. */
   readonly isQuick?: boolean
+  /** What it keeps is a list of the roles that it has passed on. */
+  readonly passesRoles?: boolean
   /** It is undone as soon as the person withdraws their leave. Seats and roles wait for the office. */
   readonly returnsWithPerson?: boolean
   /** Is asked for the kinds that the noun's `changes` name it for. Writes nothing. No lines: the change touches nothing here. */

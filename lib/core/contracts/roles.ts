@@ -225,6 +225,7 @@ async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Ans
 export const passingRoles = (roles: Roles): Responder => ({
   ...pick(roles, ["title", "page", "beforeSeats"]),
   isQuick: true,
+  passesRoles: true,
   async answer(change, tx) {
     const { held, pass, recast } = roles
     const absence = change.absence ?? leavingGroup(change)

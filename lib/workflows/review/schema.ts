@@ -75,6 +75,8 @@ export type MessageText = {
   readonly channel: SendingChannel | null
   readonly subject: string
   readonly text: string
+  /** The mail carries a calendar entry. */
+  readonly hasEntry: boolean
 }
 
 export type Messages = {

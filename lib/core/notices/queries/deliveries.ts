@@ -39,13 +39,14 @@ export async function loadShownMessages(tx: Tx, where: Prisma.OutboxMessageWhere
       orderBy: { number: "asc" },
     })
   ).map((row) => {
-    const { subject, text, short, pageOf = "", name: to } = mailPayload.parse(row.payload)
+    const { subject, text, short, calendar, pageOf = "", name: to } = mailPayload.parse(row.payload)
     const shortShown = short?.replaceAll(ownPageMark(pageOf), address ?? "") ?? ""
     return {
       ...row,
       channel: z.enum(SENDING_CHANNELS).parse(row.channel),
       name: to,
       pageOf,
+      hasEntry: calendar !== undefined,
       subject: row.channel === "mail" ? subject : "",
       text: row.channel === "mail" ? withOwnPage(text, pageOf, address) : shortShown,
       segments: smsSegments(shortShown.length, sign),

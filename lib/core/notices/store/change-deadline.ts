@@ -1,7 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import type { Actor } from "@/lib/kernel/actor"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { inTransaction } from "@/lib/platform/db"
 import { receiptRows } from "../queries/receipts"
 import { checkReplyDeadline, type DeadlineRefusal } from "../rules/reply-deadline"
@@ -22,7 +24,7 @@ export const changeReplyDeadline = (
     const where = { eventId, wantsAnswer: true, ...(noticeId ? { id: noticeId } : { kind: "PUBLISHED" as const }) }
     const notices = await tx.notice.findMany({
       where,
-      select: { title: true, answerBy: true },
+      select: { id: true, title: true, answerBy: true },
       orderBy: { id: "desc" },
     })
     const [newest] = notices
@@ -32,9 +34,15 @@ export const changeReplyDeadline = (
     const before = notices.find((notice) => notice.answerBy)?.answerBy ?? null
     if (before?.getTime() === answerBy?.getTime()) return accept({ count: 0 })
     await tx.notice.updateMany({ where, data: { answerBy } })
+    const text = answerBy ? dayAndTime(answerBy, event.zone, officeLocale()) : ""
+    await tx.$executeRaw`
+      UPDATE "HandMessage" SET words = words || jsonb_build_object('answerBy', ${text}::text)
+      WHERE kind IN ('notice', 'reminder') AND split_part(key, ':', 2) = ANY(${notices.map(({ id }) => id)})
+        AND "toldAt" IS NULL AND words->>'answerBy' IS NOT NULL`
     const rows = answerBy ? await receiptRows(tx, eventId, noticeId, false) : []
     const open = rows.filter(({ standing }) => isOpen(standing))
-    if (open.length > 0) await remindRows(tx, event, open, { occasion: `deadline-${now.getTime()}`, turn: 0 }, now)
+    if (open.length > 0)
+      await remindRows(tx, event, open, { occasion: `deadline-${now.getTime()}`, turn: 0, isNewDeadline: true }, now)
     await writeAudit(tx, actor, {
       eventId,
       action: "notice.update",

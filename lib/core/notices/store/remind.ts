@@ -64,7 +64,7 @@ export async function remindRows(
   tx: Tx,
   event: EventHead,
   open: readonly ReceiptRow[],
-  { occasion, turn }: { occasion: string; turn: number },
+  { occasion, turn, isNewDeadline }: { occasion: string; turn: number; isNewDeadline?: boolean },
   now: Date,
 ): Promise<Reminded> {
   const rows = new Map(open.map((row) => [row.participationId, row]))
@@ -74,7 +74,7 @@ export async function remindRows(
     const title = noticeVersion && locale !== officeLocale() ? event.title : noticeTitle
     return {
       ...reminderWords(noticeVersion && !isSmallMeeting(event) ? null : title, wordsFor(locale, "notices")),
-      lines: [],
+      lines: isNewDeadline ? [wordsFor(locale, "notices")("deadline.changed")] : [],
       wantsAnswer: true,
       answerBy: answerBy ? dayAndTime(answerBy, event.zone, locale) : null,
       short: { kind: "reminder" },

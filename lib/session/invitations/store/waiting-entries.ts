@@ -1,5 +1,6 @@
 // Calendar entries that wait in the outbox. Callers have locked the event.
 
+import type { EventHead } from "@/lib/core/events/schema"
 import { IS_IN_DOUBT, isFree } from "@/lib/core/notices/store/take"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
@@ -38,7 +39,7 @@ export const detachEntries = (tx: Tx, ids: readonly string[], goneIds: readonly 
  * Of several entries for one person and meeting only the newest is sent, and none if their calendar is known to have the same
  * already. The invitation then gets back the sequence with which that calendar replies.
  */
-export const dropOutdatedEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
+const dropOutdatedEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
   tx.$executeRaw`
     WITH entry AS (
       SELECT id, "orderKey", number, payload->'calendarBefore' AS earlier, ${IS_IN_DOUBT} AS doubtful FROM "OutboxMessage" m
@@ -64,7 +65,7 @@ export const dropOutdatedEntries = (tx: Tx, eventId: string, now: Date): Promise
  * Puts an entry into each mailed notice of the plan, in place of a mail of its own. A message holds one meeting (RFC 5546 §3.2.2), so of
  * several it takes the earliest. A notice of several new meetings stays apart, because Outlook deletes an invitation once it is answered.
  */
-export const attachEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
+const attachEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
   tx.$executeRaw`
     WITH pair AS MATERIALIZED (
       SELECT max(id) FILTER (WHERE kind = 'notice') AS "noticeId",
@@ -84,9 +85,16 @@ export const attachEntries = (tx: Tx, eventId: string, now: Date): Promise<numbe
     FROM entry WHERE m.id = "noticeId"`
 
 /** For an event without invitations: forgets the new entries that found no room in a notice, so that none becomes a mail of its own. */
-export const dropUnattachedEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
+const dropUnattachedEntries = (tx: Tx, eventId: string, now: Date): Promise<number> =>
   tx.$executeRaw`
     WITH dropped AS (
       DELETE FROM "OutboxMessage" m WHERE kind = 'calendar' AND payload->'calendarBefore'->>'timing' = ''
         AND ${isFreeIn(eventId, now)} AND NOT ${IS_IN_DOUBT} AND NOT (${HAS_SIBLING}) RETURNING "orderKey")
     DELETE FROM "Invitation" WHERE id IN (SELECT "orderKey" FROM dropped)`
+
+/** Leaves the entries that wait as they will be sent: the newest of each, inside a notice where one has room. */
+export async function settleEntries(tx: Tx, { id, settings }: EventHead, now: Date): Promise<void> {
+  await dropOutdatedEntries(tx, id, now)
+  await attachEntries(tx, id, now)
+  if (!settings.notices.invitations) await dropUnattachedEntries(tx, id, now)
+}

@@ -33,8 +33,8 @@ export async function loadTaskStates(
   ids?: readonly string[],
 ): Promise<Map<string, TaskState>> {
   const states = new Map<string, TaskState>()
-  const records = await taskRecords(eventId, tx, ids)
-  if (records.length === 0) return states
+  const tasks = await taskRecords(eventId, tx, ids)
+  if (tasks.length === 0) return states
   const rows = await tx.$queryRaw<Row[]>`
     SELECT task.id, task.told AS marks, task."oneOff", coalesce(person.name, '') AS "ownerName",
       m.id AS "meetingId", m.title, m."cancelledAt" IS NOT NULL AS cancelled, m."startsAt" AS start, m."roomId", e."startsOn" AS "firstDay",
@@ -46,10 +46,9 @@ export async function loadTaskStates(
       LEFT JOIN "Meeting" m ON m.id = coalesce(task."meetingId",
         (SELECT id FROM "Meeting" WHERE "eventId" = e.id AND e.kind = 'meeting' AND "cancelledAt" IS NULL LIMIT 1))
       LEFT JOIN "Participation" place ON place.id = task."ownerId" LEFT JOIN "Person" person ON person.id = place."personId"
-    WHERE task.id = ANY(${records.map(({ id }) => id)})`
+    WHERE task.id = ANY(${tasks.map(({ id }) => id)})`
   const rowOf = new Map(rows.map((row) => [row.id, row]))
   const { closedIds } = await closedOf(eventId, tx)
-  const tasks = records.map((task) => ({ ...task, marks: rowOf.get(task.id)?.marks ?? {} }))
   const plan = rows[0]?.isAhead ? (await latestPublished(tx, eventId))?.snapshot : undefined
   const deadlines = plan && publishedDeadlines(tasks, await leadContextOf(plan.event, tx), plan)
   for (const task of tasks) {
@@ -63,6 +62,7 @@ export async function loadTaskStates(
     states.set(task.id, {
       ...task,
       dueAt: deadlines?.get(task.id) ?? task.dueAt,
+      marks: row.marks,
       ownerName: row.ownerName,
       label: purpose && !task.title.includes(purpose) ? `${task.title} · ${purpose}` : task.title,
       occasion: keyOfOccasion(occasion),

@@ -1,9 +1,8 @@
-import { hasLeadTime, type LeadContext, movedDeadlines } from "@/lib/core/events/rules/lead-time"
+import { type LeadContext, movedDeadlines } from "@/lib/core/events/rules/lead-time"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { minutesOrNull } from "@/lib/kernel/interval"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { TaskRecord } from "../schema"
-import { wasDeadlineAnnounced } from "./reminders"
 
 /** What a task is for. `meetingId` is also set for a task of a small meeting that names only its event. */
 export type Occasion = {
@@ -26,12 +25,9 @@ export function publishedOccasion(drafted: Occasion, { event, meetings, rooms }:
   return { ...drafted, title, cancelled, start, roomId, room: room ? roomTitle(room) : "", firstDay: event.startsOn }
 }
 
-/**
- * The deadlines that have followed an unpublished move, as they were before it, by task. One that was set by hand since is given
- * directly, and stands. `draft`: the draft's meetings, with the published days of the event.
- */
+/** The deadlines that differ at the published times of their meetings, by task. `draft`: the draft's meetings, with the published days. */
 export function publishedDeadlines(
-  tasks: readonly (TaskRecord & { readonly marks: Readonly<Record<string, number>> })[],
+  tasks: readonly TaskRecord[],
   draft: LeadContext,
   plan: PlanSnapshot,
 ): Map<string, string> {
@@ -46,9 +42,6 @@ export function publishedDeadlines(
     .filter(({ status }) => status !== "DONE")
     .map((task) => ({ ...task, dueAt: task.dueAt === null ? null : new Date(task.dueAt) }))
   return new Map(
-    movedDeadlines(open, draft.meetings, { ...draft, meetings })
-      .map((task) => ({ ...task, dueAt: task.dueAt.toISOString() }))
-      .filter((task) => hasLeadTime(task) || wasDeadlineAnnounced(task))
-      .map(({ id, dueAt }) => [id, dueAt]),
+    movedDeadlines(open, draft.meetings, { ...draft, meetings }).map(({ id, dueAt }) => [id, dueAt.toISOString()]),
   )
 }

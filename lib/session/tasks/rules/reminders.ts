@@ -40,9 +40,6 @@ const PRESSING = 2 * 3_600_000
 const deadlineMark = ({ ownerId, assignedAt, dueAt }: Pick<TaskRecord, "ownerId" | "assignedAt" | "dueAt">): string =>
   `due ${ownerId} ${assignedAt} ${dueAt}`
 
-export const wasDeadlineAnnounced = (task: Pick<TaskState, "ownerId" | "assignedAt" | "dueAt" | "marks">): boolean =>
-  deadlineMark(task) in task.marks
-
 /** Stands in the place of the deadline of a task that is called off. */
 const OFF = "off"
 const presentDeadline = ({ calledOff, dueAt }: TaskState): string => (calledOff ? OFF : `${dueAt}`)

@@ -11,6 +11,9 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
+import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { recordFormat } from "../schema/record"
 import { requestsForDesk } from "./requests"
 
@@ -48,8 +51,21 @@ async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presenc
   if (changes.length === 0) return []
   const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
   const uncancelled = await db().meeting.findMany({ where: { eventId, cancelledAt: null }, select: { id: true } })
-  return changes.filter(({ id, who, stands, record }) => {
-    const { bar, meetings } = recordFormat.open(record)
+  const published = (await latestPublished(db(), eventId))?.snapshot
+  const unpublished = await unpublishedChanges(db(), eventId)
+  const wasPublished = (changeId: string | null): boolean => !unpublished.includes(changeId ?? "")
+  return changes.filter(({ id, who, stands, record, changeId }) => {
+    const { bar, meetings, seats, answers } = recordFormat.open(record)
+    const isSeatedAt = (line: { meetingId: string }): boolean =>
+      published?.seating.some(
+        ({ meetingId, seats: own }) => meetingId === line.meetingId && own.some((seat) => seat.participationId === who),
+      ) ?? false
+    const hasPassedRoles = answers.some(
+      ({ by, kept }) => RESPONDERS.get(by)?.passesRoles && Array.isArray(kept) && kept.length > 0,
+    )
+    // A review has published their return, and the undo has nothing left to give back.
+    if (!stands && seats.length > 0 && seats.every(isSeatedAt) && !hasPassedRoles && wasPublished(changeId))
+      return false
     const touches = (meeting: { id: string }): boolean =>
       meetings.length === 0 || meetings.some(({ meetingId }) => meetingId === meeting.id)
     if (!uncancelled.some(touches)) return false

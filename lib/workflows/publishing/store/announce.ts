@@ -2,6 +2,7 @@ import type { Told, Writing } from "@/lib/core/contracts/change"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { handMessages, IS_DERIVED, stillWaits } from "@/lib/core/notices/queries/by-hand"
+import { loadReplyDeadline } from "@/lib/core/notices/queries/deadline"
 import { loadHeard } from "@/lib/core/notices/queries/heard"
 import { loadMakerIds } from "@/lib/core/notices/queries/makers"
 import { copyOfKey } from "@/lib/core/notices/rules/mail-key"
@@ -108,7 +109,9 @@ async function dropCancelledOut(writing: Writing, ids: readonly string[]): Promi
 /** Records a version's notices, and gives one copy and one message to each person for whom it has news. Returns the number of those in the outbox. */
 export async function announceVersion(writing: Writing, publishing: Publishing): Promise<number> {
   const { tx, actor, event, now } = writing
-  const { versionId, answerBy, addressees, madeBy } = publishing
+  const { versionId, addressees, madeBy } = publishing
+  const keepsDeadline = publishing.before !== null && !isSmallMeeting(event)
+  const answerBy = publishing.answerBy ?? (keepsDeadline ? await loadReplyDeadline(tx, event.id, now) : null)
   const news = await loadVersionNews(writing, publishing)
   const draft = {
     kind: "PUBLISHED",

@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Writing } from "@/lib/core/contracts/change"
 import { lockForDay } from "@/lib/core/events/store/lock"
+import { loadReplyDeadline } from "@/lib/core/notices/queries/deadline"
 import { noticeRound } from "@/lib/core/notices/rules/mail-key"
 import type { HeardRow } from "@/lib/core/notices/schema/heard"
 import { INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
@@ -11,6 +12,7 @@ import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { NEW_ADDRESS } from "@/lib/core/people/store/addresses"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { db, transaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
@@ -59,10 +61,12 @@ async function resendProgramme(writing: Writing, ids: readonly string[]): Promis
   const copyOf = new Map(copies.map((copy) => [copy.id, copy]))
   const to = [...news.keys()]
   const roundId = newId()
+  const deadline = await loadReplyDeadline(tx, event.id, now)
   const keyOf = (id: string): string => `${noticeRound((copyOf.get(id) as Copy).noticeId)}:${id}:${roundId}`
   const words = (locale: Locale, id: string): ToldWords => ({
     ...messageOf((news.get(id) as News)(locale)),
     wantsAnswer: !copyOf.get(id)?.hasAnswered,
+    answerBy: deadline && dayAndTime(deadline, event.zone, locale),
   })
   const { mails } = await tellPeople(
     tx,

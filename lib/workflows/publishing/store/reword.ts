@@ -19,12 +19,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Tx, transaction } from "@/lib/platform/db"
-import {
-  attachEntries,
-  detachEntries,
-  dropOutdatedEntries,
-  dropUnattachedEntries,
-} from "@/lib/session/invitations/store/waiting-entries"
+import { detachEntries, settleEntries } from "@/lib/session/invitations/store/waiting-entries"
 import { loadNews } from "../queries/news"
 import { messageOf } from "../rules/news"
 import type { NewsWords } from "../schema/news"
@@ -111,9 +106,7 @@ async function rewordEvent(tx: Tx, eventId: string, channels: readonly string[],
   if (!access) return
   for (const [subject, some] of groupedBy(mails, (mail) => mail.subject))
     await rewordSubject({ tx, event: access.event, now }, subject, some)
-  await dropOutdatedEntries(tx, eventId, now)
-  await attachEntries(tx, eventId, now)
-  if (!access.event.settings.notices.invitations) await dropUnattachedEntries(tx, eventId, now)
+  await settleEntries(tx, access.event, now)
 }
 
 /**

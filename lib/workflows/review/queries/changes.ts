@@ -9,10 +9,14 @@ import { Recent } from "@/lib/kernel/recent"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadVersions } from "@/lib/session/itineraries/policy"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { frozenPlan, latestPublished, type VersionHead } from "@/lib/session/itineraries/queries/versions"
+import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { stateOf } from "@/lib/workflows/readiness/queries/stream"
 import { meetingIdsOf } from "../rules/blockers"
+import { findParts, PlanPair } from "../rules/compare"
+import { groupParts } from "../rules/dependencies"
 import { describePart, type Wording } from "../rules/sentences"
 import { keyOf, type Part } from "../schema"
 import { loadPending } from "./pending"
@@ -108,6 +112,17 @@ export async function listChanges(
       changeId: parts.find(({ kind }) => kind === "record")?.id ?? null,
     }
   })
+}
+
+/** How many changes of the draft a submitted version leaves out. Callers check permissions. */
+export async function countLeftOut(
+  event: EventHead,
+  version: Pick<VersionHead, "id" | "draftRevision">,
+): Promise<number> {
+  const plan = version.draftRevision === event.draftRevision ? null : await frozenPlan(db(), event.id, version.id)
+  if (!plan) return 0
+  const pair = new PlanPair(plan, planFormat.freeze(await draftPlan(db(), event)))
+  return groupParts(pair, findParts(pair), []).length
 }
 
 /** `isSubmitted`: a version waits for its check or its publication. */

@@ -5,6 +5,7 @@ import type { MessageKeys } from "@/lib/core/notices/store/written-keys"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadLines } from "@/lib/workflows/by-hand/queries/lines"
@@ -25,17 +26,18 @@ export async function loadMessages(tx: Tx, keys: MessageKeys, name: string, now:
   const wanted = waiting.filter(isWanted)
   const t = wordsFor(officeLocale(), "byHand")
   const all: Omit<MessageText, "count">[] = [
-    ...rows
-      .filter(isWanted)
-      .map(({ name: reader, channel, subject, text }) => ({ name: reader, channel, subject, text })),
+    ...rows.filter(isWanted).map((row) => pick(row, ["name", "channel", "subject", "text", "hasEntry"])),
     ...(await loadLines(tx, wanted.slice(0, WORDED_BY_HAND), now)).map((line) => ({
       name: line.name,
       channel: null,
       subject: "",
+      hasEntry: false,
       text: personText(line, null, t),
     })),
   ]
-  const alike = groupedBy(all, (own) => JSON.stringify([own.channel, own.subject, own.text.replace(own.name, "")]))
+  const alike = groupedBy(all, (own) =>
+    JSON.stringify([own.channel, own.subject, own.hasEntry, own.text.replace(own.name, "")]),
+  )
   const texts = [...alike.values()]
     .flatMap((own) => own.slice(0, 1).map((first) => ({ ...first, count: own.length })))
     .sort((a, b) => b.count - a.count)

@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { collectConsequences, merged } from "@/lib/platform/editing"
+import { settleEntries } from "@/lib/session/invitations/store/waiting-entries"
 import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
@@ -51,7 +52,10 @@ export async function previewReview(
     const found = await findVersion({ tx, actor, event: locked.value.event, now }, input)
     if (!found.ok) return found
     const { event, versionId, followUps, blockers, mark } = found.value
-    if (versionId) await publish(tx, actor, event, versionId, now, input.answerBy)
+    if (versionId) {
+      await publish(tx, actor, event, versionId, now, input.answerBy)
+      await settleEntries(tx, event, now)
+    }
     preview = {
       shown: shownOf(mark, addressees),
       followUps,

@@ -76,6 +76,13 @@ describe("publishing", () => {
     const where = { kind: "reminder", payload: { path: ["eventId"], equals: eventId } }
     const reminders = await db().outboxMessage.findMany({ where })
     expect(reminders.map(({ payload }) => payload.text.includes("18:00"))).toEqual([true, true])
+    const byHand = await db().handMessage.findMany({ where: { participationId: idOf("王伟") } })
+    expect(byHand.map(({ words }) => words.answerBy.includes("18:00"))).toEqual([true, true])
+    await db().meeting.update({ where: { id: session.debate }, data: { note: "带笔" } })
+    await published(session)
+    expect(await db().notice.findFirst({ where: { eventId, version: { number: 2 } } })).toMatchObject({
+      answerBy: later,
+    })
     expect(codeOf(await change(NOW))).toBe("reply_deadline_passed")
     accepted(await change(null))
     expect(await deadlines()).toEqual(new Set([null]))

@@ -9,9 +9,12 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
 import { loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { countUnpublished, listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
@@ -97,6 +100,11 @@ test("lists a move with its author and its undo, and counts it for those who may
 })
 
 test("a preview keeps nothing, and shows the messages that publishing then writes", async () => {
+  await db().outboxMessage.updateMany({ data: { sentAt: NOW } })
+  await db().event.update({
+    where: { id: eventId },
+    data: { settings: { secondCheck: false, notices: { invitations: true } } },
+  })
   await move(late.session.debate, "15:00", "17:30")
   await takeLeave("赵四")
   const before = [await rowCounts(), await late.seats()]
@@ -104,9 +112,12 @@ test("a preview keeps nothing, and shows the messages that publishing then write
   expect([await rowCounts(), await late.seats()]).toEqual(before)
   const { _max } = await db().outboxMessage.aggregate({ _max: { number: true } })
   accepted(await publish({}, shown))
+  await rewordOutbox(later(5))
   const sent = await db().outboxMessage.findMany({ where: { number: { gt: _max.number } } })
+  expect(messages.channels).toEqual([{ channel: "mail", count: sent.length }])
   expect(sent.map(({ payload }) => payload.name)).toEqual(["李龚"])
   const mail = messages.texts.find(({ channel }) => channel === "mail")
+  expect([mail.hasEntry, sent[0].payload.calendar?.cancelled]).toEqual([true, false])
   const { subject, text } = sent[0].payload
   expect([mail.subject, mail.text.replace(/http\S+/, "link")]).toEqual([subject, text.replace(/\{@\S+\}/, "link")])
   expect([messages.people, messages.byHandNames.toSorted()]).toEqual([3, ["周海燕", "王伟"]])
@@ -181,8 +192,10 @@ test("a return on the phone gives the owner of the printed cards a task", async 
   await db().task.updateMany({ where: { oneOff: true }, data: { status: "DONE" } })
   await withdraw()
   expect(await listed()).toMatchObject([{ key: `return:${late.idOf("赵四")}`, isAnswer: true }])
+  const offered = async () => (await waitingFor(organiser, later(3))).filter(({ code }) => code === "comes_after_all")
+  expect(await offered()).toHaveLength(1)
   accepted(await publish())
-  expect(await late.seats()).toEqual(seats)
+  expect([await late.seats(), await offered()]).toEqual([seats, []])
   expect(await db().task.findMany({ where: { oneOff: true, status: "OPEN" } })).toMatchObject([
     { ownerId: late.idOf("周海燕") },
   ])
@@ -209,6 +222,14 @@ test("the owner of a task hears a meeting's new time only when it is published",
   expect(await heard()).toEqual(before)
   accepted(await publish())
   expect(await heard()).toEqual([at("2027-01-13", "08:30"), at("2027-01-13", "09:00"), before[2] + 1])
+})
+
+test("a task that nobody has heard of yet is announced with the deadline of the published time", async () => {
+  const given = { dueAt: at("2027-01-13", "08:00"), assignedAt: later(1) }
+  await db().task.updateMany({ where: { kind: "MATERIALS" }, data: given })
+  await move(late.session.opening, "09:00", "11:00")
+  const states = [...(await loadTaskStates(db(), eventId)).values()]
+  expect(states.find(({ kind }) => kind === "MATERIALS").dueAt).toBe(given.dueAt.toISOString())
 })
 
 test("a new name of a building is published, and is no move for anybody", async () => {

@@ -18,9 +18,8 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { compareVersions, type PublishPageData, publishPageData } from "@/lib/workflows/publishing/queries/page-data"
-import { type ListedChange, listChanges } from "@/lib/workflows/review/queries/changes"
+import { countLeftOut, type ListedChange, listChanges } from "@/lib/workflows/review/queries/changes"
 import { SignUpWarning } from "../schedule/sign-up-warning"
 import { CheckTurnedOff, FollowUpLinks, NoMail, UpToDate } from "./_components/callouts"
 import { ChangesPanel } from "./_components/changes-panel"
@@ -76,7 +75,7 @@ async function Standing({ pageData, changes, lead, actorId }: StandingProps): Pr
       actions={ACTIONS}
     />
   )
-  const later = open ? (await draftSince(event, open)).changes : 0
+  const later = open ? await countLeftOut(event, open) : 0
   return (
     <>
       <PageHead title={review("title")} lead={lead} actions={buttons} />

@@ -67,6 +67,7 @@ function Texts({
           >
             {shown.text || channels("reasons.field_missing")}
           </p>
+          {shown.hasEntry ? <p className="m-0 text-[14px] text-ink-2">{t("withEntry")}</p> : null}
         </>
       ) : (
         <p className="m-0 text-ink-2">{t("noReader")}</p>

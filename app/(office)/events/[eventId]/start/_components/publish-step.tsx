@@ -4,8 +4,8 @@ import { PublishButtons } from "@/components/session/itinerary/publish-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { Callout } from "@/components/ui/panel"
-import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import type { PublishPageData } from "@/lib/workflows/publishing/queries/page-data"
+import { countLeftOut } from "@/lib/workflows/review/queries/changes"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "../../publish/actions"
 import { Step } from "./step"
@@ -43,7 +43,7 @@ export async function PublishStep({ guide, pageData, actorId }: Props) {
           version={open}
           zone={event.zone}
           own={actorId === open.authorId}
-          later={(await draftSince(event, open)).changes}
+          later={await countLeftOut(event, open)}
         />
       ) : null}
       {open?.status === "PROPOSED" ? <KeepFresh seconds={15} /> : null}
