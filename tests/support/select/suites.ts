@@ -44,6 +44,7 @@ export const LISTED: readonly (readonly [Suite, readonly string[]])[] = [
       "store/workflows/privacy/readers",
       "store/workflows/privacy/who-sees-what",
       "store/workflows/publishing/who-is-told",
+      "store/workflows/review/ways",
     ],
   ],
   [

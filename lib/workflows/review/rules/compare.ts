@@ -98,7 +98,7 @@ export function partsOfMeeting(pair: PlanPair, id: string): Part[] {
 const ownFields = (person: Person | undefined): object | undefined =>
   person && { ...person, groupName: "", groupShortName: "", groupPosition: 0 }
 
-export const uniqueParts = (parts: readonly Part[]): Part[] => [
+const uniqueParts = (parts: readonly Part[]): Part[] => [
   ...new Map(parts.map((part) => [keyOf(part.kind, part.id), part])).values(),
 ]
 

@@ -115,7 +115,7 @@ export function Review({
                 eventId={draft.eventId}
                 changes={changes}
                 held={choices.held}
-                onHold={(held) => setChosen({ ...choices, held })}
+                onHold={(heldKeys) => setChosen({ ...choices, held: heldKeys })}
               />
             ) : null}
             {deciding ? (
