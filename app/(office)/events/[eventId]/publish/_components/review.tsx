@@ -122,24 +122,27 @@ export function Review({
               <DecisionsPanel {...deciding} onCompare={(compared) => setChosen({ ...choices, compared })} />
             ) : null}
             {deciding ? <WorkPanel {...deciding} /> : null}
-            {isBlocked || blockerCount === 0 ? findings : null}
+            {(isBlocked ? !changes?.length : blockerCount === 0) ? findings : null}
           </div>
-          <MessagesPanel
-            messages={messages}
-            instead={t(isAllHeld ? "allHeld" : isBlocked || refusal ? "wordsLater" : "working")}
-            name={name}
-            onName={setName}
-          >
-            {route.isDirect ? (
-              <ZonedDayAndTimeField
-                dateAlone="endOfDay"
-                zone={zone}
-                label={publishing("answerBy")}
-                value={deadline}
-                onChange={(value) => setDeadline(value)}
-              />
-            ) : null}
-          </MessagesPanel>
+          <div className="flex min-w-0 flex-col gap-4">
+            {isBlocked && changes?.length ? findings : null}
+            <MessagesPanel
+              messages={messages}
+              instead={t(isAllHeld ? "allHeld" : isBlocked || refusal ? "wordsLater" : "working")}
+              name={name}
+              onName={setName}
+            >
+              {route.isDirect ? (
+                <ZonedDayAndTimeField
+                  dateAlone="endOfDay"
+                  zone={zone}
+                  label={publishing("answerBy")}
+                  value={deadline}
+                  onChange={(value) => setDeadline(value)}
+                />
+              ) : null}
+            </MessagesPanel>
+          </div>
         </div>
       </div>
     </>
