@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type DragEvent, useId, useState } from "react"
+import { type DragEvent, useEffect, useId, useRef, useState } from "react"
 import { PasteButton } from "@/components/core/imports/paste-button"
 import { buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
@@ -27,6 +27,15 @@ export function FilesDrop({ dropped, first, forOffice = false }: Props) {
   const [over, setOver] = useState(false)
   const { files, reading, notTaken } = dropped
   const busy = reading !== null
+  const input = useRef<HTMLInputElement>(null)
+  const takeChosen = (): void => {
+    const field = input.current
+    if (!field?.files?.length) return
+    void dropped.add(Array.from(field.files))
+    field.value = ""
+  }
+  // Files chosen before hydration are in the input, but no change event has reached React.
+  useEffect(takeChosen)
   const drop = (event: DragEvent): void => {
     event.preventDefault()
     setOver(false)
@@ -49,15 +58,13 @@ export function FilesDrop({ dropped, first, forOffice = false }: Props) {
         )}
       >
         <input
+          ref={input}
           id={id}
           type="file"
           multiple
           disabled={busy}
           aria-describedby={`${id}-hint`}
-          onChange={(event) => {
-            void dropped.add(Array.from(event.target.files ?? []))
-            event.target.value = ""
-          }}
+          onChange={takeChosen}
           className="peer sr-only"
         />
         <label
