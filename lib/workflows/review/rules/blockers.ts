@@ -1,5 +1,5 @@
 import { keyOf, type Part, type PendingChange } from "../schema"
-import { type PlanPair, partsOfMeeting } from "./compare"
+import { changedPeople, type PlanPair, partsOfMeeting } from "./compare"
 
 type Blocker = { readonly noun: string; readonly meetingIds: readonly string[] }
 
@@ -9,11 +9,15 @@ export const meetingIdsOf = (parts: readonly Part[]): string[] => [
   ...new Set(parts.filter(({ kind }) => OF_MEETING.includes(kind)).map(({ id }) => id)),
 ]
 
-/** The meetings whose own facts, people or seats differ between two plans. */
-export const changedMeetings = (pair: PlanPair): string[] =>
-  [...new Set([...pair.meetings.was.keys(), ...pair.meetings.is.keys()])].filter(
-    (id) => partsOfMeeting(pair, id).length > 0,
+/** The meetings whose own facts, people or seats differ between two plans, or whose chart seats somebody who has changed. */
+export function changedMeetings(pair: PlanPair): string[] {
+  const changed = new Set(changedPeople(pair))
+  const seatsChanged = (id: string): boolean =>
+    pair.charts.is.get(id)?.seats.some(({ participationId }) => changed.has(participationId)) ?? false
+  return [...new Set([...pair.meetings.was.keys(), ...pair.meetings.is.keys()])].filter(
+    (id) => seatsChanged(id) || partsOfMeeting(pair, id).length > 0,
   )
+}
 
 /**
  * The problems of the draft that stop a later version: those of the meetings that it changes, except conflicts with a time or room

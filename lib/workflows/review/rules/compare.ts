@@ -98,13 +98,19 @@ export function partsOfMeeting(pair: PlanPair, id: string): Part[] {
 const ownFields = (person: Person | undefined): object | undefined =>
   person && { ...person, groupName: "", groupShortName: "", groupPosition: 0 }
 
+/** The ids of those who are added, removed or edited. */
+export const changedPeople = ({ people }: PlanPair): string[] =>
+  [...new Set([...people.is.keys(), ...people.was.keys()])].filter(
+    (id) => !isSame(ownFields(people.was.get(id)), ownFields(people.is.get(id))),
+  )
+
 const uniqueParts = (parts: readonly Part[]): Part[] => [
   ...new Map(parts.map((part) => [keyOf(part.kind, part.id), part])).values(),
 ]
 
 /** How the draft differs from the published plan. Who is away is no difference, because answers count without publication. */
 export function findParts(pair: PlanPair): Part[] {
-  const { was, is, meetings, people } = pair
+  const { was, is, meetings } = pair
   const rooms = byId(was.rooms)
   const groups = byId(was.groups)
   return uniqueParts([
@@ -115,9 +121,7 @@ export function findParts(pair: PlanPair): Part[] {
     ...is.rooms
       .filter((room) => rooms.has(room.id) && !isSame(room, rooms.get(room.id)))
       .map(({ id }) => ({ kind: "room" as const, id })),
-    ...[...new Set([...people.is.keys(), ...people.was.keys()])]
-      .filter((id) => !isSame(ownFields(people.was.get(id)), ownFields(people.is.get(id))))
-      .map((id) => ({ kind: "person" as const, id })),
+    ...changedPeople(pair).map((id) => ({ kind: "person" as const, id })),
     ...[...new Set([...meetings.is.keys(), ...meetings.was.keys()])].flatMap((id) => partsOfMeeting(pair, id)),
   ])
 }
