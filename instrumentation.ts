@@ -14,8 +14,6 @@ export async function register(): Promise<void> {
     // The server that `huiwu doctor` starts for a moment must send, erase and seal nothing.
     if (process.env.HUIWU_DOCTOR_TRIAL) return
     const { startJobs } = await import("./lib/workflows/jobs/store")
-    const { followingAbsences } = await import("./lib/workflows/late-change/store/absences")
-    // A reply to a calendar invitation, which a job reads, can end a leave. Timers keep the listener that they were started with.
-    followingAbsences(startJobs)()
+    startJobs()
   }
 }

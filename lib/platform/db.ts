@@ -111,6 +111,22 @@ export function beforeCommit(tx: Tx, check: () => Promise<Outcome<null>>): void 
 /** How often work is begun when the database ends it in the middle. */
 const TRIES = 3
 
+/** Runs a store's transaction with more work around it. `commit` opens one transaction, and may be called again after a refusal. */
+export type Around = (work: Work, commit: (work: Work) => Promise<Outcome<unknown>>) => Promise<Outcome<unknown>>
+type Work = (tx: Tx) => Promise<Outcome<unknown>>
+
+const surrounding = new AsyncLocalStorage<{ around?: Around }>()
+
+/** Passes each `inTransaction` of `write` through `around`. Timers that `write` starts are not affected once it has returned. */
+export async function aroundTransactions<T>(around: Around, write: () => Promise<T>): Promise<T> {
+  const scope: { around?: Around } = { around }
+  try {
+    return await surrounding.run(scope, write)
+  } finally {
+    scope.around = undefined
+  }
+}
+
 /**
  * Runs `work` in one transaction. An accepted outcome commits. A refusal rolls back and is returned. An exception rolls
  * back and is rethrown. When the database breaks a deadlock, or the connection ends before it was told to commit, the work is
@@ -119,6 +135,15 @@ const TRIES = 3
 export async function inTransaction<O extends Outcome<unknown>>(
   work: (tx: Tx) => Promise<O>,
   options: { timeoutMs?: number } = {},
+): Promise<O> {
+  const { around } = surrounding.getStore() ?? {}
+  if (!around) return commitWork(work, options)
+  return (await around(work, (whole) => surrounding.run({}, () => commitWork(whole, options)))) as O
+}
+
+async function commitWork<O extends Outcome<unknown>>(
+  work: (tx: Tx) => Promise<O>,
+  options: { timeoutMs?: number },
 ): Promise<O> {
   for (let tries = 1; ; tries += 1) {
     let at: "before" | "working" | "committing" = "before"

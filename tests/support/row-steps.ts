@@ -2,12 +2,13 @@ import { expect } from "vitest"
 import { COUNTERS } from "@/lib/core/undo-steps/rules/rows"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 
 type Step = { id: bigint; eventId: string }
 
 export const turnStep = (actor: UserActor, { id, eventId }: Step, redo = false) =>
-  undoOrRedo(actor, { eventId, stepId: String(id), redo })
+  editPlan(undoOrRedo)(actor, { eventId, stepId: String(id), redo })
 
 export const newestStep = () => db().step.findFirstOrThrow({ where: { undoneAt: null }, orderBy: { id: "desc" } })
 

@@ -29,7 +29,6 @@ import {
 } from "@/lib/core/directory/schema/inputs"
 import { archiveBody, createBody, deleteBody, saveBodySettings, updateBody } from "@/lib/core/directory/store/bodies"
 import { removeOtherPhone, tellPersonsApart, tellUnitsApart } from "@/lib/core/directory/store/doubles"
-import { importMembers } from "@/lib/core/directory/store/import-members"
 import { addMembers, endMember, removeMember, replaceMember, updateMember } from "@/lib/core/directory/store/members"
 import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
@@ -41,7 +40,8 @@ import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { importMembers } from "@/lib/workflows/editing/store/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { encodedTermPreview } from "@/lib/workflows/terms/queries"
 import { newTermInput } from "@/lib/workflows/terms/schema"
@@ -55,16 +55,26 @@ export const archiveBodyAction = timedAction("directory.body_archive", archiveBo
 export const deleteBodyAction = timedAction("directory.body_delete", oneBodyInput, deleteBody)
 
 export const addMembersAction = timedAction("directory.member_add", addMembersInput, addMembers, refresh)
-export const updateMemberAction = formAction("directory.member_update", updateMemberInput, updateMember, refresh)
-export const endMemberAction = timedAction("directory.member_end", endMemberInput, endMember, refresh)
-export const replaceMemberAction = timedAction("directory.member_replace", replaceMemberInput, replaceMember, refresh)
+export const updateMemberAction = formAction(
+  "directory.member_update",
+  updateMemberInput,
+  editPlan(updateMember),
+  refresh,
+)
+export const endMemberAction = timedAction("directory.member_end", endMemberInput, editPlan(endMember), refresh)
+export const replaceMemberAction = timedAction(
+  "directory.member_replace",
+  replaceMemberInput,
+  editPlan(replaceMember),
+  refresh,
+)
 export const deleteMembershipAction = timedAction("directory.member_remove", oneMemberInput, removeMember, refresh)
 
 const upload = addMembersInput
   .pick({ bodyId: true, fromDay: true })
   .extend({ file: z.instanceof(File), answers: importAnswers.default({}) })
 const preview = runAside("lib/core/directory/queries/import-members", { encodedMembersPreview })
-const confirm = runAside("lib/core/directory/store/import-members", { importMembers }, { writes: true })
+const confirm = runAside("lib/workflows/editing/store/aside", { importMembers }, { writes: true })
 
 export const previewMembersAction = timedAction("directory.member_preview", upload, (actor, input, now) =>
   importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
@@ -84,8 +94,7 @@ export const previewTermAction = timedAction("directory.term_preview", termUploa
 export const changeTermAction = timedAction(
   "directory.new_term",
   termUpload.extend({ digest: z.string().length(64) }),
-  (actor, input, now) =>
-    importUpload(input.file, (file) => followingAbsences(changeTerm)(actor, { ...input, file }, now)),
+  (actor, input, now) => importUpload(input.file, (file) => editPlan(changeTerm)(actor, { ...input, file }, now)),
 )
 
 export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)

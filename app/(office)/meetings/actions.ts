@@ -4,7 +4,7 @@ import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
 import { returnInput, versionInput } from "@/lib/session/itineraries/schema"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import {
   addRoomInput,
@@ -28,20 +28,15 @@ import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store
 export const previewMeetingAction = timedAction("smallMeeting.preview", previewInput, async (actor, input, now) =>
   previewMeeting(actor, input, now, await currentLocale()),
 )
-export const holdMeetingAction = timedAction("smallMeeting.hold", holdInput, followingAbsences(holdMeeting), refresh)
+export const holdMeetingAction = timedAction("smallMeeting.hold", holdInput, editPlan(holdMeeting), refresh)
 export const holdBookedMeetingAction = timedAction(
   "smallMeeting.fromBooking",
   bookingInput,
-  followingAbsences(holdBookedMeeting),
+  editPlan(holdBookedMeeting),
   refresh,
 )
-export const correctMeetingAction = timedAction(
-  "smallMeeting.correct",
-  correctInput,
-  followingAbsences(correctMeeting),
-  refresh,
-)
-export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffInput, callOffMeeting, refresh)
+export const correctMeetingAction = timedAction("smallMeeting.correct", correctInput, editPlan(correctMeeting), refresh)
+export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffInput, editPlan(callOffMeeting), refresh)
 export const sendMeetingNoticeAction = timedAction("smallMeeting.send", meetingInput, sendMeetingNotice, refresh)
 export const approveMeetingNoticeAction = timedAction(
   "smallMeeting.approve",

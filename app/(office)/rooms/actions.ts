@@ -38,7 +38,7 @@ import { extendBooking } from "@/lib/schedule/bookings/store/extend"
 import { createSeries } from "@/lib/schedule/bookings/store/series"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { finderWeek } from "./finder-week"
 
 /** The form leads on to the board, so it is not read again. */
@@ -110,13 +110,13 @@ export const removeClosureAction = formAction("block.delete", removeHoldInput, r
 export const createAppointmentAction = formAction(
   "appointment.create",
   appointmentInput,
-  followingAbsences(createAppointment),
+  editPlan(createAppointment),
   () => refresh(),
 )
 export const removeAppointmentAction = formAction(
   "appointment.delete",
   removeHoldInput,
-  followingAbsences(removeAppointment),
+  editPlan(removeAppointment),
   () => refresh(),
 )
 

@@ -42,20 +42,15 @@ import { deleteTeam, saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, deleteVeteran, saveVeteran, setOnRoll } from "@/lib/veterans/store/veterans"
 import { changeWay, dispatchRound, tickSeveral } from "@/lib/veterans/store/ways"
 import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 export const setUpRollAction = timedAction("veterans.set_up", setUpRollInput, setUpRoll, refresh)
 export const saveVeteranAction = timedAction("veterans.save", veteranInput, saveVeteran, refresh)
 export const addKnownVeteransAction = timedAction("veterans.add_known", knownVeteransInput, addKnownVeterans, refresh)
-export const setOnRollAction = timedAction("veterans.on_roll", onRollInput, setOnRoll, refresh)
+export const setOnRollAction = timedAction("veterans.on_roll", onRollInput, editPlan(setOnRoll), refresh)
 export const deleteVeteranAction = timedAction("veterans.delete", oneVeteranInput, deleteVeteran)
-export const recordDeathAction = timedAction("veterans.death", deathInput, followingAbsences(recordDeath), refresh)
-export const takeBackDeathAction = timedAction(
-  "veterans.death_undo",
-  oneVeteranInput,
-  followingAbsences(takeBackDeath),
-  refresh,
-)
+export const recordDeathAction = timedAction("veterans.death", deathInput, editPlan(recordDeath), refresh)
+export const takeBackDeathAction = timedAction("veterans.death_undo", oneVeteranInput, editPlan(takeBackDeath), refresh)
 
 export const healthReadersAction = timedAction(
   "veterans.health_readers",

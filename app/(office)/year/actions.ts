@@ -4,8 +4,8 @@ import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import {
   adoptInput,
   countTopicInput,
@@ -27,7 +27,7 @@ export const countYearTopicAction = timedAction("year.count_topic", countTopicIn
 export const makeYearLineAction = timedAction(
   "year.make_line",
   oneLineInput,
-  followingAbsences((actor, input, now) => makeLine(actor, input, now, copyEvent)),
+  editPlan((actor, input, now) => makeLine(actor, input, now, copyEvent)),
   refresh,
 )
 export const followYearLineAction = timedAction("year.follow_line", followLineInput, followLine, refresh)

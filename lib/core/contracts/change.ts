@@ -36,6 +36,8 @@ export type Absence = {
   readonly isRequested?: boolean
   /** It is no leave: the person is taken off the list, or has died. */
   readonly goes?: boolean
+  /** The ids of all who go with the same edit, this person included. */
+  readonly together?: readonly string[]
   /** Whether this absence keeps the person away then. */
   readonly covers: (occasion: Occasion) => boolean
   /** Everybody else who is not away then: the substitute first, then the others by rank. */
@@ -138,6 +140,9 @@ export type Writing<Who extends Actor = Actor> = {
   readonly now: Date
 }
 
+/** The same before an event is locked. */
+export type Reporting = Omit<Writing, "event">
+
 export type Applying = Writing & {
   /** The stored id of a person in `Change.after`. */
   readonly idOf: (id: string) => string
@@ -180,8 +185,10 @@ export type Responder = {
   readonly page?: string
   /** The seats depend on it, so it is asked and applied before them. */
   readonly beforeSeats?: boolean
-  /** It reads little, and so is asked about each person however many change delegation together. */
-  readonly isQuick?: boolean
+  /** Who may hold anything of it. When people are taken off the list, it is asked about each of these, and about nobody else. */
+  readonly holders?: (ground: Pick<Change, "event" | "before">, tx: Tx) => Promise<readonly (string | null)[]>
+  /** It compares the whole event before and after, so it is asked once for all who are taken off the list together. */
+  readonly comparesAll?: boolean
   /** What it keeps is a list of the roles that it has passed on. */
   readonly passesRoles?: boolean
   /** It is undone as soon as the person withdraws their leave. Seats and roles wait for the office. */

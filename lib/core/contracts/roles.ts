@@ -43,19 +43,20 @@ export type Passing = {
   readonly memo: unknown
 }
 
-type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> & {
-  /**
-   * The roles that the person holds during their absence. A noun that also names the responder for "regrouped" is asked without a
-   * `change.absence`, and gives those that the person held for their old delegation.
-   */
-  readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
-  /** Writes one passing with its audit row. False: `from` does not hold the role, so it stays as it is. */
-  readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
-  /** The noun whose own facts tell this role. The notice of the change then only records it. */
-  readonly toldBy?: (key: string) => string | undefined
-  /** The meetings as they will be, for roles that are part of them. */
-  readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
-}
+type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> &
+  Required<Pick<Responder, "holders">> & {
+    /**
+     * The roles that the person holds during their absence. A noun that also names the responder for "regrouped" is asked without a
+     * `change.absence`, and gives those that the person held for their old delegation.
+     */
+    readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
+    /** Writes one passing with its audit row. False: `from` does not hold the role, so it stays as it is. */
+    readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
+    /** The noun whose own facts tell this role. The notice of the change then only records it. */
+    readonly toldBy?: (key: string) => string | undefined
+    /** The meetings as they will be, for roles that are part of them. */
+    readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
+  }
 
 const person = z.object({ id: z.string(), name: z.string() })
 /** As records of changes store it: only add to it, with defaults. */
@@ -223,8 +224,7 @@ async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Ans
  * and the way back. A role that has changed hands again since is left alone by the undo, which says so.
  */
 export const passingRoles = (roles: Roles): Responder => ({
-  ...pick(roles, ["title", "page", "beforeSeats"]),
-  isQuick: true,
+  ...pick(roles, ["title", "page", "beforeSeats", "holders"]),
   passesRoles: true,
   async answer(change, tx) {
     const { held, pass, recast } = roles

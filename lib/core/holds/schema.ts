@@ -10,6 +10,9 @@ export const TRIP = "TRIP"
 /** The `role` of an appointment during which its person is absent from the office, as on a sick day. */
 export const ABSENT = "ABSENT"
 
+/** An absence from the whole office. `id`: its hold. */
+export type TimeAway = { readonly id: string; readonly personId: string; readonly from: Date; readonly to: Date }
+
 /** The `cause` of a person's time that another office has. `title` names that office, and `createdAt` says when it was true. */
 export const NEIGHBOUR = "NEIGHBOUR"
 

@@ -13,7 +13,7 @@ export const undoStepTables = {
     { was: prose(), becomes: prose() },
     {
       belongsTo: "office",
-      internal: "id transactionId tableName",
+      internal: "id transactionId tableName ofPlan",
       notSearched: "Its rows never outlast their transaction.",
     },
   ),

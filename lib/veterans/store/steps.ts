@@ -2,7 +2,7 @@ import { turnRides } from "@/lib/cars/cars/store/turn-rides"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { readOnlyPersons } from "@/lib/core/directory/queries/person"
 import { hasUnsoundMembership } from "@/lib/core/directory/queries/unsound"
-import { raiseDrafts, reportDeath } from "@/lib/core/directory/store/deaths"
+import { raiseDrafts } from "@/lib/core/directory/store/deaths"
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
@@ -66,12 +66,11 @@ async function hasRideOfDead({ tx, now }: OpenRoll, personIds: string[]): Promis
   return (await ownRidesOf(tx, dead, now)).length > 0
 }
 
-/** When a death goes or comes, its events follow. The teams hear of the person's own stops, and of those of the household that it had put off. */
+/** When a death goes or comes, the teams hear of the person's own stops, and of those of the household that it had put off. */
 async function tellOfDeath(open: OpenRoll, made: Changes): Promise<void> {
   const death = made.find(({ table, was, becomes }) => table === "Death" && !(was && becomes))
   const late = death && (await veteranOf(open.tx, String((death.was ?? death.becomes)?.personId)))
   if (!late) return
-  reportDeath(open.tx, open.actor, late.personId, late.diedOn)
   await tellTeams(open, late, late.diedOn ? "died" : "alive")
   for (const { table, was, becomes } of made) {
     if (table !== "RoundStop" || !was || !becomes || was.teamId === becomes.teamId) continue

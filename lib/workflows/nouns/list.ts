@@ -58,6 +58,7 @@ import { veterans } from "@/lib/veterans/noun"
 import { archive } from "@/lib/workflows/archive/noun"
 import { byHand } from "@/lib/workflows/by-hand/noun"
 import { commandBoard } from "@/lib/workflows/command-board/noun"
+import { editing } from "@/lib/workflows/editing/noun"
 import { handbook } from "@/lib/workflows/handbook/noun"
 import { holidays } from "@/lib/workflows/holidays/noun"
 import { lateChange } from "@/lib/workflows/late-change/noun"
@@ -149,6 +150,7 @@ export const DECLARED = [
   links,
   byHand,
   review,
+  editing,
 ] as const
 
 export const NOUNS: readonly Noun[] = [...DECLARED]

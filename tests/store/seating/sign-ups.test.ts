@@ -7,7 +7,8 @@ import { db } from "@/lib/platform/db"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
-import { seatEverybody, withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { createSession } from "@/lib/workflows/start/store/session"
 import { freshDatabase } from "@/tests/support/database"
 import { NEW_YORK } from "@/tests/support/office-profile"
@@ -59,7 +60,7 @@ test.each([true, false])("sign-ups decide who is seated (list first: %s)", async
     ["No", 2],
   ] as const) {
     await importList(answer)
-    must("apply", await withSeatsFollowing(applySignUps)(actor, { eventId }))
+    must("apply", await editPlan(applySignUps)(actor, { eventId }))
     expect([await seated("Gala Dinner"), await seated("Outlook")]).toEqual([diners, 3])
   }
 })

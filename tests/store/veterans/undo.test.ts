@@ -6,7 +6,6 @@ import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { saveCarRule } from "@/lib/cars/cars/store/keep-fleet"
 import { makeRequest } from "@/lib/cars/cars/store/requests"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
-import { listenToAbsences } from "@/lib/core/contracts/absences"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -26,6 +25,7 @@ import { deleteTeam, saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, deleteVeteran, saveVeteran, setOnRoll } from "@/lib/veterans/store/veterans"
 import { changeWay } from "@/lib/veterans/store/ways"
 import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
+import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { officeHistoryFor, rowStepsFor } from "@/lib/workflows/undo/queries/list"
 import { freshDatabase } from "@/tests/support/database"
@@ -260,13 +260,22 @@ test("no step holds a health remark or its readers, and erasing a veteran delete
 test("the events of the person hear of a death, of its undo and of its redo", async () => {
   accepted(await enter("郑在会", "会堂路1号"))
   const event = await db().event.create({ data: { title: "座谈会", shortTitle: "座谈会", startsOn: DAY, endsOn: DAY } })
-  await db().participation.create({ data: { eventId: event.id, personId: await idOf("郑在会"), category: "INVITED" } })
-  const heard: string[] = []
-  const listener = { peopleGo: async () => heard.push("go"), peopleReturned: async () => heard.push("back") }
-  await listenToAbsences(listener, async () => {
-    const step = await stepOf(dies("郑在会"))
-    accepted(await turnStep(keeper, step))
-    accepted(await turnStep(keeper, step, true))
-  })
-  expect(heard).toEqual(["go", "back", "go"])
+  const place = { eventId: event.id, personId: await idOf("郑在会"), category: "STAFF" }
+  const { id: ownerId } = await db().participation.create({ data: place })
+  const plan = {
+    eventId: event.id,
+    title: "停电",
+    trigger: "会场停电",
+    steps: ["启用发电机"],
+    reportMinutes: 10,
+    backupId: ownerId,
+  }
+  const { id } = await db().contingencyPlan.create({ data: plan })
+  const backup = async () => (await db().contingencyPlan.findUniqueOrThrow({ where: { id } })).backupId
+  const step = await stepOf(editPlanAs(keeper, () => dies("郑在会"), NOW))
+  expect(await backup()).toBeNull()
+  accepted(await turnStep(keeper, step))
+  expect(await backup()).toBe(ownerId)
+  accepted(await turnStep(keeper, step, true))
+  expect(await backup()).toBeNull()
 })

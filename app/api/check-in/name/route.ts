@@ -1,8 +1,9 @@
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"
 import { jsonAnswer } from "@/lib/platform/json-answer"
 import { route } from "@/lib/platform/route"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { doorNameInput } from "@/lib/workflows/placeholders/schema"
 import { giveNameAtDoor } from "@/lib/workflows/placeholders/store/give-name"
 import { deviceToken } from "../device-cookie"
@@ -13,7 +14,7 @@ export const POST = route({ writes: true, bytes: 1_000 }, async (request: Reques
   if (token === "") return jsonAnswer({ code: "device_unpaired" }, 401)
   const input = readInput(doorNameInput, await request.json().catch(() => null))
   if (!input.ok) return jsonAnswer(input.refusal, 400)
-  const named = await followingAbsences(giveNameAtDoor)(token, input.value, clock.now())
+  const named = await editPlanAs(THE_PROGRAM, () => giveNameAtDoor(token, input.value, clock.now()))
   if (named.ok) return jsonAnswer({})
   return jsonAnswer(named.refusal, ["device_unpaired", "device_ended"].includes(named.refusal.code) ? 401 : 409)
 })

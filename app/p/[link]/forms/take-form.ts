@@ -4,7 +4,7 @@ import { leavePage } from "@/app/_link/home/leave-page"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { recordReading } from "@/lib/workflows/personal-page/store"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
@@ -29,7 +29,7 @@ export async function takeForm(
       isHome: form === "acknowledge" && !isByScript(request),
     })
   const given = await fields()
-  const outcome = await followingAbsences(take)(delegate, given)
+  const outcome = await editPlan(take)(delegate, given)
   const next = (done: string): string => `/p/${link}${page}said=${done}`
   const typed = typedIn(Object.entries(given ?? {}))
   const leave =

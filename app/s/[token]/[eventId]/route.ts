@@ -6,7 +6,7 @@ import { previewPage, UNIT_ROUTE_LIMITS, type UnitReader, unitPage } from "@/app
 import { actorOfLink, type OpenedLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { followStandingLink } from "@/lib/core/directory/store/standing-links"
 import { route } from "@/lib/platform/route"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 type Params = { token: string; eventId: string }
 type Context = { params: Promise<Params> }
@@ -36,7 +36,7 @@ export const POST = checkedRoute("/[eventId]", UNIT_ROUTE_LIMITS, async (request
   const take = new Map(Object.entries(REPLY_FORMS)).get(new URL(request.url).searchParams.get("form") ?? "")
   if (!take) return previewPage(reader, request)
   const fields = Object.fromEntries(new URLSearchParams(await request.text()))
-  return answerForm(request, await followingAbsences(take)({ ...reader.actor, eventId: reader.eventId }, fields), {
+  return answerForm(request, await editPlan(take)({ ...reader.actor, eventId: reader.eventId }, fields), {
     next: (done) => `${reader.page}?said=${done}`,
     back: ({ code }) => `${reader.page}?refused=${code}`,
   })

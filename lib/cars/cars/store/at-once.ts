@@ -4,12 +4,9 @@ import { UNTIED } from "./on-change-untied"
 
 export const atOnce: AtOnce = {
   ...onChange.rides,
+  name: "rides",
   async servesMeetings(eventId, tx) {
     const ofListed = { ...UNTIED, riders: { some: { person: { participations: { some: { eventId } } } } } }
     return (await tx.carRequest.count({ where: { OR: [{ meeting: { eventId } }, ofListed] } })) > 0
-  },
-  async servedPeople(eventId, tx) {
-    const person = { OR: [{ rides: { some: {} } }, { driver: { isNot: null } }] }
-    return (await tx.participation.findMany({ where: { eventId, person }, select: { id: true } })).map(({ id }) => id)
   },
 }

@@ -2,6 +2,7 @@ import type { z } from "zod"
 import type { Absence, AnswerLine, Applying, Change, OnChange, Responder, Writing } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -173,9 +174,17 @@ async function restoreRequests(undoing: Writing, all: z.output<typeof keptReques
   return accept(whole)
 }
 
+const listedWith =
+  (person: Prisma.PersonWhereInput): NonNullable<Responder["holders"]> =>
+  async ({ event }, tx) =>
+    (await tx.participation.findMany({ where: { eventId: event.id, person }, select: { id: true } })).map(
+      ({ id }) => id,
+    )
+
 const rides: Responder = {
   title: () => say((t) => t("title")),
   page: "cars",
+  holders: listedWith({ rides: { some: {} } }),
   async answer(change, tx) {
     const { absence, moved, now } = change
     if (!absence && moved.length === 0) return { lines: [] }
@@ -223,6 +232,7 @@ const driving = passingRoles({
   title: () => say((t) => t("title")),
   page: "cars",
   toldBy: () => "cars",
+  holders: listedWith({ driver: { isNot: null } }),
   async held({ person, covers, others }, { event, now }, tx) {
     const within = {
       gt: now,

@@ -5,7 +5,6 @@ import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import type { ParticipantPatch } from "@/lib/core/people/schema"
 import { patchPeople } from "@/lib/core/people/store/edit"
-import { watchGroups } from "@/lib/core/people/store/regrouped"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -50,7 +49,6 @@ async function takeOffers(
   const ids = await participationIds(tx, eventId, ofKind("leave"))
   const removed = ids.length > 0 ? await removeParticipants(tx, actor, { eventId, ids }) : accept(null)
   if (!removed.ok) return removed
-  if (ofKind("change").length > 0) await watchGroups(tx, actor, eventId)
   for (const offer of ofKind("change")) {
     const changed = await takeChange(tx, actor, eventId, offer)
     if (!changed.ok) return changed

@@ -1,5 +1,4 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { absenceListener } from "@/lib/core/contracts/absences"
 import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -171,7 +170,7 @@ export async function writeDecision(
   return accept({ eventId: event.id })
 }
 
-/** Does all that follows when `write` gives a request this decision: the substitute, the answers of the nouns, and the message. */
+/** Gives a request this decision through `write`, lists or removes its substitute, and tells the person. */
 export async function applyDecision<R extends Refusal>(
   writing: Writing,
   row: Request,
@@ -181,7 +180,6 @@ export async function applyDecision<R extends Refusal>(
   const { tx, actor, event, now } = writing
   const wasAway = isAway(receiptStateOf(row))
   const willBeAway = isAway(receiptStateOf({ ...row, decision }))
-  if (wasAway && !willBeAway) await unnoted(tx, async () => absenceListener()?.leaveEnds(writing, row.id))
   const written = await write()
   if (!written.ok) return written
   const substitute = await substituteAfter(tx, actor, row, decision)
@@ -191,7 +189,6 @@ export async function applyDecision<R extends Refusal>(
   const former = substituteId === null ? row.substituteId : null
   if (former !== null) await unnoted(tx, () => removeSubstitute(tx, former, now))
   if (wasAway !== willBeAway) await raiseDraft(tx, event.id)
-  if (!wasAway && willBeAway) await unnoted(tx, async () => absenceListener()?.leaveBegan(writing, row.id))
   await withdrawRounds(tx, [`leave:${row.id}`])
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }

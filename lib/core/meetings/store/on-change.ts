@@ -19,6 +19,7 @@ import {
 import { fixedTimesIn } from "../rules/note-times"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
+import { indexRoster } from "../rules/roster-index"
 import { placeOfRole } from "../rules/stand-ins"
 import type { MeetingPlan } from "../schema"
 import { joinGroups } from "./join-groups"
@@ -91,6 +92,14 @@ const roles = passingRoles({
   page: "schedule",
   beforeSeats: true,
   toldBy: () => "meetings",
+  async holders({ before: { meetings, participants } }) {
+    const roster = indexRoster(participants)
+    const texts = meetings.flatMap((meeting) => NAMED_ROLES.flatMap((role) => textsOfRole(meeting, role))).join()
+    return [
+      ...meetings.flatMap(({ scopes }) => [...resolveScope(scopes, roster, NAMED_ROLES)]),
+      ...participants.filter(({ name }) => texts.includes(name)).map(({ id }) => id),
+    ]
+  },
   held: async (absence, change) =>
     change.before.meetings
       .filter((meeting) => !meeting.closed)

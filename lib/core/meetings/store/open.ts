@@ -12,6 +12,12 @@ import type { MeetingChange } from "../schema/step"
 
 /** The draft, opened for a change of its meetings. `meetings` reflect the changes made so far. */
 export type OpenedMeetings = KnownPlan & {
+  /** The meetings as the transaction found them. */
+  readonly initial: readonly MeetingPlan[]
+  /** The meetings whose conflicts may be saved: the initial ones, or those at the last `allowConflicts`. */
+  readonly allowed: readonly MeetingPlan[]
+  /** What has been written so far is saved whatever the rules say, as an import is. */
+  allowConflicts(): void
   find(id: string): MeetingPlan | undefined
   /** The meeting as text, for the audit log. */
   summary(meeting: MeetingPlan): Promise<MeetingSummary>
@@ -19,7 +25,7 @@ export type OpenedMeetings = KnownPlan & {
   roomName(roomId: string | null): Promise<string | null>
   /** Call this after writing meetings, with those created or changed (as stored) and the ids of those deleted. */
   wrote(changed: readonly MeetingPlan[], deleted?: readonly string[]): void
-  /** Call this after an import that changed many meetings. Meetings and rooms are read again. */
+  /** Call this after an import that changed many meetings. Meetings and rooms are read again, and conflicts allowed. */
   wroteMany(): Promise<void>
   /** What has changed since the meetings were read, or since this was called last. */
   takeChanges(): MeetingChange[]
@@ -49,16 +55,27 @@ export async function openMeetings(
   return accept(opened)
 }
 
+/** The plans whose meetings this transaction has opened. */
+export const plansOpenedIn = (tx: Tx): OpenedMeetings[] => [...(openedIn.get(tx)?.values() ?? [])]
+
 function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
   let { meetings, rooms } = read
   let earlier = meetings
   let taken = meetings
+  let allowed = meetings
   const { event, roster } = read
   const find = (id: string) => meetings.find((meeting) => meeting.id === id)
   const opened: OpenedMeetings = {
     event,
     get meetings() {
       return meetings
+    },
+    initial: meetings,
+    get allowed() {
+      return allowed
+    },
+    allowConflicts: () => {
+      allowed = meetings
     },
     roster,
     rooms: () => rooms(),
@@ -82,6 +99,7 @@ function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
       const now = await readPlan(event, tx)
       meetings = now.meetings
       rooms = now.rooms
+      allowed = meetings
       earlier = meetings
     },
     takeChanges: () => {

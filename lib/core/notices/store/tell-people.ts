@@ -50,9 +50,9 @@ type Telling = {
 export type Addressees = Readonly<Record<"sent" | "toCall", Map<string, string>>>
 const listeners = new WeakMap<Tx, Addressees>()
 
-/** Collects everybody who is told in this transaction from now on. */
+/** Collects everybody who is told in this transaction from the first call on. */
 export function collectAddressees(tx: Tx): Addressees {
-  const addressees = { sent: new Map(), toCall: new Map() }
+  const addressees = listeners.get(tx) ?? { sent: new Map(), toCall: new Map() }
   listeners.set(tx, addressees)
   return addressees
 }

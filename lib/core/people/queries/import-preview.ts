@@ -15,7 +15,6 @@ import type { PersonRow } from "../rules/import/columns"
 import { type EventWrites, planEventPeople } from "../rules/import/event-plan"
 import { eventReader } from "../rules/import/event-reader"
 import { askWithdrawn } from "../rules/import/withdrawn"
-import { REGROUPED_SINGLY } from "../schema/regrouping"
 import { findUnremovable } from "./hanging"
 import { groupsOf } from "./participants"
 import { loadUnitNames } from "./placeholders"
@@ -37,8 +36,7 @@ async function regroupedBy(tx: Tx, { people }: EventWrites, event: EventHead): P
     by: ["participationId"],
     where: { participationId: { in: ids }, plan: { meeting: { cancelledAt: null, endsAt: { gt: clock.now() } } } },
   })
-  const code = ids.length <= REGROUPED_SINGLY ? "people_regrouped" : "people_regrouped_many"
-  return [{ code, data: { count: ids.length, seated: seated.length } }]
+  return [{ code: "people_regrouped", data: { count: ids.length, seated: seated.length } }]
 }
 
 /** Names the new people without a sex where they could not share a room: the event has hotels, or lasts overnight and records the others' sex. */

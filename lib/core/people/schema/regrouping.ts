@@ -1,5 +1,2 @@
-/**
- * Seats, buses, beds and meals follow no more than so many who change delegation together. Each further person makes the search for
- * seats slower, and has the whole event read again.
- */
-export const REGROUPED_SINGLY = 20
+/** A place on the list goes from one delegation or work group to another. Null: none. */
+export type Regrouping = { readonly id: string; readonly from: string | null; readonly to: string | null }

@@ -1,10 +1,8 @@
 import { writeAudits } from "@/lib/core/audit/store"
-import { absenceListener } from "@/lib/core/contracts/absences"
 import { deletedFrom, type RemovedRows } from "@/lib/core/undo-steps/schema/removed"
 import { restoreRows } from "@/lib/core/undo-steps/store/restore-rows"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { participantInput } from "../schema"
 import { BLANK_PERSON } from "../schema/fields"
@@ -65,6 +63,5 @@ export async function bringBack(
   }))
   await writeAudits(tx, actor, records)
   await tx.heardFact.deleteMany({ where: { part: LAST_ADDRESS, participationId: { in: ids } } })
-  await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, { eventId, ids })
   return accept(null)
 }

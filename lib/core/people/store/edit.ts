@@ -24,7 +24,7 @@ import { keepListed, keepPatch, keepPeople } from "./keep"
 import { writeKeptColumns } from "./kept-columns"
 import { participationData, personData } from "./person-data"
 import { type AmbiguousUnit, addRequestedPlaces } from "./placeholders"
-import { askAboutVote, watchGroups } from "./regrouped"
+import { askAboutVote } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
 import { updatePersons } from "./update-persons"
 
@@ -204,7 +204,6 @@ export async function patchPeople(
 export const updateParticipant = (actor: Actor, input: PatchInput & { keptColumns?: KeptColumns }) =>
   inTransaction(async (tx) => {
     await askAboutVote(tx, input.eventId, [input.id], input.patch)
-    if (input.patch.groupId !== undefined) await watchGroups(tx, actor, input.eventId)
     const patched = await patchParticipant(tx, actor, input)
     if (patched.ok && input.keptColumns?.length) {
       const change = await writeKeptColumns(tx, actor, input, input.keptColumns)
@@ -244,6 +243,5 @@ export const bulkUpdate = (actor: Actor, input: { eventId: string; ids: string[]
     const people = await groupedPeople(input.eventId, tx, input.ids)
     if (people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
     await askAboutVote(tx, input.eventId, input.ids, input.patch)
-    if (input.patch.groupId !== undefined) await watchGroups(tx, actor, input.eventId)
     return patchPeople(tx, actor, input.eventId, people, input.patch)
   })

@@ -8,7 +8,6 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type EventFile, plannedImport } from "../queries/import-preview"
 import type { EventWrites } from "../rules/import/event-plan"
-import { watchGroups } from "./regrouped"
 import { removeParticipants } from "./remove"
 import { IMPORT_STEPS } from "./steps"
 import { writeImport } from "./write-import"
@@ -23,8 +22,6 @@ const save = (tx: Tx, actor: Actor, planned: Planned<EventWrites>, input: Confir
     }
     // The removal has recorded its own undo step, which also restores seats, roles and notices.
     await keepStep(tx, actor, IMPORT_STEPS, input.eventId)
-    if (writes.people.some(({ listed, changes }) => listed && changes.length > 0))
-      await watchGroups(tx, actor, input.eventId)
     await writeImport(tx, actor, input.eventId, writes)
     return accept(null)
   })

@@ -1,10 +1,7 @@
-import { absenceListener } from "@/lib/core/contracts/absences"
 import { wordsOf } from "@/lib/core/contracts/words"
-import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
-import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
-import { beforeCommit, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
 import type { ParticipantPatch } from "../schema"
 
@@ -47,31 +44,4 @@ export async function askAboutVote(
     return t("regrouped.vote", { names: count > NAMED ? t("regrouped.many", { names, count }) : names })
   })
   askFirst(tx, [{ title: say((t) => t("regrouped.title")), lines: [line] }], "remains")
-}
-
-/**
- * Reports, just before the commit, who in a published event has got another delegation since this call. A small meeting seats its
- * people anew with each correction, and is not watched.
- */
-export async function watchGroups(tx: Tx, actor: Actor, eventId: string): Promise<void> {
-  const listener = absenceListener()
-  if (!listener) return
-  const published = await tx.$queryRaw<unknown[]>`
-    SELECT 1 FROM "Event" WHERE id = ${eventId} AND kind <> 'meeting'
-      AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status = 'PUBLISHED') FOR UPDATE`
-  if (published.length === 0) return
-  const places = () =>
-    tx.participation.findMany({
-      where: { eventId },
-      select: { id: true, groupId: true, duty: true },
-      orderBy: { id: "asc" },
-    })
-  const before = new Map((await places()).map((place) => [place.id, place]))
-  beforeCommit(tx, async () => {
-    const changed = (await places()).filter(({ id, groupId }) => before.has(id) && before.get(id)?.groupId !== groupId)
-    const moves = changed.map(({ id, groupId }) => ({ id, from: before.get(id)?.groupId ?? null, to: groupId }))
-    const withDuty = changed.filter(({ id, duty }) => before.get(id)?.duty !== duty).map(({ id }) => id)
-    if (moves.length > 0) await listener.peopleRegrouped({ tx, actor, now: clock.now() }, { eventId, moves, withDuty })
-    return accept(null)
-  })
 }

@@ -1,5 +1,4 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
-import { absenceListener } from "@/lib/core/contracts/absences"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { unusedPersons } from "@/lib/core/events/store/unused-persons"
 import { removeRows } from "@/lib/core/undo-steps/store/remove-rows"
@@ -42,7 +41,6 @@ export async function removeParticipants(
   const deleted = input.ids.filter((id) => !leaving.includes(id))
   if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: deleted } } })) > 0)
     return refuse({ code: "person_in_register" })
-  await absenceListener()?.peopleGo({ tx, actor, now }, input)
   await noteLastAddresses(tx, input.ids, now)
   await endListing(tx, input.eventId, leaving, now)
   await removeRows(tx, "Participation", deleted)

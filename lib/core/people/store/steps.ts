@@ -6,7 +6,6 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { keptElsewhere } from "../queries/kept-elsewhere"
 import { PERSON_FIELDS } from "../schema/fields"
-import { watchGroups } from "./regrouped"
 import { type ChangedDetails, tellOtherEvents } from "./shared-details"
 
 /** Seats are no part of the step, because they follow a delegation on the way back as they do on the way there. */
@@ -34,7 +33,6 @@ export const rowSteps: RowSteps = {
   async turn({ tx, actor, event: { id: eventId } }, reverse) {
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
-    await watchGroups(tx, actor, eventId)
     const reversed = await reverse()
     if (!reversed.ok) return reversed
     const gone = reversed.value

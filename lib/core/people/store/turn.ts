@@ -14,7 +14,6 @@ import { bringBack } from "./bring-back"
 import { type EditRefusal, patchPeople, twinOf } from "./edit"
 import { sentValue } from "./keep"
 import { readKeptValues, writeKeptColumns } from "./kept-columns"
-import { watchGroups } from "./regrouped"
 import { removeParticipants } from "./remove"
 
 type TurnPeopleRefusal = EditRefusal | ChangedSince | { readonly code: "person_in_use"; readonly name: string }
@@ -68,7 +67,6 @@ async function turnPeople(
     const gone = await removeParticipants(tx, actor, { eventId, ids, isUndo: !redo }, action)
     return gone.ok ? accept(null) : gone
   }
-  if (changes.some(({ after }) => after?.groupId !== undefined)) await watchGroups(tx, actor, eventId)
   return patchAlike(tx, actor, eventId, changes, people, action)
 }
 

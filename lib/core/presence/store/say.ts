@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { absenceListener } from "@/lib/core/contracts/absences"
+import type { Writing } from "@/lib/core/contracts/change"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
-import { type EventPeriod, hasEventBegun } from "@/lib/core/events/rules/under-way"
+import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
@@ -95,8 +95,7 @@ export async function writeAnswer(
     return accept({ eventId, presenceId: before.id, changed })
   }
   const isAboutComing = about.noticeId === null
-  if (before)
-    await end(tx, actor, eventId, before, now, isAboutComing ? returnMoment(actor, person, before, now) : null)
+  if (before) await end(tx, eventId, before, now, isAboutComing ? returnMoment(actor, person, before, now) : null)
   const beginsNow = isAboutComing && receipt.answer !== "ATTEND" && !input.hasOwnStart
   const moment = beginsNow ? momentWithin(scopeOf(about), person.event, now) : null
   // A request that is reworded while it waits keeps its beginning.
@@ -137,7 +136,7 @@ export async function endPresence(
   now: Date,
   returnedAt: Date | null = null,
 ): Promise<void> {
-  await end(tx, actor, eventId, row, now, returnedAt)
+  await end(tx, eventId, row, now, returnedAt)
   await writeAudit(tx, actor, {
     eventId,
     action: returnedAt ? "presence.return" : "presence.withdraw",
@@ -154,7 +153,7 @@ export async function awaitAgain(
   row: Presence,
   now: Date,
 ): Promise<string> {
-  await end(tx, actor, person.eventId, row, now, null)
+  await end(tx, person.eventId, row, now, null)
   const about = pick(row, ["participationId", "meetingId", "from", "to", "answer", "reason", "endorsedBy"])
   const substitute = pick(row, SUBSTITUTE_FIELDS)
   const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion", "beginsAt"])
@@ -177,12 +176,9 @@ export async function awaitAgain(
  * The row is kept as history. After an approved absence the person has to be planned for again, so the draft gets a new
  * revision, and the substitute leaves the list.
  */
-async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date, returnedAt: Date | null): Promise<void> {
+async function end(tx: Tx, eventId: string, row: Row, now: Date, returnedAt: Date | null): Promise<void> {
   const wasAway = isAway(receiptStateOf(row))
-  // The listener tells a return from an undo by it.
-  if (returnedAt) await tx.presence.update({ where: { id: row.id }, data: { returnedAt } })
-  if (wasAway) await absenceListener()?.leaveEnds({ tx, actor, now }, row.id)
-  await tx.presence.update({ where: { id: row.id }, data: { endedAt: now } })
+  await tx.presence.update({ where: { id: row.id }, data: { endedAt: now, ...(returnedAt && { returnedAt }) } })
   if (wasAway) await raiseDraft(tx, eventId)
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId, now)
 }
@@ -209,28 +205,26 @@ export async function supposeBack<T>(tx: Tx, participationId: string, now: Date,
   return result
 }
 
-/** Runs `work`, for which those whom it enters are on leave from the whole event. Afterwards their answers are as before. */
+/** Runs `work`, for which these people are on leave from the whole event. Afterwards their answers are as before. */
 export async function supposeAway(
-  tx: Tx,
-  actor: Actor,
-  event: EventPeriod,
-  now: Date,
-  work: (enter: (participationId: string) => Promise<void>) => Promise<void>,
+  { tx, actor, event, now }: Writing,
+  ids: readonly string[],
+  work: () => Promise<void>,
 ): Promise<void> {
-  const ids: string[] = []
-  const setAside: string[] = []
-  const beginsAt = momentWithin(WHOLE_EVENT, event, now)
-  const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
-  await work(async (participationId) => {
-    // Only one answer about the whole event can stand.
-    const own = await tx.presence.findFirst({
-      where: { participationId, ...WHOLE_EVENT, noticeId: null, endedAt: null },
-    })
-    if (own && isAway(receiptStateOf(own))) return
-    if (own) setAside.push((await tx.presence.update({ where: { id: own.id }, data: { endedAt: now } })).id)
-    const data = { participationId, answer: "LEAVE", decision: "APPROVED", beginsAt, ...by } as const
-    ids.push((await tx.presence.create({ data, select: { id: true } })).id)
+  // Only one answer about the whole event can stand.
+  const standing = await tx.presence.findMany({
+    where: { participationId: { in: [...ids] }, ...WHOLE_EVENT, noticeId: null, endedAt: null },
   })
-  await tx.presence.deleteMany({ where: { id: { in: ids } } })
-  await tx.presence.updateMany({ where: { id: { in: setAside } }, data: { endedAt: null } })
+  const away = new Set(standing.filter((row) => isAway(receiptStateOf(row))).map((row) => row.participationId))
+  const setAside = { id: { in: standing.flatMap(({ id, participationId }) => (away.has(participationId) ? [] : id)) } }
+  await tx.presence.updateMany({ where: setAside, data: { endedAt: now } })
+  const leave = { answer: "LEAVE", decision: "APPROVED", beginsAt: momentWithin(WHOLE_EVENT, event, now) } as const
+  const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
+  const entered = await tx.presence.createManyAndReturn({
+    data: ids.filter((id) => !away.has(id)).map((participationId) => ({ participationId, ...leave, ...by })),
+    select: { id: true },
+  })
+  await work()
+  await tx.presence.deleteMany({ where: { id: { in: entered.map(({ id }) => id) } } })
+  await tx.presence.updateMany({ where: setAside, data: { endedAt: null } })
 }

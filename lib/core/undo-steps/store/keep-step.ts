@@ -70,7 +70,7 @@ export async function notedApart<T>(tx: Tx, work: () => Promise<T>): Promise<{ r
   const result = await work()
   await setNoting(tx, wasNoting)
   const noted = await tx.$queryRaw<RowChange[]>`
-    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() AND id > ${last?.id} RETURNING *)
+    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() AND NOT "ofPlan" AND id > ${last?.id} RETURNING *)
     SELECT "tableName" AS "table", was, becomes FROM noted WHERE "tableName" <> 'AuditEntry' ORDER BY id`
   const keyOf = await keysIn(tx, noted)
   return { result, touched: touchedBy(netChanges(noted, keyOf), keyOf, {}).slice(0, MOST_TOUCHED) }
@@ -88,7 +88,7 @@ export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
   await setNoting(tx, false)
   // No join: the statistics show an empty table, so the planner would compute the sum again for every row.
   const noted = await tx.$queryRaw<(RowChange & { fits: boolean })[]>`
-    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() RETURNING *),
+    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() AND NOT "ofPlan" RETURNING *),
       sized AS (SELECT *, sum(octet_length(concat(was, becomes))) OVER () <= ${KEPT_ROWS_MB * 2 ** 20}::bigint AS fits FROM noted)
     SELECT "tableName" AS "table", was, becomes - CASE WHEN "tableName" = 'AuditEntry' THEN '{before,after}' ELSE '{}' END::text[] AS becomes, fits
     FROM sized WHERE fits OR "tableName" = 'AuditEntry' ORDER BY id`

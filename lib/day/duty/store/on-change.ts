@@ -22,6 +22,8 @@ const keyOf = ({ role, to }: Shift): string => `${role} ${to}`
 const shifts = passingRoles({
   title: () => say((t) => t("title")),
   page: "duty",
+  holders: async ({ event }, tx) =>
+    (await tx.dutyShift.findMany({ where: { eventId: event.id } })).map(({ holderId }) => holderId),
   toldBy: () => "duty",
   async held({ person, substitute, others }, { event, after, now }, tx) {
     const facts = await dutyFactsOf(event, tx)

@@ -14,6 +14,11 @@ const say = wordsOf("incidents")
 const plans = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "incidents",
+  holders: async ({ event }, tx) =>
+    (await tx.contingencyPlan.findMany({ where: { eventId: event.id } })).flatMap((plan) => [
+      plan.ownerId,
+      plan.backupId,
+    ]),
   held: async (absence, { event }, tx) =>
     (await incidentFactsOf(event.id, tx)).plans.flatMap((plan) => {
       const name = (post: Post) => say((t) => t("onChange.role", { title: plan.title, post }))

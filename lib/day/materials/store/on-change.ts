@@ -76,6 +76,7 @@ async function move(writing: Writing, wanted: z.output<typeof moves>): Promise<v
 const papers: Responder = {
   title: () => say((t) => t("title")),
   page: "materials",
+  comparesAll: true,
   async answer(change, tx) {
     const { event, now, after, absence } = change
     const coming = (await materialsOf(event.id, tx)).filter(

@@ -44,6 +44,10 @@ function placesOf(sheet: RunContent, personId: string): string[] {
 const parts = passingRoles({
   title: () => say((t) => t("title")),
   page: "run-sheets",
+  async holders({ event, before }, tx) {
+    const sheets = JSON.stringify(await tx.runSheet.findMany({ where: { meeting: { eventId: event.id } } }))
+    return before.participants.map(({ id }) => id).filter((id) => sheets.includes(id))
+  },
   async held({ person, covers, others }, { event, before, now }, tx) {
     const rows = await tx.runSheet.findMany({ where: { meeting: { eventId: event.id } } })
     return before.meetings.flatMap((meeting) => {

@@ -27,6 +27,10 @@ const electionsToCome = async (eventId: string, tx: Tx) =>
 const tellers = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "attendance",
+  async holders({ event, before }, tx) {
+    const named = (await electionsToCome(event.id, tx)).flatMap(({ setup }) => LISTS.flatMap((list) => setup[list]))
+    return before.participants.filter(({ name }) => named.some((own) => own.includes(name))).map(({ id }) => id)
+  },
   async held({ person, covers, others }, change, tx) {
     const { event, before } = change
     const isRegrouped = kindsOf(change).has("regrouped")

@@ -11,6 +11,8 @@ const say = wordsOf("minutes")
 const recorders = passingRoles({
   title: () => say((t) => t("bulletins.title")),
   page: "bulletins",
+  holders: async ({ event }, tx) =>
+    (await tx.bulletinRecorder.findMany({ where: { group: { eventId: event.id } } })).map((row) => row.participationId),
   async held({ person, scope, others }, { absence }, tx) {
     if (partOf(scope) !== null) return []
     const rows = await tx.bulletinRecorder.findMany({ where: { participationId: person.id }, include: { group: true } })

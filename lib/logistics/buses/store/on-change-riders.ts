@@ -117,10 +117,30 @@ function offerLine(
   return { line: { key, choice, words: ridesWords(change, name, offer) }, offer }
 }
 
+/** A line for each of these absent people who gives up their seat or misses a ride. */
+function absentLines(
+  change: Change,
+  ids: readonly string[],
+  released: ReadonlySet<string>,
+  shuttles: readonly Shuttle[],
+): AnswerLine[] {
+  const missed = shuttles
+    .filter(({ meeting }) => change.absence?.covers(meeting))
+    .map(({ runs }) => new Set(runs.flatMap((run) => run.riders)))
+  return ids.flatMap((id): AnswerLine[] => {
+    const count = missed.filter((aboard) => aboard.has(id)).length
+    if (!released.has(id) && count === 0) return []
+    const values = { name: nameOf(change, id), count }
+    const words = say((t) => t(released.has(id) ? "onChange.released" : "onChange.misses", values))
+    return [{ key: id === change.subject.id ? "absent" : `absent ${id}`, words }]
+  })
+}
+
 /** A newcomer or substitute gets a bus, somebody of another delegation gets its bus, and the seat of somebody who stays away is given up. */
 export const riders: Responder = {
   title: () => say((t) => t("title")),
   page: "buses",
+  comparesAll: true,
   async answer(change, tx) {
     const { event, absence } = change
     const now = toMinutes(change.now)
@@ -128,19 +148,13 @@ export const riders: Responder = {
     const { buses, context } = await busesOf(event, tx, change.after)
     const before = stillToCome(shuttlesOf(buses, { ...context, ...change.before }), now)
     let after = stillToCome(buses.shuttles, now)
-    const lines: AnswerLine[] = []
-    const absent = absence?.person.id ?? ""
-    const staysAway = absentRiders(buses, after, context.presence).includes(absent)
-    const isLeader = buses.buses.some(({ leaderId }) => leaderId === absent)
-    const put = staysAway || isLeader ? pastSeats(buses, after, [absent]) : []
-    const drop = staysAway ? seatsToCome(buses, after).filter(({ participationId }) => participationId === absent) : []
-    const missed = before.filter(
-      ({ meeting, runs }) => absence?.covers(meeting) && runs.some((run) => run.riders.includes(absent)),
-    )
-    if (staysAway || missed.length > 0) {
-      const values = { name: nameOf(change, absent), count: missed.length }
-      lines.push({ key: "absent", words: say((t) => t(staysAway ? "onChange.released" : "onChange.misses", values)) })
-    }
+    const absentIds = absence?.together ?? (absence ? [absence.person.id] : [])
+    const away = new Set(absentRiders(buses, after, context.presence))
+    const released = new Set(absentIds.filter((id) => away.has(id)))
+    const leaderIds = absentIds.filter((id) => buses.buses.some(({ leaderId }) => leaderId === id))
+    const put = pastSeats(buses, after, [...new Set([...released, ...leaderIds])])
+    const drop = seatsToCome(buses, after).filter(({ participationId }) => released.has(participationId))
+    const lines = absentLines(change, absentIds, released, before)
     const take = (offer: Offer): void => {
       put.push(...offer.seats)
       after = stillToCome(shuttlesOf(withSeats(buses, put, drop), context), now)

@@ -23,6 +23,8 @@ const leaders = passingRoles({
   title,
   page: "buses",
   toldBy: () => "buses",
+  holders: async ({ event }, tx) =>
+    (await tx.bus.findMany({ where: { eventId: event.id } })).map(({ leaderId }) => leaderId),
   async held({ person, substitute, covers, others }, { event, before, now }, tx) {
     if ((await tx.bus.count({ where: { leaderId: person.id } })) === 0) return []
     const { buses } = await busesOf(event, tx, before)
@@ -112,6 +114,10 @@ const runs: Responder = {
 const pickUps: Responder = {
   title,
   page: "buses/arrivals",
+  async holders({ event }, tx) {
+    const where = { participation: { eventId: event.id }, pickUpKey: { not: "" } }
+    return (await tx.arrival.findMany({ where })).map(({ participationId }) => participationId)
+  },
   async answer({ absence, event, now }, tx) {
     const id = absence?.covers(null) ? absence.person.id : null
     const arrival = id ? await tx.arrival.findFirst({ where: { participationId: id, pickUpKey: { not: "" } } }) : null

@@ -174,6 +174,7 @@ const keptBeds = z.object({ back: wayBack })
 const beds: Responder = {
   title: () => say((t) => t("title")),
   page: "lodging",
+  comparesAll: true,
   returnsWithPerson: true,
   answer,
   async undo(undoing, kept) {

@@ -72,6 +72,7 @@ function clashLines(before: EventMeals, after: EventMeals, change: Change): Answ
 const counts: Responder = {
   title: () => say((t) => t("title")),
   page: "meals",
+  comparesAll: true,
   async answer(change, tx) {
     const { event, now } = change
     if ((await tx.sitting.count({ where: { eventId: event.id } })) === 0) return { lines: [] }

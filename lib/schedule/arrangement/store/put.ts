@@ -29,5 +29,6 @@ export async function putAll(
     return [{ meetingId: id, revision: old.revision + 1, roomId: old.roomId, from: old.from, to: old.to }]
   })
   const written = await writeMoved(tx, actor, opened, moved, contested)
+  if (contested) opened.allowConflicts()
   return written.ok ? accept(places) : written
 }

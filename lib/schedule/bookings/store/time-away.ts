@@ -1,6 +1,7 @@
-import { absenceListener, type Reporting, type TimeAway } from "@/lib/core/contracts/absences"
+import type { Reporting } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
+import { ABSENT, type TimeAway } from "@/lib/core/holds/schema"
 import { decidePresenceIn } from "@/lib/core/leave/store/decide"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -94,7 +95,6 @@ export async function beginTimeAway(
     .filter((state) => counts[state] > 0)
     .map((state) => say((t) => t(`appointments.leave.${state}`, { count: counts[state] })))
   if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("appointments.leave.title")), lines }])
-  await absenceListener()?.timeAwayBegan(reporting, away)
 }
 
 /** The person has heard that their leave was approved. */
@@ -129,7 +129,7 @@ async function keepAsLeave({ tx, actor }: Reporting, away: TimeAway, saidAt: Dat
  */
 export async function endTimeAway(reporting: Reporting, away: TimeAway, enteredAt?: Date): Promise<void> {
   const { tx, actor, now } = reporting
-  const { id, personId, from, to } = away
+  const { personId, from, to } = away
   await keepAsLeave(reporting, away, enteredAt ?? now)
   const where = { participation: { personId, event: { archivedAt: null } }, from, to, endedAt: null }
   const places = await tx.presence.findMany({
@@ -144,5 +144,13 @@ export async function endTimeAway(reporting: Reporting, away: TimeAway, enteredA
       await endPresence(tx, actor, person, row, now, enteredAt ? returnMoment(actor, person, row, now) : null)
   }
   if (places.length > 0 && to > now) await tellOfReturn(reporting, personId, from, to)
-  await absenceListener()?.timeAwayEnded(reporting, id)
+}
+
+/** Runs `work`, for which these absences are ordinary appointments. */
+export async function supposePresent(tx: Tx, holdIds: readonly string[], work: () => Promise<void>): Promise<void> {
+  if (holdIds.length === 0) return work()
+  const where = { id: { in: [...holdIds] } }
+  await tx.occupancy.updateMany({ where, data: { role: "" } })
+  await work()
+  await tx.occupancy.updateMany({ where, data: { role: ABSENT } })
 }

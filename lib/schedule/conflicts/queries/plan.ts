@@ -76,9 +76,9 @@ export async function conflictPlan({ event, meetings, ...known }: KnownPlan, tx:
 }
 
 /**
- * The plan after its meetings changed. Outside holds are read again only when the period has grown.
+ * The same plan with other meetings. Outside holds are read again only when the period has grown.
  */
-export async function planAfter(
+export async function planWith(
   before: ConflictPlan,
   { event, meetings }: Pick<KnownPlan, "event" | "meetings">,
   tx: Tx,

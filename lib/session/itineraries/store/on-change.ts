@@ -27,7 +27,6 @@ const toldOfGroup = (id: string, group: string, was?: string) => [
 /** A person's page names their delegation. This tells them of another, and keeps the name of the old one. */
 const delegation: Responder = {
   title: () => say((t) => t("onChange.delegation.title")),
-  isQuick: true,
   async answer({ subject: { id, name }, before, after }) {
     const [was, is] = [before, after].map(({ participants }) => participants.find((person) => person.id === id))
     if (!was || !is) return { lines: [] }

@@ -1,6 +1,6 @@
 import { openChannels } from "@/lib/core/channels/queries"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 
 /** The open tasks that have yet to be announced to their owners. */
 const UNANNOUNCED = Prisma.sql`
@@ -11,8 +11,8 @@ const UNANNOUNCED = Prisma.sql`
     AND (task.stage = 'after' OR NOT EXISTS (SELECT FROM "MeetingState" WHERE "meetingId" = task."meetingId" AND phase = 'closed'))`
 
 /** The unannounced tasks of owners without email or account. Callers check permissions. */
-export async function loadUnaddressedTaskIds(eventId: string): Promise<string[]> {
-  const rows = await db().$queryRaw<{ id: string }[]>`
+export async function loadUnaddressedTaskIds(eventId: string, tx: Tx): Promise<string[]> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT task.id ${UNANNOUNCED} AND e.id = ${eventId} AND person.email = ''
       AND NOT EXISTS (SELECT FROM "User" WHERE "personId" = person.id)`
   return rows.map(({ id }) => id)

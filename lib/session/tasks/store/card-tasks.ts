@@ -193,7 +193,6 @@ export async function raiseCardTasksForSeats(
 export const cardTasks: Responder = {
   title: () => say((t) => t("title")),
   page: "tasks",
-  isQuick: true,
   async answer(change, tx) {
     if (change.cards.length === 0) return { lines: [] }
     const all = await cardTasksFor(change, "move", await heirsOf(change, tx), tx)

@@ -1,3 +1,4 @@
+import type { Writing } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -36,12 +37,9 @@ async function remindIn(tx: Tx, event: EventHead, now: Date, wait: number, taskI
 }
 
 /** Lists new owners without an address under 待通知 at once, so that the organiser can copy their message. Mails wait for the job. */
-export async function listUnaddressedOwners(eventId: string, now: Date): Promise<void> {
-  const taskIds = await loadUnaddressedTaskIds(eventId)
-  if (taskIds.length > 0)
-    await inEventAs(THE_PROGRAM, eventId, mayPlanTasks, async (tx, event) =>
-      accept(await remindIn(tx, event, now, 0, taskIds)),
-    )
+export async function listUnaddressedOwners({ tx, event, now }: Writing): Promise<void> {
+  const taskIds = await loadUnaddressedTaskIds(event.id, tx)
+  if (taskIds.length > 0) await remindIn(tx, event, now, 0, taskIds)
 }
 
 /** Puts one mail into the outbox for everybody who is to be told about tasks. Safe on several servers. Returns their number. */

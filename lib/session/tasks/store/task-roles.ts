@@ -53,6 +53,7 @@ export const taskRoles = passingRoles({
   title: () => say((t) => t("title")),
   page: "tasks",
   held: taskRolesOf,
+  holders: async ({ event }, tx) => (await taskRecords(event.id, tx)).flatMap(peopleOfTask),
   toldBy: (key) => (["owner", "helper"].includes(postOfKey(key).post) ? "tasks" : undefined),
   async pass({ tx, actor, event, now }, passing) {
     const { from, to, back } = passing
@@ -78,6 +79,8 @@ export const taskRoles = passingRoles({
 export const areaRoles = passingRoles({
   title: () => say((t) => t("onChange.areas")),
   page: "tasks",
+  holders: async ({ event }, tx) =>
+    (await areaLeadsOf(event.id, tx)).flatMap(({ ownerId, backupId, leaderId }) => [ownerId, backupId, leaderId]),
   held: async (absence, { event }, tx) =>
     (await areaLeadsOf(event.id, tx)).flatMap((lead) => {
       const name = (post: Post) =>

@@ -3,8 +3,8 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
-import type { Outcome } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
+import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
@@ -77,17 +77,18 @@ export async function announceMeetingChange(writing: Writing): Promise<void> {
   await announceTasks(writing, steps)
 }
 
-/** Runs a write that may delete or restore meetings with their tasks. Owners hear of the lost tasks, and the job announces restored ones anew. */
-export async function withMeetingTasksTold<T>(writing: Writing, write: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
+/** Reads the tasks before meetings are deleted with them. Call the result afterwards, to tell the owners of those that are lost. */
+export async function watchLostTasks(writing: Writing): Promise<() => Promise<void>> {
   const { tx, event } = writing
   const before = await loadTaskStates(tx, event.id)
-  const written = await write()
-  if (!written.ok) return written
-  const rows = await tx.task.findMany({ where: { eventId: event.id }, select: { id: true } })
-  const present = new Set(rows.map(({ id }) => id))
-  const restored = [...present].filter((id) => !before.has(id))
-  if (restored.length > 0) await tx.task.updateMany({ where: { id: { in: restored } }, data: { told: {} } })
-  const lost = [...before.keys()].filter((id) => !present.has(id))
-  if (lost.length > 0) await announceWritten(writing, before, lost, false)
-  return written
+  return async () => {
+    const rows = await tx.task.findMany({ where: { eventId: event.id }, select: { id: true } })
+    const present = new Set(rows.map(({ id }) => id))
+    const lost = [...before.keys()].filter((id) => !present.has(id))
+    if (lost.length > 0) await announceWritten(writing, before, lost, false)
+  }
 }
+
+/** For tasks that come back with a deleted meeting, which the job then announces anew. */
+export const forgetAnnouncements = (tx: Tx, ids: readonly string[]): Promise<unknown> =>
+  tx.task.updateMany({ where: { id: { in: [...ids] } }, data: { told: {} } })

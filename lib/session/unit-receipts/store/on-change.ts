@@ -15,6 +15,7 @@ const say = wordsOf("unitReceipts")
 const agents = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "notices/units",
+  holders: async ({ event }, tx) => (await unitAgentsOf(event.id, tx)).map(({ participationId }) => participationId),
   async held({ person, substitute, covers, others }, { event, absence }, tx) {
     const own = (await unitAgentsOf(event.id, tx)).filter(({ participationId }) => participationId === person.id)
     const lost = own.filter(({ unit }) => (absence ? covers(null) : unit === person.groupName))

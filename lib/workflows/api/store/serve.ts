@@ -11,7 +11,7 @@ import { clock } from "@/lib/platform/clock"
 import { inTurn } from "@/lib/platform/in-turn"
 import { log } from "@/lib/platform/log"
 import { troubleCode } from "@/lib/platform/trouble"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { rateLimit } from "../rules/rate"
 import { API_ROOT, LONGEST_KEY, REQUESTS_A_MINUTE } from "../schema/common"
 import { type Answer, problemOf, responseOf } from "./answers"
@@ -77,7 +77,7 @@ async function answerCall(request: Request, url: URL, found: Operation, call: Ca
       { errors: ready.faults },
     )
   const work = async (): Promise<Answer> => {
-    const outcome = await followingAbsences(ready.run)(call)
+    const outcome = await (method === "GET" ? ready.run(call) : editPlanAs(call.actor, () => ready.run(call), call.now))
     if (!outcome.ok) return problemOf(request, outcome.refusal)
     if (call.token.privateFields) await recordPrivateReading(call)
     return answer ? { status: creates ? 201 : 200, body: JSON.stringify(outcome.value) } : { status: 204, body: "" }

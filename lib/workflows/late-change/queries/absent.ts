@@ -1,9 +1,7 @@
-import type { Change, EventState, Writing } from "@/lib/core/contracts/change"
+import type { Change, EventState, Responder, Writing } from "@/lib/core/contracts/change"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { Participant } from "@/lib/core/people/schema"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
-import type { Tx } from "@/lib/platform/db"
-import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { respondersTo } from "@/lib/workflows/publishing/queries/responders"
 import type { NamedAnswer } from "@/lib/workflows/publishing/store/carry-out"
 import { absenceOf, meetingsOf } from "../rules/touched"
@@ -20,12 +18,12 @@ export type Absent = {
 
 /**
  * What the nouns propose for an absence that is entered away from the desk. Answers that only describe the next version are left out.
- * So is the choice of a chair or speaker, on which seats and that version depend: their lines stay open. `among`: the nouns to ask.
+ * So is the choice of a chair or speaker, on which seats and that version depend: their lines stay open. `isAsked` picks the responders.
  */
 export async function answersToAbsence(
   { tx, event, now }: Writing,
   { person, scope, substituteId, before, after, alsoGoing }: Absent,
-  among?: readonly string[],
+  isAsked: (responder: Responder) => boolean = () => true,
 ): Promise<NamedAnswer[]> {
   const absence = absenceOf(person, scope, substituteId, after)
   const change: Omit<Change, "chosen"> = {
@@ -41,6 +39,7 @@ export async function answersToAbsence(
     absence: {
       ...absence,
       goes: alsoGoing?.has(person.id),
+      together: alsoGoing && [...alsoGoing],
       others: (when) => absence.others(when).filter(({ id }) => !alsoGoing?.has(id)),
     },
     renaming: null,
@@ -49,16 +48,9 @@ export async function answersToAbsence(
   }
   const answers: NamedAnswer[] = []
   for (const [by, responder] of respondersTo(new Set([substituteId ? "replaced" : "absent"]))) {
-    if (among && !among.includes(responder.noun)) continue
+    if (!isAsked(responder)) continue
     const answer = await responder.answer({ ...change, chosen: () => (responder.beforeSeats ? "" : undefined) }, tx)
     if (answer.apply) answers.push({ ...answer, by, responder })
   }
   return answers
-}
-
-/** The ids of those on an event's list for whom the office's records may hold anything. */
-export async function servedByOffice(tx: Tx, eventId: string): Promise<Set<string>> {
-  const ids: string[] = []
-  for (const { servedPeople } of Object.values(AT_ONCE)) ids.push(...(await servedPeople(eventId, tx)))
-  return new Set(ids)
 }

@@ -1,61 +1,45 @@
-import {
-  type AbsenceListener,
-  listenToAbsences,
-  type Places,
-  type Reporting,
-  type TimeAway,
-} from "@/lib/core/contracts/absences"
-import type { EventState, Writing } from "@/lib/core/contracts/change"
+import type { EventState, Reporting, Responder, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ensureOffice } from "@/lib/core/events/store/office"
+import type { TimeAway } from "@/lib/core/holds/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
-import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Said } from "@/lib/core/presence/rules/at-meeting"
-import { withoutBars } from "@/lib/core/presence/rules/bars"
-import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import { supposeAway } from "@/lib/core/presence/store/say"
+import { type PresenceScope, scopeOf } from "@/lib/core/presence/rules/scope"
 import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { accept } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
-import { beforeCommit } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
-import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
 import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
 import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
-import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
+import { type Absent, answersToAbsence } from "../queries/absent"
 import { stateOf } from "../queries/work-out"
 import { NEWCOMER, newcomer } from "../rules/suppose"
 import { releaseReturningAnswers } from "./answers"
-import { peopleRegrouped } from "./regrouped"
 import { seatReturned } from "./returned"
 
-/** Each answer reads the whole event for each person. When more than so many go together, only the office's records are asked. */
-export const FOLLOWED_SINGLY = 20
-
 const say = wordsOf("lateChange")
-type Done = Pick<CarriedOut, "parts" | "told">
+export type Done = Pick<CarriedOut, "parts" | "told">
 
 /**
  * Whoever may enter an absence need not be allowed to change beds or shifts, so the program does that in their name. Null for an
  * event that is gone or archived.
  */
-async function writingIn({ tx, actor, now }: Reporting, eventId: string): Promise<Writing | null> {
+export async function writingIn({ tx, actor, now }: Reporting, eventId: string): Promise<Writing | null> {
   const program = { ...THE_PROGRAM, name: actor.name }
   const access = await lockForDay(tx, program, eventId, () => true)
   return access.ok ? { tx, actor: program, event: access.value.event, now } : null
 }
 
 /** Tells people, and has the user agree. Of an event that is not theirs, a user reads only that something follows. */
-async function announce({ tx, actor }: Reporting, writing: Writing, { parts, told }: Done): Promise<void> {
+export async function announce({ tx, actor }: Reporting, writing: Writing, { parts, told }: Done): Promise<void> {
   const calls = callLines(await tellLines({ ...writing, actor }, "change", told)).map(({ words }) => words)
   if (parts.length === 0) return
   const { id } = writing.event
@@ -65,8 +49,14 @@ async function announce({ tx, actor }: Reporting, writing: Writing, { parts, tol
   askFirst(tx, maySee ? [...parts, ...ofCalls] : [unseen])
 }
 
-async function follow(writing: Writing, absent: Absent, place: KeptPlace, among?: readonly string[]): Promise<Done> {
-  const answers = await answersToAbsence(writing, absent, among)
+/** Frees or passes on what somebody holds, and keeps the way back in `place`. */
+export async function followAbsence(
+  writing: Writing,
+  absent: Absent,
+  place: KeptPlace,
+  isAsked?: (responder: Responder) => boolean,
+): Promise<Done> {
+  const answers = await answersToAbsence(writing, absent, isAsked)
   if (answers.length === 0) return { parts: [], told: [] }
   const absentee = absent.alsoGoing ? undefined : { id: absent.person.id, isLeaving: true }
   const differences = await watchArrangements(writing, { answers, absentee, state: absent.before })
@@ -98,7 +88,8 @@ const placeOfLeave = ({ participationId, meetingId, from, to }: PresenceRow): Ke
   key: JSON.stringify([participationId, meetingId, from, to]),
 })
 
-async function leaveBegan(reporting: Reporting, presenceId: string): Promise<void> {
+/** Follows leave whose approval has been written. */
+export async function leaveBegan(reporting: Reporting, presenceId: string): Promise<void> {
   const row = await leaveRow(reporting, presenceId)
   const writing = row && (await writingIn(reporting, row.participation.eventId))
   if (!row || !writing) return
@@ -109,7 +100,7 @@ async function leaveBegan(reporting: Reporting, presenceId: string): Promise<voi
   const { presence } = withoutLeave(after, row)
   const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
   const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
-  const done = await follow(writing, absent, placeOfLeave(row))
+  const done = await followAbsence(writing, absent, placeOfLeave(row))
   // Leave that touches nothing else is approved with one press, and Today then offers the seats.
   if (done.parts.length > 0)
     done.parts.push({ title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.seatsLater"))] })
@@ -126,75 +117,49 @@ async function followOtherLeave(reporting: Reporting, participationId: string): 
   for (const { id } of others) await leaveBegan(reporting, id)
 }
 
-/** True when anything was kept. `leave`: the approval that is about to end. */
-async function takeBack(
+/** Gives back what is kept in these places. True when there was anything. `leave`: the approval that is about to end. */
+export async function takeBack(
   reporting: Reporting,
   eventId: string,
   places: readonly KeptPlace[],
-  leave?: PresenceRow,
+  leave?: PresenceRow & { readonly isReturn: boolean },
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
-  if (leave && (leave.returnedAt || reporting.actor.kind === "delegate"))
+  if (leave && (leave.isReturn || reporting.actor.kind !== "user"))
     await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
   const differences = await watchArrangements(writing, { absentee, state })
   const done = await giveBack(writing, places)
   // People who are put back on the list have not heard that they lost anything.
-  const lines = (await differences(leave && state && withoutLeave(state, leave))).filter(({ id }) =>
-    places.every(({ key }) => key !== id),
-  )
+  const keys = new Set(places.map(({ key }) => key))
+  const lines = (await differences(leave && state && withoutLeave(state, leave))).filter(({ id }) => !keys.has(id))
   await announce(reporting, writing, { parts: done?.parts ?? [], told: [...(done?.told ?? []), ...lines] })
   return done !== null
 }
 
-async function leaveEnds(reporting: Reporting, presenceId: string): Promise<void> {
-  const row = await leaveRow(reporting, presenceId)
-  if (!row) return
-  const { eventId } = row.participation
-  const wasKept = await takeBack(reporting, eventId, [placeOfLeave(row)], row)
-  // Only then has the leave ended, and a substitute given up the seats.
-  beforeCommit(reporting.tx, async () => {
-    if (wasKept) await followOtherLeave(reporting, row.participationId)
-    const writing = row.returnedAt && (await writingIn(reporting, eventId))
-    if (writing) await seatReturned(writing, row)
-    return accept(null)
-  })
+/**
+ * Gives back what leave has freed, while it and its substitute still stand. `isReturn`: it has begun, and the person comes back.
+ * Call the result once it has ended.
+ */
+export async function leaveEnds(reporting: Reporting, id: string, isReturn: boolean): Promise<() => Promise<void>> {
+  const row = await leaveRow(reporting, id)
+  const stands = row?.decision === "APPROVED" && row.endedAt === null
+  const wasKept =
+    stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], { ...row, isReturn }))
+  return async () => (wasKept ? followOtherLeave(reporting, row.participationId) : undefined)
 }
 
-/** To the nouns, whoever goes is absent from the whole event. The next version tells them only that they are off the list. */
-async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise<void> {
-  const writing = await writingIn(reporting, eventId)
-  if (!writing) return
-  const { tx, event, now } = writing
-  const among = ids.length > FOLLOWED_SINGLY ? Object.keys(AT_ONCE) : undefined
-  const many = { title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.many", { count: ids.length }))] }
-  const all: Done = { parts: among ? [many] : [], told: [] }
-  let { state } = await stateOf(event, tx)
-  state = { ...state, presence: withoutBars(state.presence, ids) }
-  const going = new Set(ids)
-  const asked = among ? await servedByOffice(tx, eventId) : going
-  const people = state.participants.filter(({ id }) => going.has(id) && asked.has(id))
-  await supposeAway(tx, reporting.actor, event, now, async (enter) => {
-    for (const person of people) {
-      const before = among ? { ...state, participants: [person] } : state
-      if (!among) {
-        await enter(person.id)
-        state = { ...state, presence: withoutBars(await presenceOf(eventId, tx), ids) }
-      }
-      const after = among ? before : state
-      const absent = { person, scope: WHOLE_EVENT, substituteId: null, before, after, alsoGoing: going }
-      const done = await follow(writing, absent, { area: "removal", key: person.id }, among)
-      all.parts.push(...done.parts)
-      all.told.push(...done.told.filter(({ id }) => !going.has(id)))
-    }
-  })
-  await announce(reporting, writing, all)
+/** Seats somebody who has come back from this leave. */
+export async function cameBack(reporting: Reporting, presenceId: string): Promise<void> {
+  const row = await leaveRow(reporting, presenceId)
+  const writing = row && (await writingIn(reporting, row.participation.eventId))
+  if (row && writing) await seatReturned(writing, row)
 }
 
 /** Rides, shifts and tasks outside any event are asked about in the office's own container, whose days are those of the absence. */
-async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
+export async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
   const { tx } = reporting
   await ensureOffice(tx)
   const office = await writingIn(reporting, OFFICE_ID)
@@ -207,32 +172,8 @@ async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: T
   const person = before.participants.find((listed) => listed.personId === personId) ?? unlisted
   const scope = { meetingId: null, from, to }
   const absent = { person, scope, substituteId: null, before, after: withLeave(before, person.id, scope, office.now) }
-  await announce(reporting, office, await follow(writing, absent, { area: "absence", key: id }))
+  await announce(reporting, office, await followAbsence(writing, absent, { area: "absence", key: id }))
 }
 
-const LISTENER: AbsenceListener = {
-  leaveBegan,
-  leaveEnds,
-  peopleGo,
-  peopleRegrouped,
-  timeAwayBegan,
-  async peopleReturned(reporting, { eventId, ids }) {
-    await takeBack(
-      reporting,
-      eventId,
-      ids.map((key) => ({ area: "removal", key })),
-    )
-  },
-  async timeAwayEnded(reporting, key) {
-    await takeBack(reporting, OFFICE_ID, [{ area: "absence", key }])
-  },
-}
-
-/**
- * Wraps a way in: an action, a form of a phone, a call of the API or a job. Each absence that its store begins or ends is put to the
- * answers of a late change, in the store's own transaction. So is each change of delegation.
- */
-export const followingAbsences =
-  <A extends unknown[], T>(save: (...input: A) => T) =>
-  (...input: A): T =>
-    listenToAbsences(LISTENER, () => save(...input))
+export const timeAwayEnded = (reporting: Reporting, holdId: string): Promise<boolean> =>
+  takeBack(reporting, OFFICE_ID, [{ area: "absence", key: holdId }])

@@ -50,7 +50,7 @@ export async function confirmChange(
     const days = await writeDays({ tx, actor, event, now }, worked.days)
     if (!days.ok) return days
     const changed = worked.days ? { ...event, endsOn: worked.days.is } : event
-    const places = await writePlaces(actor, event.id, worked)
+    const places = await writePlaces(tx, actor, event.id, worked)
     if (!places.ok) return places
     const { newcomerId } = people.value
     // A request that names no other approver is approved by the user.

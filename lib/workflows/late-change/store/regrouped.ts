@@ -1,12 +1,10 @@
 import { z } from "zod"
-import type { AbsenceListener, Regrouping } from "@/lib/core/contracts/absences"
-import type { EventState, Writing } from "@/lib/core/contracts/change"
+import type { EventState, Reporting, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { lockForDay } from "@/lib/core/events/store/lock"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
-import { REGROUPED_SINGLY } from "@/lib/core/people/schema/regrouping"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
+import type { Regrouping } from "@/lib/core/people/schema/regrouping"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
@@ -22,6 +20,7 @@ import { seatsLines } from "../queries/seats-lines"
 import { stateOf } from "../queries/work-out"
 import { NO_SEATS } from "../rules/suppose"
 import { meetingsOf } from "../rules/touched"
+import { writingIn } from "./absences"
 import { writeSeats } from "./write-seats"
 
 // Seats are part of the draft, so they follow another delegation at once. All else follows with the version that names it
@@ -64,7 +63,6 @@ async function seatAsBefore(writing: Writing, moves: readonly Regrouping[]): Pro
 /** Seats these people with their new delegations, as the desk proposes it. */
 async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: EventState): Promise<Worded[]> {
   const { tx, actor, event, now } = writing
-  if (moves.length > REGROUPED_SINGLY) return [say((t) => t("regrouped.tooMany", { count: moves.length }))]
   const left = new Map(moves.map(({ id, from }) => [id, from]))
   const groups = new Map((await tx.group.findMany({ where: { eventId: event.id } })).map(({ id, name }) => [id, name]))
   const formerly = state.participants.map((person) => {
@@ -122,16 +120,22 @@ async function followsLater(
   return (await whatWillFollow(writing, await regroupedIn(tx, event, compared, now), ids)).parts
 }
 
-/** Lets the seats follow, and has the user of a form agree to that and to what publishing will do. */
-export const peopleRegrouped: AbsenceListener["peopleRegrouped"] = async (
-  { tx, actor, now },
-  { eventId, moves, withDuty },
-) => {
-  // Whoever edits the list need not be allowed to change seats, so the program does that in their name.
-  const program = { ...THE_PROGRAM, name: actor.name }
-  const access = await lockForDay(tx, program, eventId, () => true)
-  if (!access.ok) return
-  const writing = { tx, actor: program, event: access.value.event, now }
+/** `withDuty`: the ids of those whose duty has changed too. */
+export type Regrouped = {
+  readonly eventId: string
+  readonly moves: readonly Regrouping[]
+  readonly withDuty: readonly string[]
+}
+
+/**
+ * Lets the seats of a published event follow, and has the user of a form agree to that and to what publishing will do. A single
+ * meeting seats its people anew with each correction.
+ */
+export async function peopleRegrouped(reporting: Reporting, { eventId, moves, withDuty }: Regrouped): Promise<void> {
+  const { tx } = reporting
+  const isPublished = (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0
+  const writing = isPublished ? await writingIn(reporting, eventId) : null
+  if (!writing || isSmallMeeting(writing.event)) return
   const { state } = await stateOf(writing.event, tx)
   const seats = (await seatAsBefore(writing, moves)) ?? (await seatAnew(writing, moves, state))
   if (!editUnderWay()) return

@@ -13,14 +13,16 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { askAs, askFirst } from "@/lib/platform/editing"
 import { moveSeats } from "@/lib/seating/store/move"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { toldByVersion } from "../queries/told"
 import { type ChangeRecord, recordFormat } from "../schema/record"
+import { leaveEnds } from "./absences"
 import { undoAnswers } from "./answers"
 import { changeTransaction, proposeChanges } from "./propose"
+import { peopleGo } from "./removals"
 import { movePlacesBack } from "./undo-places"
 import { restoreDays } from "./write-days"
 
@@ -61,7 +63,15 @@ export async function undoChange(
     const days = await restoreDays(writing, record.days)
     if (!days.ok) return days
     undo.value.answers.unshift(...days.value)
-    if (record.presenceId) await forgetReturnedLeave(tx, eventId, record.presenceId, now)
+    if (record.presenceId) {
+      // Its leave may have been refused and approved again on another page, which has freed more.
+      const finish = await leaveEnds(writing, record.presenceId, false)
+      beforeCommit(tx, async () => {
+        await finish()
+        return accept(null)
+      })
+      await forgetReturnedLeave(tx, eventId, record.presenceId, now)
+    }
     if (record.wasRequest && record.presenceId)
       await reopenRequest(tx, actor, opened.event, { id: record.presenceId, isToldLater: published }, now)
     const restore = () => putBack(tx, actor, eventId, open, now)
@@ -148,6 +158,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     if (!moved.ok) return moved
   }
   if (record.what !== "joins" || !newcomer) return accept(null)
+  await peopleGo({ tx, actor, now }, { eventId, ids: gone })
   const removed = await removeParticipants(tx, actor, { eventId, ids: gone, isUndo: true })
   return removed.ok ? accept(null) : removed
 }

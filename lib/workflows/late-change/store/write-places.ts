@@ -8,7 +8,7 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { changePlan, type RuleRefusal } from "@/lib/schedule/conflicts/store/change-plan"
+import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
 import { seatingSituations } from "@/lib/seating/queries/situation"
 import { planState, seatingSettings } from "@/lib/seating/schema"
 import type { KeptPlan } from "@/lib/seating/schema/kept-plan"
@@ -24,6 +24,7 @@ type Written = { readonly planMarks: Record<string, string>; readonly before: re
 
 /** Moves the meetings as shown. Refused like any other move when a room is taken, or when a rule set to block saving is broken. */
 export async function writePlaces(
+  tx: Tx,
   actor: UserActor,
   eventId: string,
   { lines }: WorkedOut,
@@ -35,7 +36,9 @@ export async function writePlaces(
     to,
     roomId,
   }))
-  return moves.length > 0 ? changePlan(moveMeetings)(actor, { eventId, moves }) : accept(null)
+  if (moves.length === 0) return accept(null)
+  const moved = await moveMeetings(actor, { eventId, moves })
+  return moved.ok ? checkConflicts(tx) : moved
 }
 
 /** Takes the seating plans of moved meetings to their new halls, and frees the seats of people who are away at the new time. */

@@ -4,7 +4,7 @@ import type { ByNoun } from "@/lib/core/contracts/noun"
 
 /**
  * The answer to a late change (on-change.ts) with which a noun also follows a meeting that is cancelled or moved away from the desk.
- * These nouns hold something of the office that is no part of the event's draft. Undo steps store their names.
+ * These nouns hold something of the office that is no part of the event's draft.
  */
 export const AT_ONCE: ByNoun<AtOnce> = {
   cars,

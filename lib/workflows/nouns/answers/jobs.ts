@@ -8,12 +8,14 @@ import { jobs as suggestions } from "@/lib/deputies/suggestions/store/jobs"
 import { jobs as followUp } from "@/lib/follow-up/follow-up/store/jobs"
 import { jobs as neighbours } from "@/lib/integration/neighbours/store/jobs"
 import { jobs as tokens } from "@/lib/integration/tokens/store/jobs"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
 import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
 import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
 import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
 import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
 import { jobs as veterans } from "@/lib/veterans/store/jobs"
+import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { jobs as publishing } from "@/lib/workflows/publishing/store/jobs"
 
 /** The work that the server repeats for each noun. */
@@ -25,7 +27,8 @@ export const JOBS: ByNoun<readonly Job[]> = {
   bookings,
   neighbours,
   tasks,
-  invitations,
+  // A reply to a calendar invitation can end a leave.
+  invitations: invitations.map((job) => ({ ...job, run: (now) => editPlanAs(THE_PROGRAM, () => job.run(now), now) })),
   units,
   duty,
   veterans,

@@ -1,10 +1,9 @@
 import { z } from "zod"
-import type { Regrouping } from "@/lib/core/contracts/absences"
 import type { CardsToMove, Change, EventState, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import type { Participant } from "@/lib/core/people/schema"
-import { REGROUPED_SINGLY } from "@/lib/core/people/schema/regrouping"
+import type { Regrouping } from "@/lib/core/people/schema/regrouping"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { pick } from "@/lib/kernel/pick"
@@ -144,30 +143,23 @@ export async function answersToRegrouping(
     chosen: () => undefined,
   })
   const asLast = changeAfter(all.filter((other) => other !== person))
-  const inTurn = all.length <= REGROUPED_SINGLY ? changeAfter(done) : null
+  const inTurn = changeAfter(done)
   const answers: NamedAnswer[] = []
   for (const [by, responder] of respondersTo(new Set(["regrouped"]))) {
-    const change = responder.isQuick ? asLast : inTurn
-    if (!change) continue
-    const answer = await responder.answer(change, tx)
+    const answer = await responder.answer(responder.passesRoles ? asLast : inTurn, tx)
     if (answer.apply || expectedLines(answer).length > 0) answers.push({ ...answer, by, responder })
   }
   return answers
 }
 
-/** The draft, and those of these people who are still on its list. `parts` says so when they are too many for all to follow. */
+/** The draft, and those of these people who are still on its list. */
 export async function amongListed(
   { tx, event }: Reading,
   regrouped: readonly Regrouped[],
-): Promise<Omit<Among, "done"> & Pick<CarriedOut, "parts">> {
+): Promise<Omit<Among, "done">> {
   const state = await stateOfEvent(event.id, tx)
   const listed = new Set(state.participants.map(({ id }) => id))
-  const all = regrouped.filter(({ id }) => listed.has(id))
-  const many = {
-    title: say((t) => t("regrouped.manyTitle")),
-    lines: [say((t) => t("regrouped.many", { count: all.length }))],
-  }
-  return { state, all, parts: all.length > REGROUPED_SINGLY ? [many] : [] }
+  return { state, all: regrouped.filter(({ id }) => listed.has(id)) }
 }
 
 /** What publishing these changes would do and tell, as things stand. Writes nothing. `only`: the ids of those to ask about. */
@@ -177,7 +169,8 @@ export async function whatWillFollow(
   only?: ReadonlySet<string>,
 ): Promise<Pick<CarriedOut, "parts" | "told">> {
   if (regrouped.length === 0) return { parts: [], told: [] }
-  const { parts, ...among } = await amongListed(reading, regrouped)
+  const among = await amongListed(reading, regrouped)
+  const parts: CarriedOut["parts"] = []
   const notices: CarriedOut["told"] = []
   for (const person of among.all.filter(({ id }) => only?.has(id) ?? true)) {
     if (person.wayBack.length > 0) {

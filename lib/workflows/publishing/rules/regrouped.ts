@@ -1,5 +1,5 @@
-import type { Regrouping } from "@/lib/core/contracts/absences"
 import type { CardsToMove } from "@/lib/core/contracts/change"
+import type { Regrouping } from "@/lib/core/people/schema/regrouping"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { movedCards } from "./moved-cards"
 

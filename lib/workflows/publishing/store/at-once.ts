@@ -1,45 +1,26 @@
-import { z } from "zod"
 import type { Change, Writing } from "@/lib/core/contracts/change"
-import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { openMeetings } from "@/lib/core/meetings/store/open"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { minutesOrNull, toMinutes } from "@/lib/kernel/interval"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { withMeetingTasksTold } from "@/lib/session/tasks/store/tell"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { carryOut, type NamedAnswer } from "./carry-out"
+import { giveBack, keepAnswers, keptAmong } from "./kept-answers"
 
-// Most of what a meeting's change touches is in the draft. A car is not: it is freed at once, and follows a move when people hear of that.
+// A car is no part of the draft. It follows a meeting when people hear of the change, or at once if nobody is going to.
 
-/** The transaction in which a meeting changes. */
-export type OfMeeting = {
-  readonly tx: Tx
-  readonly actor: Actor
-  readonly eventId: string
-  readonly meetingId: string
-  readonly now: Date
-}
 type Given = { readonly writing: Writing; readonly answers: readonly NamedAnswer[] }
-
-/** `atOnce` of Step.data: the meeting that the step has called off, and what each answer keeps for its undo. */
-const keptWithStep = z.object({
-  atOnce: z.object({ meetingId: z.string(), kept: z.record(z.string(), z.unknown()) }).optional(),
-})
-
 type Hours = Pick<MeetingPlan, "from" | "to">
 
-/** Asks what follows from these meetings, as they will be. `were`: their hours by their ids, where the draft has the new ones already. Writes nothing. */
+/** Asks what follows from these meetings, as they will be. `were`: how they were, by id, where the draft has changed already. Writes nothing. */
 async function answersTo(
   writing: Writing,
   read: KnownPlan,
   moved: readonly MeetingPlan[],
-  { were, isPublishing }: { were: ReadonlyMap<string, Hours | undefined>; isPublishing?: boolean },
+  { were, isPublishing }: { were: ReadonlyMap<string, Partial<MeetingPlan>>; isPublishing?: boolean },
 ): Promise<Given> {
   const { tx, event, now } = writing
   const [first] = moved
@@ -70,23 +51,14 @@ async function answersTo(
     chosen: () => undefined,
   }
   const answers: NamedAnswer[] = []
-  for (const [by, responder] of Object.entries(AT_ONCE))
-    answers.push({ ...(await responder.answer(change, tx)), by, responder })
+  for (const [noun, responder] of Object.entries(AT_ONCE))
+    answers.push({ ...(await responder.answer(change, tx)), by: `${noun}.${responder.name}`, responder })
   return { writing, answers: answers.filter(({ lines }) => lines.length > 0) }
 }
 
-/** The same for one meeting that becomes as `supposed`. */
-async function ask(
-  { tx, actor, eventId, meetingId, now }: OfMeeting,
-  supposed: Partial<MeetingPlan>,
-  were?: Hours,
-): Promise<Outcome<Given>> {
-  const opened = await openMeetings(tx, actor, eventId)
-  if (!opened.ok) return opened
-  const meeting = opened.value.find(meetingId)
-  const writing = { tx, actor, event: opened.value.event, now }
-  const moved = meeting ? [{ ...meeting, ...supposed }] : []
-  return accept(await answersTo(writing, opened.value, moved, { were: new Map([[meetingId, were]]) }))
+async function isServed({ tx, event }: Writing): Promise<boolean> {
+  for (const { servesMeetings } of Object.values(AT_ONCE)) if (await servesMeetings(event.id, tx)) return true
+  return false
 }
 
 /** Returns what each answer keeps. */
@@ -97,9 +69,11 @@ async function applyAgreed({ writing, answers }: Given): Promise<Record<string, 
 }
 
 /** Lets the office's records follow a meeting that has just been moved from the hours that `were`, once the user has agreed. */
-export async function followAtOnce(changing: OfMeeting, were: Hours): Promise<Outcome<unknown>> {
-  const given = await ask(changing, {}, were)
-  return given.ok ? accept(await applyAgreed(given.value)) : given
+export async function followAtOnce(writing: Writing, meetingId: string, were: Hours): Promise<void> {
+  if (!(await isServed(writing))) return
+  const read = await readPlan(writing.event, writing.tx)
+  const moved = read.meetings.filter(({ id }) => id === meetingId)
+  await applyAgreed(await answersTo(writing, read, moved, { were: new Map([[meetingId, were]]) }))
 }
 
 /**
@@ -107,10 +81,13 @@ export async function followAtOnce(changing: OfMeeting, were: Hours): Promise<Ou
  * elsewhere by now waits for the version that says so. `last`: the version before it.
  */
 export async function followVersion(writing: Writing, plan: PlanSnapshot, last?: PlanSnapshot): Promise<void> {
-  let isServed = false
-  for (const { servesMeetings } of Object.values(AT_ONCE))
-    isServed ||= await servesMeetings(writing.event.id, writing.tx)
-  if (!isServed) return
+  const wasCancelled = new Map(last?.meetings.map(({ id, cancelled }) => [id, cancelled]))
+  const turnedTo = (isCancelled: boolean): string[] =>
+    plan.meetings.flatMap(({ id, cancelled }) =>
+      cancelled === isCancelled && wasCancelled.get(id) === !cancelled ? id : [],
+    )
+  await giveHeldBack(writing, turnedTo(false))
+  if (!(await isServed(writing))) return
   const read = await readPlan(writing.event, writing.tx)
   const published = new Set(
     plan.meetings.map(({ id, startsAt, endsAt, roomId, cancelled }) =>
@@ -127,57 +104,53 @@ export async function followVersion(writing: Writing, plan: PlanSnapshot, last?:
       { from: minutesOrNull(startsAt), to: minutesOrNull(endsAt) },
     ]),
   )
-  await applyAgreed(await answersTo(writing, read, settled, { were, isPublishing: true }))
+  const cancelledIds = turnedTo(true).filter((id) => settled.some((meeting) => meeting.id === id))
+  await (await findHeld(writing, cancelledIds))()
+  const others = settled.filter(({ id }) => !cancelledIds.includes(id))
+  await applyAgreed(await answersTo(writing, read, others, { were, isPublishing: true }))
 }
 
-const keep = (tx: Tx, stepId: bigint, meetingId: string, kept: object): Promise<number> => tx.$executeRaw`
-  UPDATE "Step" SET data = data || ${JSON.stringify({ atOnce: { meetingId, kept } })}::jsonb WHERE id = ${stepId}`
+/** Finds what is held for meetings that are cancelled, or about to be deleted. The result frees it, and keeps the way back. */
+export async function findHeld(writing: Writing, ids: readonly string[]): Promise<() => Promise<void>> {
+  const found = new Map<MeetingPlan, Given>()
+  if (ids.length > 0 && (await isServed(writing))) {
+    const read = await readPlan(writing.event, writing.tx)
+    for (const meeting of read.meetings.filter(({ id }) => ids.includes(id))) {
+      const were = new Map([[meeting.id, { cancelled: false }]])
+      found.set(meeting, await answersTo(writing, read, [{ ...meeting, cancelled: true }], { were }))
+    }
+  }
+  return async () => {
+    for (const [{ id, title }, given] of found)
+      await keepAnswers(writing, { area: "removal", key: id }, { id, name: title }, await applyAgreed(given))
+  }
+}
 
-/** Wraps a store that cancels or deletes a meeting and leaves an undo step. What the meeting held is freed with it, once the user has agreed. */
-export const freeing =
-  <A extends { eventId: string; meetingId: string }, T>(
-    save: (actor: UserActor, input: A, now: Date) => Promise<Outcome<T>>,
-  ) =>
-  (actor: UserActor, input: A, now: Date): Promise<Outcome<T>> =>
-    ledgerTransaction(async (tx): Promise<Outcome<T>> => {
-      const { eventId, meetingId } = input
-      const given = await ask({ tx, actor, eventId, meetingId, now }, { cancelled: true })
-      if (!given.ok) return given
-      const newestStep = async (): Promise<bigint> =>
-        (await tx.step.findFirst({ where: { eventId }, orderBy: { id: "desc" }, select: { id: true } }))?.id ?? 0n
-      const earlier = await newestStep()
-      const saved = await withMeetingTasksTold(given.value.writing, () => save(actor, input, now))
-      if (!saved.ok || given.value.answers.length === 0) return saved
-      const kept = await applyAgreed(given.value)
-      const stepId = await newestStep()
-      if (stepId > earlier) await keep(tx, stepId, meetingId, kept)
-      return saved
-    })
+async function giveHeldBack(writing: Writing, ids: readonly string[]): Promise<void> {
+  const places = ids.map((key) => ({ area: "removal" as const, key }))
+  const given = places.length > 0 ? await giveBack(writing, places) : null
+  if (given) askFirst(writing.tx, given.parts)
+}
 
-/** Runs `turn`, which undoes or redoes a step, and with it gives back or frees again what followed that step at once. */
-export async function turnAtOnce<T>(
+/** Frees or gives back what is held for these meetings, except where the next version will say so. */
+export async function followUnpublished(
   writing: Writing,
-  step: { readonly id: bigint; readonly area: string; readonly data: unknown },
-  redo: boolean,
-  turn: () => Promise<Outcome<T>>,
-): Promise<Outcome<T>> {
-  const { atOnce } = keptWithStep.parse(step.data)
-  const turnWithTasks = (): Promise<Outcome<T>> =>
-    step.area === "meetings" ? withMeetingTasksTold(writing, turn) : turn()
-  if (!atOnce) return turnWithTasks()
-  const { meetingId } = atOnce
-  const given = redo ? await ask({ ...writing, eventId: writing.event.id, meetingId }, { cancelled: true }) : null
-  if (given && !given.ok) return given
-  const turned = await turnWithTasks()
-  if (!turned.ok) return turned
-  if (given) {
-    await keep(writing.tx, step.id, meetingId, (await carryOut(given.value.writing, given.value.answers)).kept)
-    return turned
-  }
-  const undoing = { ...writing, subject: { id: meetingId, name: "" }, renaming: null, cards: [] }
-  for (const [by, kept] of Object.entries(atOnce.kept)) {
-    const undone = await AT_ONCE[by]?.undo?.(undoing, kept)
-    if (undone && !undone.ok) return undone
-  }
-  return turned
+  { cancelled, restored }: Readonly<Record<"cancelled" | "restored", readonly string[]>>,
+): Promise<void> {
+  const { tx, event } = writing
+  const places = restored.map((key) => ({ area: "removal" as const, key }))
+  if (!(await keptAmong(tx, event.id, places)) && !(cancelled.length > 0 && (await isServed(writing)))) return
+  const published = (await latestPublished(tx, event.id))?.snapshot.meetings ?? []
+  const isPublishedAs = (id: string, isCancelled: boolean): boolean =>
+    published.some((meeting) => meeting.id === id && meeting.cancelled === isCancelled)
+  await giveHeldBack(
+    writing,
+    restored.filter((id) => !isPublishedAs(id, true)),
+  )
+  await (
+    await findHeld(
+      writing,
+      cancelled.filter((id) => !isPublishedAs(id, false)),
+    )
+  )()
 }

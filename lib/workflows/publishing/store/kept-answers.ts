@@ -9,7 +9,7 @@ import { attempt, type CarriedOut, leftUndone } from "./carry-out"
 // What the answers to an absence or to another delegation keep for their undo lies in the table of steps, in areas that no history
 // lists. So it is erased with the people whom it names, and goes when its event is archived.
 
-/** `key` names the leave, the hold, the place on the list, or who goes from which delegation to which. */
+/** `key` names the leave, the hold, the place on the list, the meeting, or who goes from which delegation to which. */
 export type KeptPlace = { readonly area: "absence" | "removal" | "regrouping" | "reseating"; readonly key: string }
 
 /** It is stored: only add to it, with defaults. A list, because the database does not keep the order of an object's keys. */
@@ -60,6 +60,10 @@ export async function keptKeys(tx: Tx, eventId: string, area: KeptPlace["area"])
   const rows = await tx.step.findMany({ where: { eventId, area }, orderBy: { id: "desc" }, select: { touched: true } })
   return rows.map(({ touched: [mark = ""] }) => mark.slice(area.length + 1))
 }
+
+/** Whether anything is kept in these places. */
+export const keptAmong = async (tx: Tx, eventId: string, places: readonly KeptPlace[]): Promise<boolean> =>
+  places.length > 0 && (await tx.step.count({ where: { eventId, touched: { hasSome: places.map(markOf) } } })) > 0
 
 /** Removes what is kept in these places and returns it, the last one first. */
 export async function takeKept(

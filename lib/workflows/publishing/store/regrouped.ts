@@ -27,7 +27,8 @@ export async function followDelegations(
   if (regrouped.length === 0) return []
   // Whoever publishes need not be allowed to change beds or buses, so the program does that in their name.
   const writing = { ...publishing, actor: { ...THE_PROGRAM, name: actor.name } }
-  const { parts, ...among } = await amongListed(writing, regrouped)
+  const among = await amongListed(writing, regrouped)
+  const parts: CarriedOut["parts"] = []
   const done: Regrouped[] = []
   const follow = async (person: Regrouped): Promise<Pick<CarriedOut, "parts" | "told">> => {
     const places = person.wayBack.map((key) => ({ area: "regrouping" as const, key }))

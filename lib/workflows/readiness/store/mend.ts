@@ -8,7 +8,6 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import type { unwaiveInput } from "@/lib/schedule/conflicts/schema/waiver"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { letterPageData } from "@/lib/session/letters/queries"
 import { editLetterInput, LETTER_TEXTS } from "@/lib/session/letters/schema"
 import { editLetter } from "@/lib/session/letters/store/letters"
@@ -62,7 +61,7 @@ async function mendText(
         minutes,
       }))
       const input = setAgendaInput.safeParse({ eventId, meetingId: mend.id, revision, items })
-      return input.success ? changePlan(setAgenda)(actor, input.data) : GONE
+      return input.success ? setAgenda(actor, input.data) : GONE
     }
   }
 }

@@ -13,9 +13,9 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import type { Tx } from "@/lib/platform/db"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
-import { followAtOnce, freeing } from "@/lib/workflows/publishing/store/at-once"
+import { followAtOnce } from "@/lib/workflows/publishing/store/at-once"
 import { hasGoneOut } from "../queries/meeting"
 import type { CorrectInput } from "../schema"
 import { type Announced, announce, NOBODY_TOLD, openMeeting } from "./announce"
@@ -93,10 +93,13 @@ export const correctMeeting = (
       now,
     })
     const were = { from: before.startsAt && toMinutes(before.startsAt), to: before.endsAt && toMinutes(before.endsAt) }
-    const followed = written.ok ? await followAtOnce({ tx, actor, eventId, meetingId: before.id, now }, were) : written
-    if (!followed.ok) return followed
+    if (!written.ok) return written
+    await followAtOnce({ tx, actor, event: { ...event, startsOn: input.day, endsOn: endDay }, now }, before.id, were)
     const announced = await passOn(tx, actor, before.id, now)
-    await delayNewMessages(tx, eventId, now)
+    beforeCommit(tx, async () => {
+      await delayNewMessages(tx, eventId, now)
+      return accept(null)
+    })
     return announced
   })
 
@@ -111,7 +114,7 @@ export const callOffMeeting = (
     if (!opened.ok) return opened
     if (opened.value.meeting.cancelledAt) return accept(NOBODY_TOLD)
     keepNoSteps(tx)
-    const cancelled = await freeing(cancelMeeting)(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
+    const cancelled = await cancelMeeting(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
     if (!cancelled.ok) return cancelled
     const { bodyId, meeting } = opened.value
     const closedUp = bodyId ? await closeUpAfter({ tx, actor, bodyId, now }, meeting) : accept(null)

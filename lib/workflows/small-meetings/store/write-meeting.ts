@@ -21,7 +21,6 @@ import { mayDecide } from "@/lib/schedule/bookings/policy"
 import { roomFacts } from "@/lib/schedule/bookings/queries/room-facts"
 import { checkBookable } from "@/lib/schedule/bookings/rules/check-slot"
 import { grantRoom, requestRoom } from "@/lib/schedule/bookings/store/confirmations"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { loadSettledPlan } from "@/lib/seating/store/adjust"
 import { loadFormCalls } from "../queries/calls"
 import { agendaItems, agendaLine, withKnownMinutes } from "../rules/agenda"
@@ -155,8 +154,8 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
   if (!listed.ok) return listed
   const fields = await meetingFields(tx, wanted, listed.value.ids)
   const saved = before
-    ? await changePlan(updateMeeting)(actor, { ...fields, meetingId: before.id, revision: before.revision })
-    : await changePlan(createMeeting)(actor, fields)
+    ? await updateMeeting(actor, { ...fields, meetingId: before.id, revision: before.revision })
+    : await createMeeting(actor, fields)
   if (!saved.ok) return saved
   const meetingId = before?.id ?? (await tx.meeting.findFirstOrThrow({ where: { eventId } })).id
   const agenda = await writeAgenda(tx, actor, wanted, meetingId)

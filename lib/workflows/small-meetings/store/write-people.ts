@@ -1,4 +1,3 @@
-import { absenceListener } from "@/lib/core/contracts/absences"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "@/lib/core/people/queries/participants"
@@ -9,7 +8,6 @@ import { addPlaceholder } from "@/lib/core/people/store/placeholders"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
-import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { loadUnitPlaceIds } from "@/lib/workflows/placeholders/queries"
 import { inFormOrder } from "../rules/form-order"
@@ -48,8 +46,6 @@ async function takeOff(
   for (const row of rows) {
     const works = (await tx.task.count({ where: { ownerId: row.id } })) > 0
     const wasTold = (await tx.noticeRecipient.count({ where: { participationId: row.id } })) > 0
-    if (wasTold && !works)
-      await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, { eventId, ids: [row.id] })
     const done =
       works || wasTold
         ? await patchPeople(tx, actor, eventId, [row], { category: works ? "STAFF" : "AUDITOR", rank: null })
@@ -118,8 +114,6 @@ export async function writePeople(
     await tx.participation.update({ where: { id: row.id }, data: place, select: { id: true } })
     const completed = await addAddresses(tx, actor, eventId, row, person)
     if (!completed.ok) return completed
-    if (row.category === "AUDITOR")
-      await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, { eventId, ids: [row.id] })
   }
   return accept({
     ids: new Map(wanted.map(({ person, row }) => [person.key, row.id])),

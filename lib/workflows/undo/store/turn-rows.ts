@@ -14,7 +14,7 @@ import { unchangedPart } from "@/lib/core/undo-steps/store/unchanged-part"
 import type { Prisma, Step } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { rowStepsOf } from "../queries/row-steps"
 import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
@@ -107,6 +107,10 @@ export async function turnRows(
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rowSteps.rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`
   await auditTurn(asking, noted, rowSteps.of === "event" ? event.id : null, redo)
-  askAboutAddressees(tx, addressees)
+  // What follows from the rows may tell more people.
+  beforeCommit(tx, async () => {
+    askAboutAddressees(tx, addressees)
+    return accept(null)
+  })
   return accept({ toCall: [...addressees.toCall.values()] })
 }

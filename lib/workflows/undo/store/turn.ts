@@ -22,7 +22,6 @@ import type { Tx } from "@/lib/platform/db"
 import { askAs } from "@/lib/platform/editing"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
-import { turnAtOnce } from "@/lib/workflows/publishing/store/at-once"
 import { rowStepsOf } from "../queries/row-steps"
 import type { Turned, UndoOrRedoInput } from "../schema"
 import { turnRows } from "./turn-rows"
@@ -87,9 +86,7 @@ async function turnPlan(
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
-  const turned = await turnAtOnce(turning, { ...step, area }, redo, () =>
-    TURNS[area](tx, actor, { ...step, removed }, redo, event.zone),
-  )
+  const turned = await TURNS[area](tx, actor, { ...step, removed }, redo, event.zone)
   if (!turned.ok) return turned
   const tables = await missingAfter(tx, removed)
   if (tables.length > 0 && !anyway) return refuse({ code: "rows_cannot_return", tables })

@@ -30,7 +30,8 @@ import { planDay } from "@/lib/cars/dispatch/rules/plan"
 import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
 import { busyDay } from "@/lib/cli/demo/parts/cars"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
+import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -39,13 +40,13 @@ import { db, inTransaction } from "@/lib/platform/db"
 import { asEdit } from "@/lib/platform/editing"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { refusalWords } from "@/lib/platform/refusal-words"
+import { editPlan, editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange as undoLateChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
-import { freeing } from "@/lib/workflows/publishing/store/at-once"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
-import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, LEADERS, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { htmlIn } from "@/tests/support/html"
@@ -406,19 +407,33 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
     ),
   )
 
-  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
-  const cancel = (agreed?: string) =>
+  // The driver hears of a cancellation when everybody else does.
+  for (const [change, isCancelled] of [
+    [cancelMeeting, true],
+    [restoreMeeting, false],
+  ]) {
+    const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
+    const before = await request()
+    accepted(await editPlan(change)(organiser, { eventId, meetingId: opening, revision }, hour))
+    expect(await request()).toEqual(before)
+    await published(late.session, hour)
+    if (isCancelled) expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
+    else expect(await times()).toEqual(promised)
+  }
+
+  const remove = (agreed?: string) =>
     asEdit({ revision: null, own: [], agreed }, () =>
-      freeing(cancelMeeting)(organiser, { eventId, meetingId: opening, revision }, hour),
+      editPlan(deleteMeeting)(organiser, { eventId, meetingId: opening, confirmed: true }, hour),
     )
-  const { consequences } = (await cancel()).question
+  const { consequences } = (await remove()).question
   expect(consequences.parts[0].lines[0]["zh-CN"]).toBe(`${name}不再需要用车，申请取消`)
   expect(await times()).toEqual(promised)
-  accepted(await cancel(consequences.digest))
-  const step = await db().step.findFirstOrThrow({ where: { eventId }, orderBy: { id: "desc" } })
+  const { id: requestId } = await request()
+  accepted(await remove(consequences.digest))
+  const step = await db().step.findFirstOrThrow({ where: { eventId, area: "meetings" }, orderBy: { id: "desc" } })
   for (const redo of [false, true, false]) {
-    if (!redo) expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
-    accepted(await undoOrRedo(organiser, { eventId, stepId: String(step.id), redo }))
+    if (!redo) expect(await requestById(db(), requestId)).toMatchObject({ state: "CANCELLED" })
+    accepted(await editPlanAs(organiser, () => undoOrRedo(organiser, { eventId, stepId: String(step.id), redo }), hour))
     if (!redo) expect(await times()).toEqual(promised)
   }
 

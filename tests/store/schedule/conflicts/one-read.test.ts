@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 import { readsOf, statementsOf } from "@/tests/support/statements"
@@ -18,14 +18,14 @@ test("a changed meeting reads the plan once: the event is locked once, meetings 
   const other = await room()
   await deputy(eventId)
   const all = { scopeText: "全体代表" }
-  const made = await changePlan(createMeeting)(actor, ask(eventId, "一", "09:00-10:00", hall, all))
+  const made = await editPlan(createMeeting)(actor, ask(eventId, "一", "09:00-10:00", hall, all))
   if (!made.ok) throw new Error(made.refusal.code)
   const meetingId = made.value.id
   const from = minutesAt("14:00")
   const to = minutesAt("15:00")
   const move = { eventId, meetingId, revision: 0, roomId: other, from, to }
   const moved = await statementsOf(async () =>
-    expect(await changePlan(moveMeetings)(actor, { eventId, moves: [move] })).toMatchObject({ ok: true }),
+    expect(await editPlan(moveMeetings)(actor, { eventId, moves: [move] })).toMatchObject({ ok: true }),
   )
   // The lock, and the event with its settings; the meetings once, and whether another event meets at that time; all rooms,
   // and the margins of those that were locked.
@@ -33,7 +33,7 @@ test("a changed meeting reads the plan once: the event is locked once, meetings 
   expect(moved.filter((text) => text.includes("FOR UPDATE"))).toHaveLength(1)
   const fields = { ...ask(eventId, "一", "16:00-17:00", hall, all), meetingId, revision: 1 }
   const updated = await statementsOf(async () =>
-    expect(await changePlan(updateMeeting)(actor, fields)).toMatchObject({ ok: true }),
+    expect(await editPlan(updateMeeting)(actor, fields)).toMatchObject({ ok: true }),
   )
   // The meeting itself is read again with what the form made of it.
   expect(counted(updated).filter((one) => !one.startsWith("Meeting"))).toEqual(["Event 2", "Participation 1", "Room 2"])

@@ -5,7 +5,7 @@ import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { db } from "@/lib/platform/db"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { ask, deputy, event, ledger, minutesAt, room } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 import { moveMeeting } from "@/tests/support/move-meeting"
@@ -22,7 +22,7 @@ async function stage(severities: Record<string, string>, more: Record<string, un
   const person = await deputy(eventId)
   const make = (title: string, span: string, roomId: string, fields = {}) => {
     const wanted = ask(eventId, title, span, roomId, fields)
-    return changePlan(createMeeting)(actor, wanted)
+    return editPlan(createMeeting)(actor, wanted)
   }
   const made = async (title: string, span: string, roomId: string, fields = {}): Promise<string> => {
     const outcome = await make(title, span, roomId, fields)
@@ -48,7 +48,7 @@ test("a person wanted twice is not saved where the rule refuses it, and nothing 
 
   const id = await made("二", "10:00-11:00", other, all)
   const move = (span: [string, string], revision: number) =>
-    changePlan(moveMeeting)(actor, {
+    editPlan(moveMeeting)(actor, {
       eventId,
       meetingId: id,
       revision,
@@ -60,13 +60,13 @@ test("a person wanted twice is not saved where the rule refuses it, and nothing 
   expect(await move(["09:59", "10:30"], 0)).toMatchObject(refused)
   expect(await move(["10:10", "10:30"], 0)).toMatchObject({ ok: true })
   const fields = { ...ask(eventId, "二", "09:10-10:30", other, all), meetingId: id, revision: 1 }
-  expect(await changePlan(updateMeeting)(actor, fields)).toMatchObject(refused)
+  expect(await editPlan(updateMeeting)(actor, fields)).toMatchObject(refused)
   const copy = { eventId, meetingId: id, title: "再来一次", day: "2027-01-12", keepRoom: false }
-  expect(await changePlan(copyMeeting)(actor, copy)).toMatchObject(refused)
+  expect(await editPlan(copyMeeting)(actor, copy)).toMatchObject(refused)
   const one = { eventId, meetingId: id }
   expect((await cancelMeeting(actor, { ...one, revision: 1 }, new Date())).ok).toBe(true)
   await made("三", "10:00-10:20", hall, all)
-  expect(await changePlan(restoreMeeting)(actor, { ...one, revision: 2 })).toMatchObject(refused)
+  expect(await editPlan(restoreMeeting)(actor, { ...one, revision: 2 })).toMatchObject(refused)
 })
 
 test("with the rule set to block, warn or ignore the same is saved", async () => {
@@ -82,7 +82,7 @@ test("the office's word holds where the event says nothing, and the event's befo
   const strict = await stage({})
   const mild = await stage({ no_room: "warning" })
   const without = (place: Awaited<ReturnType<typeof stage>>) =>
-    changePlan(createMeeting)(place.actor, ask(place.eventId, "无会场", "09:00-10:00", null, all))
+    editPlan(createMeeting)(place.actor, ask(place.eventId, "无会场", "09:00-10:00", null, all))
   expect(await without(strict)).toMatchObject({ ok: false, refusal: { kind: "no_room", against: "none", b: "" } })
   expect(await without(mild)).toMatchObject({ ok: true })
   await db().officeSettings.deleteMany()
@@ -97,7 +97,7 @@ test("what stood before stops nobody from changing something else or making it b
     data: { settings: { severities: { person_twice: "blocksSaving" } } },
   })
   const save = (title: string, span: string, revision: number) =>
-    changePlan(updateMeeting)(actor, { ...ask(eventId, title, span, other, all), meetingId: id, revision })
+    editPlan(updateMeeting)(actor, { ...ask(eventId, title, span, other, all), meetingId: id, revision })
   expect(await save("二（改名）", "09:30-10:30", 0)).toMatchObject({ ok: true })
   expect(await save("二", "09:40-10:30", 1)).toMatchObject({ ok: true })
   expect(await save("二", "09:20-10:30", 2)).toMatchObject(refused)
@@ -124,7 +124,7 @@ test("an agenda that makes a meeting an election is judged as well", async () =>
   await made("酝酿候选人", "09:00-10:00", hall, all)
   const meetingId = await made("全体会议", "14:00-16:00", hall, all)
   const items = [{ title: "选举县长", minutes: null, speaker: "" }]
-  expect(await changePlan(setAgenda)(actor, { eventId, meetingId, revision: 0, items })).toMatchObject({
+  expect(await editPlan(setAgenda)(actor, { eventId, meetingId, revision: 0, items })).toMatchObject({
     ok: false,
     refusal: { kind: "order_broken", a: "全体会议", b: "酝酿候选人" },
   })
@@ -133,7 +133,7 @@ test("an agenda that makes a meeting an election is judged as well", async () =>
 test("whoever may not see the event, or not change it, is told as by the meetings themselves", async () => {
   const { eventId, hall } = await stage({})
   const stranger = (await event()).actor
-  const save = changePlan(createMeeting)(stranger, ask(eventId, "一", "09:00-10:00", hall))
+  const save = editPlan(createMeeting)(stranger, ask(eventId, "一", "09:00-10:00", hall))
   expect(await save).toEqual({ ok: false, refusal: { code: "no_such_event" } })
 })
 

@@ -12,7 +12,7 @@ import { printTasks } from "@/lib/session/tasks/store/papers"
 import { assignOwner, deleteTask, editTasks } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
-import { freeing } from "@/lib/workflows/publishing/store/at-once"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -150,7 +150,7 @@ test.each([
     takeAway: async () => accepted(await assignOwner(actor, { eventId, taskIds, ownerId: null })),
     async removeMeeting() {
       const { meetingId } = await db().task.findUniqueOrThrow({ where: { id: taskIds[0] } })
-      accepted(await freeing(deleteMeeting)(actor, { eventId, meetingId, confirmed: true }, LATER))
+      accepted(await editPlan(deleteMeeting)(actor, { eventId, meetingId, confirmed: true }, LATER))
     },
     remove: async () => accepted(await deleteTask(actor, { eventId, taskId: taskIds[0] })),
   }

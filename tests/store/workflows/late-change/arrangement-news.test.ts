@@ -3,7 +3,7 @@ import { withdrawLeave } from "@/lib/core/leave/store/request"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -33,17 +33,13 @@ async function onLeave() {
   return {
     session,
     async undo(): Promise<void> {
-      const undone = accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(10)))
+      const undone = accepted(await undoChange(organiser, { eventId, changeId }, later(10)))
       accepted(await confirmUrgent(checker, undone.versionId, later(11)))
     },
     async withdraw(): Promise<void> {
       const { id } = await db().presence.findFirstOrThrow({ where: { participationId: who, endedAt: null } })
       accepted(
-        await followingAbsences(withdrawLeave)(
-          { kind: "delegate", eventId, participationId: who, name: "赵四" },
-          id,
-          later(10),
-        ),
+        await editPlan(withdrawLeave)({ kind: "delegate", eventId, participationId: who, name: "赵四" }, id, later(10)),
       )
     },
     async waitingFor(name: string): Promise<string> {

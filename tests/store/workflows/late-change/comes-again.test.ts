@@ -6,8 +6,8 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { moveSeats } from "@/lib/seating/store/move"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -25,7 +25,7 @@ async function onLeave() {
   const who = people.王伟
   const delegate = { kind: "delegate", eventId, participationId: who, name: "王伟" } as const
   const decide = (id: string, decision: "APPROVED" | "REFUSED") =>
-    followingAbsences(decidePresence)(organiser, id, { decision, note: "意见" }, NOW)
+    editPlan(decidePresence)(organiser, id, { decision, note: "意见" }, NOW)
   const grant = async (scope: string): Promise<string> => {
     accepted(await askLeave(delegate, leaveFields.parse({ scope, reason: "因病" }), 1, NOW))
     const { id } = await db().presence.findFirstOrThrow({ where: { decision: "PENDING" } })
@@ -49,10 +49,9 @@ async function onLeave() {
       const other = { what: "leave", who: people.赵四, scope, reason: "出差", approvedBy: "主任" }
       await publish(accepted(await late.confirm(late.asked(other))).versionId)
     },
-    withdraw: async () => accepted(await followingAbsences(withdrawLeave)(delegate, presenceId, later(7))),
+    withdraw: async () => accepted(await editPlan(withdrawLeave)(delegate, presenceId, later(7))),
     refuse: async () => accepted(await decide(presenceId, "REFUSED")),
-    undo: async (changeId: string) =>
-      accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(8))).versionId,
+    undo: async (changeId: string) => accepted(await undoChange(organiser, { eventId, changeId }, later(8))).versionId,
     today: async () => (await waitingFor(organiser, later(9))).filter(({ sentence }) => sentence.includes("王伟")),
     hasPublishedSeat: async () =>
       (await latestPublished(db(), eventId)).snapshot.seating[0].seats.some((seat) => seat.participationId === who),

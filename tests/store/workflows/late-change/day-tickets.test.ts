@@ -9,9 +9,10 @@ import { updateParticipant } from "@/lib/core/people/store/edit"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
-import { seatEverybody, withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -66,7 +67,7 @@ async function conference(isListFirst = true) {
     add,
     event,
     async applyAndPublish(number: number) {
-      accepted(await withSeatsFollowing(applySignUps)(actor, { eventId }))
+      accepted(await editPlan(applySignUps)(actor, { eventId }))
       const input = { eventId, draftRevision: (await event()).draftRevision, number, answerBy: null }
       accepted(await publishDraft(actor, input, NOW))
     },
@@ -142,7 +143,7 @@ test("narrowing a session frees seats, but a mistyped audience does not", async 
       from: "19:00",
       to: "21:00",
     }
-    accepted(await withSeatsFollowing(updateMeeting)(actor, updateMeetingInput.parse(fields)))
+    accepted(await editPlan(updateMeeting)(actor, updateMeetingInput.parse(fields)))
     return db().seatAssignment.count()
   }
   expect(await seatsFor("Mpas")).toBe(4)
@@ -169,7 +170,7 @@ test.each([
     `${PEOPLE.replace("Reed,Both days,Maps", "Reed,Both days,Coins").replace("Friday only,,No", "Both days,,Yes")}\nZoe Park,Both days,Coins,Yes`,
   )
   accepted(await deleteParticipants(actor, { eventId, ids: [await idOf("Eve Hill")] }))
-  accepted(await withSeatsFollowing(applySignUps)(actor, { eventId }))
+  accepted(await editPlan(applySignUps)(actor, { eventId }))
   const change = changeInput.parse({ eventId, happened: { ...happened, who: await idOf("Ann Young") } })
   const { shown } = await workOut(await event(), change, NOW)
   const { changeId } = accepted(await confirmChange(actor, { ...change, shown, publish: true, ahead: "" }, NOW))

@@ -10,8 +10,8 @@ import { planMeals } from "@/lib/logistics/meals/store/sittings"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
-import { importPeople } from "@/lib/workflows/late-change/store/import-people"
+import { importPeople } from "@/lib/workflows/editing/store/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
@@ -79,13 +79,13 @@ async function newsOf(name: string, participationId = late.idOf(name)): Promise<
 }
 
 const edit = (patch: object) =>
-  atForm(() => followingAbsences(updateParticipant)(late.session.organiser, { eventId, id: late.idOf("赵四"), patch }))
+  atForm(() => editPlan(updateParticipant)(late.session.organiser, { eventId, id: late.idOf("赵四"), patch }))
 const regroup = async (groupId = newGroupId) => (await edit({ groupId })).agree()
 
 async function turn(redo = false): Promise<void> {
   const { id } = await db().step.findFirstOrThrow({ where: { eventId, area: "people" }, orderBy: { id: "desc" } })
   const input = { eventId, stepId: String(id), redo, anyway: false }
-  accepted(await followingAbsences(undoOrRedo)(late.session.organiser, input))
+  accepted(await editPlan(undoOrRedo)(late.session.organiser, input))
 }
 
 const atDesk = (groupId: string, more: object = {}) =>
@@ -183,7 +183,7 @@ async function moreDeputies(count: number): Promise<string[]> {
   return [late.idOf("赵四"), ...ids]
 }
 const inList = (ids: string[]) =>
-  atForm(() => followingAbsences(bulkUpdate)(late.session.organiser, { eventId, ids, patch: { groupId: newGroupId } }))
+  atForm(() => editPlan(bulkUpdate)(late.session.organiser, { eventId, ids, patch: { groupId: newGroupId } }))
 
 test("two who change together in the list both change buses, and neither takes over from the other", async () => {
   const ids = await moreDeputies(1)
@@ -196,13 +196,11 @@ test("two who change together in the list both change buses, and neither takes o
   expect(await newsOf("代表0", ids[1])).not.toContain("记录")
 })
 
-test("of more than 20 at once, all are told and roles pass, and the form says that seats, buses and beds stay", async () => {
+test("however many change together, their buses and roles follow and all are told", async () => {
   const ids = await moreDeputies(20)
-  const { asked, agree } = await inList(ids)
-  expect(asked).toMatch(/21 人.*重新排座.*21 人.*乘车、住宿/s)
-  await agree()
+  await (await inList(ids)).agree()
   await published(late.session)
-  expect(await holdings()).toEqual({ ...AS_BEFORE, isRecorder: false })
+  for (const id of [ids[0], ids[20]]) expect(await holdings(id)).toMatchObject({ bus: "1号车", isRecorder: false })
   expect(await newsOf("代表19", ids[20])).toContain("您改编入城关镇代表团")
 })
 
@@ -219,9 +217,9 @@ test("the preview of an import counts the seated who change delegation, and all 
   const moved = await late.seats()
   expect(moved.赵四).not.toBe(seats.赵四)
   const step = await db().step.findFirstOrThrow({ where: { eventId, area: "people" }, orderBy: { id: "desc" } })
-  accepted(await followingAbsences(turnStep)(organiser, step))
+  accepted(await editPlan(turnStep)(organiser, step))
   expect(await late.seats()).toEqual(seats)
-  accepted(await followingAbsences(turnStep)(organiser, step, true))
+  accepted(await editPlan(turnStep)(organiser, step, true))
   expect(await late.seats()).toEqual(moved)
   await published(late.session)
   expect(await holdings()).toEqual(FOLLOWED)

@@ -9,10 +9,10 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { cachedFixture } from "@/tests/support/cached-fixture"
 import { freshDatabase } from "@/tests/support/database"
@@ -44,9 +44,9 @@ const withErrand = cachedFixture(async () => {
       accepted(await askLeave(delegate, leaveFields.parse({ scope, reason: "因公" }), 1, NOW))
       const row = await db().presence.findFirstOrThrow({ where: { participationId: id, decision: "PENDING" } })
       const approval = { decision: "APPROVED", note: "" } as const
-      const { asked, agree } = await atForm(() => followingAbsences(decidePresence)(organiser, row.id, approval, NOW))
+      const { asked, agree } = await atForm(() => editPlan(decidePresence)(organiser, row.id, approval, NOW))
       await agree()
-      return { asked, withdraw: async () => accepted(await followingAbsences(withdrawLeave)(delegate, row.id, NOW)) }
+      return { asked, withdraw: async () => accepted(await editPlan(withdrawLeave)(delegate, row.id, NOW)) }
     },
   }
 })
@@ -105,7 +105,7 @@ test("a ride that another noun has arranged is kept and named, also in leave for
 
 test("leave from the session names no ride after its days, and a removal from the list is no leave", async () => {
   const { eventId, organiser, id, requestId, approve, undecided } = await withErrand()
-  const removal = await atForm(() => followingAbsences(deleteParticipants)(organiser, { eventId, ids: [id] }))
+  const removal = await atForm(() => editPlan(deleteParticipants)(organiser, { eventId, ids: [id] }))
   expect(removal.asked).toContain("取消李龚")
   expect(removal.asked).not.toContain(KEPT)
   await db().carRequest.update({ where: { id: requestId }, data: { at: at("2027-01-15", "00:30") } })
@@ -119,7 +119,7 @@ test("a ride that an absence from the office cannot cancel is named too", async 
   await db().carRequest.update({ where: { id: requestId }, data: arranged })
   const span = { personId, title: "住院", day: "2027-01-15", from: "08:00", endDay: "2027-01-15", to: "18:00" }
   const sick = appointmentInput.parse({ ...span, absent: true, approvedBy: "主任" })
-  const { asked, agree } = await atForm(() => followingAbsences(createAppointment)(organiser, sick))
+  const { asked, agree } = await atForm(() => editPlan(createAppointment)(organiser, sick))
   expect(asked).toContain("李龚 1月15日 周五 15:00 的用车保留")
   await agree()
   expect(await undecided()).toHaveLength(1)

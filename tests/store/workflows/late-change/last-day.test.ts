@@ -5,7 +5,6 @@ import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -33,7 +32,7 @@ async function catered() {
   await db().handMessage.updateMany({ data: { toldAt: NOW, how: "group" } })
   return {
     ...late,
-    undo: (changeId: string) => followingAbsences(undoChange)(organiser, { eventId, changeId }, later(10)),
+    undo: (changeId: string) => undoChange(organiser, { eventId, changeId }, later(10)),
     async state() {
       const { event, meetings } = (await latestPublished(db(), eventId)).snapshot
       const { cancelled, startsAt } = meetings.find(({ id }) => id === debate)

@@ -19,7 +19,6 @@ import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { outlookFor } from "@/lib/workflows/readiness/queries/outlook"
@@ -72,7 +71,7 @@ test("an ended mandate needs no reason or approver, is nowhere called leave, and
     expect(list.map(({ name }) => name).filter((name) => ["李龚", "王伟"].includes(name))).toEqual(["王伟"])
   expect(sumOf(await receiptTallies(eventId))).toMatchObject({ total: 5, away: 0 })
 
-  const { versionId } = accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(8)))
+  const { versionId } = accepted(await undoChange(organiser, { eventId, changeId }, later(8)))
   accepted(await confirmUrgent(busy.checker, versionId, later(9)))
   expect([await busy.holds(), (await busy.seats()).李龚]).toEqual([EVERYTHING, "stage/0/2"])
   const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })

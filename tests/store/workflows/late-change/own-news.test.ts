@@ -6,7 +6,7 @@ import { textIn } from "@/lib/kernel/worded"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -35,7 +35,7 @@ async function newsDesk() {
       return done.changeId
     },
     async undo(changeId: string): Promise<void> {
-      const { versionId } = accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(7)))
+      const { versionId } = accepted(await undoChange(organiser, { eventId, changeId }, later(7)))
       accepted(await confirmUrgent(checker, versionId, later(8)))
     },
     async news(): Promise<string[]> {
@@ -70,7 +70,7 @@ test("of two leaves, a page confirms those that stand", async () => {
   await leave("morning:2027-01-14")
   expect(ofLeave(await news())).toHaveLength(2)
   const { id } = await db().presence.findFirstOrThrow({ where: { endedAt: null }, orderBy: { from: "desc" } })
-  accepted(await followingAbsences(withdrawLeave)(delegate, id, NOW))
+  accepted(await editPlan(withdrawLeave)(delegate, id, NOW))
   expect(ofLeave(await news())).toEqual(["您的请假已登记：1月13日上午"])
 })
 
@@ -78,7 +78,7 @@ test("an undo that leaves the leave standing does not call the person back", asy
   const { organiser, delegate, leave, undo } = await newsDesk()
   accepted(await askLeave(delegate, leaveFields.parse({ scope: "event", reason: "因病" }), 1, NOW))
   const { id } = await db().presence.findFirstOrThrow({ where: { decision: "PENDING" } })
-  accepted(await followingAbsences(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
+  accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
   await undo(await leave("event"))
   const told = JSON.stringify(await db().noticeRecipient.findMany({ select: { changes: true } }))
   expect(told).toContain("您的请假已登记")

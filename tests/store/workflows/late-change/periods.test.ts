@@ -31,8 +31,8 @@ import { prepare, printDocument } from "@/lib/session/documents/store/print"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { loadSessionOpenings } from "@/lib/workflows/publishing/queries/openings"
@@ -223,7 +223,7 @@ test.each([
 
   now.mockReturnValue(at(day, "06:46"))
   const { id } = await db().presence.findFirstOrThrow({ where: { participationId, answer: "LEAVE" } })
-  const dialog = await atForm(() => followingAbsences(recordReturn)(organiser, { eventId, id }, clock.now()))
+  const dialog = await atForm(() => editPlan(recordReturn)(organiser, { eventId, id }, clock.now()))
   await dialog.agree()
   expect(dialog.asked.includes("房间安排已恢复")).toBe(expected.length > 1)
   const stays = await db().stay.findMany({ where: { participationId }, orderBy: { arrivesOn: "asc" } })
@@ -274,7 +274,7 @@ test.each(["free", "taken"])("a return seats a deputy whose former seat is %s, a
 
   now.mockReturnValue(back)
   const { id } = await db().presence.findFirstOrThrow({ where: { participationId: idOf("王伟"), answer: "LEAVE" } })
-  const dialog = await atForm(() => followingAbsences(recordReturn)(organiser, { eventId, id }, back))
+  const dialog = await atForm(() => editPlan(recordReturn)(organiser, { eventId, id }, back))
   await dialog.agree()
   expect(dialog.asked).toContain(seat === "free" ? "恢复原座位" : "重新安排座位")
   expect(await seats()).toEqual({ ...others, 王伟: seat === "free" ? before.王伟 : expect.any(String) })

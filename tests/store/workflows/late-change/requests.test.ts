@@ -8,11 +8,11 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -24,7 +24,7 @@ freshDatabase({ forEachTest: true })
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
 afterEach(() => void vi.restoreAllMocks())
 
-const undo = followingAbsences(undoChange)
+const undo = undoChange
 const lineOf = async (actor: UserActor) =>
   (await waitingFor(actor, later(1))).find(({ code }) => code === "leave_to_decide")
 const standing = () => db().presence.findMany({ where: { answer: "LEAVE", endedAt: null } })
@@ -126,7 +126,7 @@ test("another person's request is not found, and the undo does not revive one th
   const ofOther = late.asked({ what: "leave", who: late.idOf("赵四"), scope: "event", requestId: line.id })
   expect((await changePageData(organiser, eventId, ofOther, null, later(2))).preview).toBeNull()
   const { changeId } = accepted(await late.confirm(input))
-  accepted(await followingAbsences(withdrawLeave)(delegate, line.id, later(6)))
+  accepted(await editPlan(withdrawLeave)(delegate, line.id, later(6)))
   accepted(await undo(organiser, { eventId, changeId }, later(7)))
   expect([await standing(), (await late.seats()).王伟]).toEqual([[], "0/0/1"])
 })
@@ -147,7 +147,7 @@ test.each(["waits", "approved"])(
     const asking = () => db().presence.findFirstOrThrow({ where: { ...proxy, endedAt: null } })
     const { id } = await asking()
     if (state === "approved")
-      accepted(await followingAbsences(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
+      accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
     const before = await asking()
     const line = (await waitingFor(organiser, later(1))).find((item) => item.id === id || item.code === "seat_to_clear")
     const search = Object.fromEntries(new URL(line.leadsTo ?? line.href, "http://huiwu.test").searchParams)

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -20,7 +19,7 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-const undo = followingAbsences(undoChange)
+const undo = undoChange
 
 test.each(["leave", "time"])(
   "the undo of a published change of %s first names all who then hear of it",

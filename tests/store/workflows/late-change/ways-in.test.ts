@@ -9,10 +9,10 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { editPlan, editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
-import { FOLLOWED_SINGLY, followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent, publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
@@ -29,9 +29,9 @@ beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
 afterEach(() => void vi.restoreAllMocks())
 
 const APPROVED = { decision: "APPROVED", note: "" } as const
-const decide = followingAbsences(decidePresence)
-const withdraw = followingAbsences(withdrawLeave)
-const remove = followingAbsences(deleteParticipants)
+const decide = editPlan(decidePresence)
+const withdraw = editPlan(withdrawLeave)
+const remove = editPlan(deleteParticipants)
 
 /** A request for leave from the person's phone. */
 async function requested({ eventId, id }: { eventId: string; id: string }, scope = "event") {
@@ -43,7 +43,7 @@ async function requested({ eventId, id }: { eventId: string; id: string }, scope
 
 async function turnNewest({ eventId, organiser }: Awaited<ReturnType<typeof busySession>>, redo = false) {
   const step = await db().step.findFirstOrThrow({ where: { eventId, area: "people" }, orderBy: { id: "desc" } })
-  accepted(await followingAbsences(undoOrRedo)(organiser, { eventId, stepId: String(step.id), redo }))
+  accepted(await editPlan(undoOrRedo)(organiser, { eventId, stepId: String(step.id), redo }))
 }
 
 test("approved leave shows and frees what the person holds, leaves the chair open, and a phone takes it back", async () => {
@@ -114,7 +114,7 @@ test("the desk enters no leave beside an approved request, asks for no approver,
   expect((await busy.desk(again)).isOnLeave).toBe(true)
   expect(await busy.seats()).not.toHaveProperty("李龚")
   accepted(await confirmUrgent(busy.checker, versionId, later(6)))
-  accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(7)))
+  accepted(await undoChange(organiser, { eventId, changeId }, later(7)))
   expect([await db().presence.findMany(), await busy.seats(), await busy.holds()]).toEqual([leave, seats, NOTHING_HELD])
   accepted(await withdraw(delegate, presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
@@ -125,12 +125,12 @@ test("a sick day that is deleted after the desk has cleared the seat leaves no l
   const { organiser, personId } = busy
   const span = { personId, title: "就医", day: "2027-01-13", from: "08:00", endDay: "2027-01-13", to: "18:00" }
   const sick = appointmentInput.parse({ ...span, absent: true, approvedBy: "主任" })
-  const { id: holdId } = accepted(await followingAbsences(createAppointment)(organiser, sick))
+  const { id: holdId } = accepted(await editPlan(createAppointment)(organiser, sick))
   const from = (scope: string) => busy.asked({ what: "leave", who: busy.id, scope })
   // The second day is not covered.
   expect(codeOf(await busy.confirm(from("event"), { publish: false }))).toBe("needs_approver")
   const { changeId } = accepted(await busy.confirm(from(`meeting:${busy.opening}`), { publish: false }))
-  accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
+  accepted(await editPlan(removeAppointment)(organiser, { holdId }))
   expect(await db().presence.count({ where: { endedAt: null } })).toBe(0)
   expect((await waitingFor(organiser, NOW)).find(({ code }) => code === "comes_after_all")?.id).toBe(changeId)
 })
@@ -151,8 +151,7 @@ test("an absence among the appointments is leave and takes the cars, while an ap
   const busy = await busySession()
   const { organiser, personId, id } = busy
   const span = { personId, title: "住院", day: "2027-01-12", from: "00:00", endDay: "2027-01-15", to: "18:00" }
-  const enter = (more: object) =>
-    followingAbsences(createAppointment)(organiser, appointmentInput.parse({ ...span, ...more }))
+  const enter = (more: object) => editPlan(createAppointment)(organiser, appointmentInput.parse({ ...span, ...more }))
   const errand = { meetingId: "", day: "2027-01-15", time: "15:00", shape: "ONE_WAY", backTime: "" }
   const { requestId } = accepted(await busy.askCar(errand))
   const errandState = async () => (await db().carRequest.findUniqueOrThrow({ where: { id: requestId } })).state
@@ -169,7 +168,7 @@ test("an absence among the appointments is leave and takes the cars, while an ap
   expect(await leave()).toMatchObject([{ decision: "APPROVED", decidedByName: "主任", reason: "个人安排" }])
   expect(codeOf(await busy.askCar({ ...errand, time: "16:00" }))).toBe("car_rider_absent")
   expect(codeOf(await busy.askCar({ ...errand, time: "19:00" }))).toBe("accepted")
-  accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
+  accepted(await editPlan(removeAppointment)(organiser, { holdId }))
   expect([await busy.holds(), await errandState(), await leave()]).toEqual([EVERYTHING, "APPROVED", []])
   expect(
     JSON.stringify(await db().outboxMessage.findMany({ where: { kind: "bookings" }, select: { payload: true } })),
@@ -207,15 +206,16 @@ test("nobody succeeds somebody with whom they are removed", async () => {
   expect(asked).toMatch(/审定主持词.*李龚改为周海燕/)
 })
 
-test("when many are removed, their cars are freed and come back", async () => {
+test("somebody who is removed with many others has all freed and passed on, and gets it back", async () => {
   const busy = await busySession()
   const { eventId, organiser } = busy
-  const ids = [busy.id]
-  while (ids.length <= FOLLOWED_SINGLY) ids.push(await addPerson(eventId, `来宾${ids.length}`, null, false))
-  const { asked, agree } = await atForm(() => remove(organiser, { eventId, ids }))
-  expect(asked).toMatch(/21 人的分工.*取消李龚/s)
+  const ids = []
+  while (ids.length < 30) ids.push(await addPerson(eventId, `来宾${ids.length}`, null, false))
+  const alone = await atForm(() => remove(organiser, { eventId, ids: [busy.id] }))
+  const { asked, agree } = await atForm(() => remove(organiser, { eventId, ids: [...ids, busy.id] }))
+  expect(asked.split("\n")).toEqual(expect.arrayContaining(alone.asked.split("\n")))
   await agree()
-  expect((await busy.holds()).car).toBe("CANCELLED")
+  expect(await busy.holds()).toEqual(NOTHING_HELD)
   await turnNewest(busy)
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
@@ -224,14 +224,13 @@ test("a death frees what the person holds without showing another's event, and t
   const busy = await busySession()
   const keeper = await makeUser("laogan", "CLERK")
   const late = { personId: busy.personId, name: "李龚" }
-  const die = followingAbsences(() =>
-    inTransaction(async (tx) => accept(await writeDeath(tx, keeper, late, "2027-01-04"))),
-  )
+  const die = () =>
+    editPlanAs(keeper, () => inTransaction(async (tx) => accept(await writeDeath(tx, keeper, late, "2027-01-04"))))
   const { asked, agree } = await atForm(die)
   expect(asked).toBe("该人员在其他活动中的安排将一并调整")
   await agree()
   expect(await busy.holds()).toEqual(NOTHING_HELD)
-  await followingAbsences(() => inTransaction(async (tx) => accept(await removeDeath(tx, keeper, late))))()
+  await editPlanAs(keeper, () => inTransaction(async (tx) => accept(await removeDeath(tx, keeper, late))))
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
 

@@ -4,8 +4,8 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
@@ -67,7 +67,7 @@ test("a change to another meeting publishes a return, with its seat and confirma
   )
   now.mockReturnValue(back)
   const { id } = await db().presence.findFirstOrThrow({ where: { participationId, answer: "LEAVE" } })
-  await (await atForm(() => followingAbsences(recordReturn)(organiser, { eventId, id }, back))).agree()
+  await (await atForm(() => editPlan(recordReturn)(organiser, { eventId, id }, back))).agree()
   const versionId = await publishChange(
     late,
     { what: "time", meetingId: debate, day: "2027-01-13", from: "15:00" },

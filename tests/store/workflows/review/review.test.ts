@@ -12,8 +12,8 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
 import { loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { countUnpublished, listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
@@ -71,8 +71,8 @@ async function takeLeave(name) {
   const { id } = await db().presence.findFirstOrThrow({
     where: { participationId: delegate.participationId, decision: "PENDING" },
   })
-  accepted(await followingAbsences(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, later(1)))
-  return async () => accepted(await followingAbsences(withdrawLeave)(delegate, id, later(2)))
+  accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, later(1)))
+  return async () => accepted(await editPlan(withdrawLeave)(delegate, id, later(2)))
 }
 
 const rowCounts = () =>

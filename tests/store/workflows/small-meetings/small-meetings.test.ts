@@ -25,6 +25,7 @@ import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { weeklyItems } from "@/lib/session/documents/queries/weekly"
 import { draftLetter } from "@/lib/session/letters/store/letters"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -498,7 +499,7 @@ it("takes its cars along when it is corrected, asks only then, and frees them wh
   valueIn(await inForm(later, asked.question.consequences.digest))
   expect(Number((await request()).at) - Number(at)).toBe(3_600_000)
   const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
-  valueIn(await callOffMeeting(clerk, { meetingId, revision }, NOW))
+  valueIn(await editPlan(callOffMeeting)(clerk, { meetingId, revision }, NOW))
   expect((await request()).state).toBe("CANCELLED")
 })
 

@@ -13,9 +13,9 @@ import { asEdit, askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { allJobs } from "@/lib/workflows/jobs/store"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { historyFor, lastEventWithStep, officeHistoryFor, rowStepsFor } from "@/lib/workflows/undo/queries/list"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
@@ -37,8 +37,8 @@ type Busy = Awaited<ReturnType<typeof busySession>>
 
 const APPROVED = { decision: "APPROVED", note: "" } as const
 const REFUSED = { decision: "REFUSED", note: "须出席" } as const
-const decide = followingAbsences(decidePresence)
-const turn = followingAbsences(turnStep)
+const decide = editPlan(decidePresence)
+const turn = editPlan(turnStep)
 const stepIn = (area: string) => db().step.findFirstOrThrow({ where: { area }, orderBy: { id: "desc" } })
 const rowOf = (id: string) => db().presence.findUniqueOrThrow({ where: { id } })
 
@@ -58,7 +58,7 @@ async function colleagueIn({ eventId }: Busy): Promise<UserActor> {
 async function sickDays({ personId }: Busy, actor: UserActor, more: object = {}): Promise<string> {
   const span = { personId, title: "住院", day: "2027-01-12", from: "00:00", endDay: "2027-01-15", to: "18:00" }
   const input = appointmentInput.parse({ ...span, absent: true, approvedBy: "主任", ...more })
-  return accepted(await followingAbsences(createAppointment)(actor, input)).id
+  return accepted(await editPlan(createAppointment)(actor, input)).id
 }
 
 /** Why the step is not turned, as the user reads it. */
@@ -90,7 +90,7 @@ test("an approval is taken back to the request, gives all back once, and is made
 
   accepted(await turn(organiser, step, true))
   expect([await rowOf(presenceId), await busy.holds()]).toEqual([approval, NOTHING_HELD])
-  accepted(await followingAbsences(withdrawLeave)(delegate, presenceId, NOW))
+  accepted(await editPlan(withdrawLeave)(delegate, presenceId, NOW))
   expect(await refusalOf(organiser, step)).toMatch(/李龚于.*撤回请假/)
   expect([await busy.holds(), await db().carRequest.count()]).toEqual([EVERYTHING, 1])
 })
@@ -187,7 +187,7 @@ test("an absence among the appointments, and its deletion, are taken back and ma
   expect(await state()).toEqual(present)
   await (await atForm(() => turn(organiser, entered, true))).agree()
   expect(await state()).toEqual(away)
-  accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
+  accepted(await editPlan(removeAppointment)(organiser, { holdId }))
   accepted(await turn(organiser, await stepIn("bookings")))
   expect(await state()).toEqual(away)
   accepted(await turn(organiser, entered))

@@ -6,7 +6,6 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { versionInput } from "@/lib/session/itineraries/schema"
 import { checkAfterInput, confirmChangeInput, undoChangeInput } from "@/lib/workflows/late-change/schema"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { checkAfterwards } from "@/lib/workflows/publishing/store/check-after"
@@ -24,7 +23,7 @@ export const checkAfterAction = formAction(
 export const undoChangeAction = formAction(
   "change.undo",
   undoChangeInput,
-  async (actor, input) => followingAbsences(undoChange)(actor, input, clock.now(), await currentLocale()),
+  async (actor, input) => undoChange(actor, input, clock.now(), await currentLocale()),
   () => refresh(),
 )
 export const confirmUrgentAction = formAction(

@@ -17,6 +17,7 @@ import { addOfficePeople } from "@/lib/day/duty/store/office"
 import { adoptRoster, endDutyLeave, enterDutyLeave, saveShift, setDutyMembers } from "@/lib/day/duty/store/plan"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 export const dutyMembersAction = timedAction("duty.members", dutyMembersInput, setDutyMembers, refresh)
 export const adoptRosterAction = timedAction(
@@ -32,4 +33,9 @@ export const askSwapAction = timedAction("duty.swap_asked", askSwapInput, askSwa
 export const answerSwapAction = timedAction("duty.swap", answerSwapInput, answerSwap, refresh)
 export const shiftNoteAction = timedAction("duty.note", shiftNoteInput, writeShiftNote, refresh)
 export const takeOverAction = timedAction("duty.take_over", takeOverInput, takeOverShift, refresh)
-export const officePeopleAction = timedAction("duty.office_people", officePeopleInput, addOfficePeople, refresh)
+export const officePeopleAction = timedAction(
+  "duty.office_people",
+  officePeopleInput,
+  editPlan(addOfficePeople),
+  refresh,
+)

@@ -14,6 +14,7 @@ import { enterServed, orderMeal } from "@/lib/logistics/meals/store/orders"
 import { chooseMeals, enterDiet } from "@/lib/logistics/meals/store/people"
 import { fitMeals, planMeals, removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { timedAction } from "@/lib/platform/action"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 export const planMealsAction = timedAction("meal.plan", planMealsInput, planMeals, refresh)
 export const fitMealsAction = timedAction("meal.fit", fitMealsInput, fitMeals, refresh)
@@ -22,4 +23,4 @@ export const removeSittingAction = timedAction("meal.delete", oneSittingInput, r
 export const orderMealAction = timedAction("meal.order_meal", orderMealInput, orderMeal, refresh)
 export const servedAction = timedAction("meal.serve", servedInput, enterServed, refresh)
 export const mealChoiceAction = timedAction("meal.choose", mealChoiceInput, chooseMeals, refresh)
-export const dietAction = timedAction("meal.diet", dietInput, enterDiet, refresh)
+export const dietAction = timedAction("meal.diet", dietInput, editPlan(enterDiet), refresh)

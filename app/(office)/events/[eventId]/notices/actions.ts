@@ -56,8 +56,8 @@ import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/ag
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { importReplies } from "@/lib/session/unit-receipts/store/import"
 import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { findPreviewOfReply } from "@/lib/workflows/late-change/queries/offered"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { importChainWithNames } from "@/lib/workflows/placeholders/store/give-name"
 
 const again = () => refresh()
@@ -72,7 +72,7 @@ export const enterAnswerAction = formAction(
   "receipt.enter",
   enterAnswerInput,
   async (actor, { recipientId, ...fields }) => {
-    const entered = await followingAbsences(enterAnswer)(actor, recipientId, fields, clock.now())
+    const entered = await editPlan(enterAnswer)(actor, recipientId, fields, clock.now())
     if (!entered.ok) return entered
     return accept({ ...entered.value, preview: await findPreviewOfReply(actor, entered.value, clock.now()) })
   },
@@ -81,25 +81,25 @@ export const enterAnswerAction = formAction(
 export const decideAction = formAction(
   "presence.decide",
   decideInput,
-  followingAbsences((actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now())),
+  editPlan((actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now())),
   again,
 )
 export const recordReturnAction = formAction(
   "presence.return",
   periodInput,
-  followingAbsences((actor, input) => recordReturn(actor, input, clock.now())),
+  editPlan((actor, input) => recordReturn(actor, input, clock.now())),
   again,
 )
 export const correctLeavePeriodAction = formAction(
   "presence.correct_leave",
   correctPeriodInput,
-  (actor, input) => correctLeavePeriod(actor, input, clock.now()),
+  editPlan((actor, input) => correctLeavePeriod(actor, input, clock.now())),
   again,
 )
 export const correctListedPeriodAction = formAction(
   "presence.correct_listing",
   correctPeriodInput,
-  (actor, input) => correctListedPeriod(actor, input, clock.now()),
+  editPlan((actor, input) => correctListedPeriod(actor, input, clock.now())),
   again,
 )
 export const remindAction = formAction(
@@ -137,8 +137,7 @@ export const previewRepliesAction = timedAction("receipt.preview", repliesFileIn
 export const importRepliesAction = timedAction(
   "receipt.import",
   repliesFileInput.extend({ digest: z.string().length(64) }),
-  (actor, input, now) =>
-    importUpload(input.file, (file) => followingAbsences(importReplies)(actor, { ...input, file }, now)),
+  (actor, input, now) => importUpload(input.file, (file) => editPlan(importReplies)(actor, { ...input, file }, now)),
   again,
 )
 const previewChain = runAside("lib/session/unit-receipts/queries/chain", { encodedChainPreview })
@@ -149,13 +148,13 @@ export const importChainAction = timedAction(
   "receipt.import",
   chainInput.extend({ digest: z.string().length(64) }),
   (actor, input, now) =>
-    importUpload(input.file, (file) => followingAbsences(importChainWithNames)(actor, { ...input, file }, now)),
+    importUpload(input.file, (file) => editPlan(importChainWithNames)(actor, { ...input, file }, now)),
   again,
 )
-export const adoptRepliesAction = timedAction("receipt.check", adoptRepliesInput, adoptReplies, again)
-export const settleReplyAction = timedAction("receipt.check", settleReplyInput, followingAbsences(settleReply), again)
-export const endorseLeaveAction = timedAction("leave.check", endorseInput, followingAbsences(endorseLeave), again)
-export const recordCallAction = timedAction("receipt.call", callInput, followingAbsences(recordCall), again)
+export const adoptRepliesAction = timedAction("receipt.check", adoptRepliesInput, editPlan(adoptReplies), again)
+export const settleReplyAction = timedAction("receipt.check", settleReplyInput, editPlan(settleReply), again)
+export const endorseLeaveAction = timedAction("leave.check", endorseInput, editPlan(endorseLeave), again)
+export const recordCallAction = timedAction("receipt.call", callInput, editPlan(recordCall), again)
 
 export const draftLetterAction = timedAction("letter.create", draftLetterInput, draftLetter, again)
 export const editLetterAction = timedAction("letter.update", editLetterInput, editLetter, again)

@@ -15,8 +15,8 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
-import { importPeople } from "@/lib/workflows/late-change/store/import-people"
+import { importPeople } from "@/lib/workflows/editing/store/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { giveNameInput } from "@/lib/workflows/placeholders/schema"
 import { giveName } from "@/lib/workflows/placeholders/store/give-name"
 
@@ -25,7 +25,7 @@ const ids = z.array(idInput).min(1).max(20_000)
 const upload = inEvent.extend({ file: z.instanceof(File), answers: importAnswers.default({}) })
 
 const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
-const confirm = runAside("lib/workflows/late-change/store/import-people", { importPeople }, { writes: true })
+const confirm = runAside("lib/workflows/editing/store/aside", { importPeople }, { writes: true })
 
 /** Reads no stored data: checks the file sent with the request. */
 export const previewImportAction = formAction("people.import_preview", upload, (actor, input) =>
@@ -41,23 +41,19 @@ export const confirmImportAction = formAction(
 export const createParticipantAction = formAction(
   "people.create",
   participantInput.extend({ eventId: idInput }),
-  createParticipant,
+  editPlan(createParticipant),
   () => refresh(),
 )
-export const giveNameAction = timedAction("people.giveName", giveNameInput, followingAbsences(giveName), () =>
-  refresh(),
-)
+export const giveNameAction = timedAction("people.giveName", giveNameInput, editPlan(giveName), () => refresh())
 const keptCell = z.object({ heading: z.string().min(1).max(1000), text: z.string().trim().max(10_000) })
 const update = inEvent.extend({
   id: idInput,
   patch: participantPatch,
   keptColumns: z.array(keptCell).max(200).optional(),
 })
-export const updateParticipantAction = formAction("people.update", update, followingAbsences(updateParticipant), () =>
-  refresh(),
-)
+export const updateParticipantAction = formAction("people.update", update, editPlan(updateParticipant), () => refresh())
 /** An edited cell. The list shows the returned value and is not loaded again. */
-export const editCellAction = formAction("people.update", update, followingAbsences(updateParticipant))
+export const editCellAction = formAction("people.update", update, editPlan(updateParticipant))
 /** The whole number of a masked phone. Recorded. */
 export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id: idInput }), (actor, input) =>
   revealPhone(actor, input, clock.now()),
@@ -65,26 +61,33 @@ export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id
 export const bulkUpdateAction = formAction(
   "people.bulk_update",
   inEvent.extend({ ids, patch: bulkPatch }),
-  followingAbsences(bulkUpdate),
+  editPlan(bulkUpdate),
   () => refresh(),
 )
 export const deleteParticipantsAction = formAction(
   "people.delete",
   inEvent.extend({ ids }),
-  followingAbsences(deleteParticipants),
+  editPlan(deleteParticipants),
   () => refresh(),
 )
 export const copyParticipantsAction = formAction(
   "people.copy",
   inEvent.extend({ fromEventId: idInput, ids }),
-  copyParticipants,
+  editPlan(copyParticipants),
   () => refresh(),
 )
 
 const group = groupInput.extend({ eventId: idInput })
-export const createGroupAction = formAction("group.create", group, createGroup, () => refresh())
-export const updateGroupAction = formAction("group.update", group.extend({ id: idInput }), updateGroup, () => refresh())
-export const orderGroupsAction = formAction("group.order", inEvent.extend({ ids }), orderGroups, () => refresh())
-export const deleteGroupAction = formAction("group.delete", inEvent.extend({ id: idInput }), deleteGroup, () =>
+export const createGroupAction = formAction("group.create", group, editPlan(createGroup), () => refresh())
+export const updateGroupAction = formAction("group.update", group.extend({ id: idInput }), editPlan(updateGroup), () =>
   refresh(),
+)
+export const orderGroupsAction = formAction("group.order", inEvent.extend({ ids }), editPlan(orderGroups), () =>
+  refresh(),
+)
+export const deleteGroupAction = formAction(
+  "group.delete",
+  inEvent.extend({ id: idInput }),
+  editPlan(deleteGroup),
+  () => refresh(),
 )

@@ -22,35 +22,30 @@ import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
-import { withSeatsFollowing } from "@/lib/seating/store/seat-everybody"
-import { freeing } from "@/lib/workflows/publishing/store/at-once"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
-export const createMeetingAction = formAction("meeting.create", createMeetingInput, changePlan(createMeeting), () =>
+export const createMeetingAction = formAction("meeting.create", createMeetingInput, editPlan(createMeeting), () =>
   refresh(),
 )
-export const updateMeetingAction = formAction(
-  "meeting.update",
-  updateMeetingInput,
-  withSeatsFollowing(changePlan(updateMeeting)),
-  () => refresh(),
-)
-export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput, changePlan(moveMeetings), () =>
+export const updateMeetingAction = formAction("meeting.update", updateMeetingInput, editPlan(updateMeeting), () =>
   refresh(),
 )
-export const copyMeetingAction = formAction("meeting.copy", copyMeetingInput, changePlan(copyMeeting), () => refresh())
-export const cancelMeetingAction = timedAction("meeting.cancel", cancelMeetingInput, freeing(cancelMeeting), refresh)
-export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingInput, changePlan(restoreMeeting), () =>
+export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput, editPlan(moveMeetings), () =>
   refresh(),
 )
-export const deleteMeetingAction = timedAction("meeting.delete", deleteMeetingInput, freeing(deleteMeeting), refresh)
+export const copyMeetingAction = formAction("meeting.copy", copyMeetingInput, editPlan(copyMeeting), () => refresh())
+export const cancelMeetingAction = timedAction("meeting.cancel", cancelMeetingInput, editPlan(cancelMeeting), refresh)
+export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingInput, editPlan(restoreMeeting), () =>
+  refresh(),
+)
+export const deleteMeetingAction = timedAction("meeting.delete", deleteMeetingInput, editPlan(deleteMeeting), refresh)
 export const applySignUpsAction = formAction(
   "meeting.signups",
   cancelMeetingInput.pick({ eventId: true }),
-  withSeatsFollowing(changePlan(applySignUps)),
+  editPlan(applySignUps),
   () => refresh(),
 )
-export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, changePlan(setAgenda), () => refresh())
+export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, editPlan(setAgenda), () => refresh())
 
 /** Previews the effects of a move while the dialog is open. Writes nothing. */
 export const previewMoveAction = formAction("meeting.preview", moveMeetingInput, async (actor, input) => {

@@ -13,20 +13,21 @@ import { createPlan } from "@/lib/seating/store/plan"
 import { moveToHall } from "@/lib/seating/store/rehall"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { setTables } from "@/lib/seating/store/tables"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
-export const createPlanAction = formAction("seating.create", createPlanInput, createPlan, () => refresh())
-export const arrangeAction = formAction("seating.arrange", arrangeInput, arrange, () => refresh())
+export const createPlanAction = formAction("seating.create", createPlanInput, editPlan(createPlan), () => refresh())
+export const arrangeAction = formAction("seating.arrange", arrangeInput, editPlan(arrange), () => refresh())
 // Moves do not refresh the page: the editor shows them already and reloads the findings after a pause.
-export const moveAction = formAction("seating.move", movesInput, applyMoves)
-export const lockAction = formAction("seating.lock", lockInput, setLocked)
-export const clearAction = formAction("seating.clear", planInput, clearPlan, () => refresh())
-export const copyAction = formAction("seating.copy", copyPlanInput, copyPlan, () => refresh())
-export const deletePlanAction = formAction("seating.delete", planInput, deletePlan, () => refresh())
-export const rehallAction = formAction("seating.rehall", planInput, moveToHall, () => refresh())
-export const saveTablesAction = formAction("seating.tables", tableSettingsInput, setTables, () => refresh())
+export const moveAction = formAction("seating.move", movesInput, editPlan(applyMoves))
+export const lockAction = formAction("seating.lock", lockInput, editPlan(setLocked))
+export const clearAction = formAction("seating.clear", planInput, editPlan(clearPlan), () => refresh())
+export const copyAction = formAction("seating.copy", copyPlanInput, editPlan(copyPlan), () => refresh())
+export const deletePlanAction = formAction("seating.delete", planInput, editPlan(deletePlan), () => refresh())
+export const rehallAction = formAction("seating.rehall", planInput, editPlan(moveToHall), () => refresh())
+export const saveTablesAction = formAction("seating.tables", tableSettingsInput, editPlan(setTables), () => refresh())
 export const seatEverybodyAction = formAction(
   "seating.everybody",
   createPlanInput.partial({ meetingId: true }),
-  seatEverybody,
+  editPlan(seatEverybody),
   () => refresh(),
 )

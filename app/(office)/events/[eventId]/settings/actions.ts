@@ -16,25 +16,26 @@ import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
 import { restrictEvent } from "@/lib/core/events/store/restrict"
 import { updateEvent, updateRules, updateSettings } from "@/lib/core/events/store/update"
 import { formAction } from "@/lib/platform/action"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 export const updateEventAction = formAction(
   "event.update",
   updateEventInput,
-  (actor, input) => updateEvent(actor, input.eventId, input.details),
+  editPlan((actor, input) => updateEvent(actor, input.eventId, input.details)),
   refresh,
 )
 
 export const updateSettingsAction = formAction(
   "event.settings",
   updateSettingsInput,
-  (actor, input) => updateSettings(actor, input.eventId, input.settings),
+  editPlan((actor, input) => updateSettings(actor, input.eventId, input.settings)),
   refresh,
 )
 
 export const updateRulesAction = formAction(
   "event.rules",
   updateRulesInput,
-  (actor, input) => updateRules(actor, input.eventId, input.rules),
+  editPlan((actor, input) => updateRules(actor, input.eventId, input.rules)),
   refresh,
 )
 

@@ -6,7 +6,8 @@ import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
-import { listingOwners } from "@/lib/session/tasks/store/listing-owners"
+import { seatMeetings } from "@/lib/workflows/editing/store/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
   checkerInput,
@@ -21,12 +22,11 @@ import {
 import { placeHall } from "@/lib/workflows/start/store/hall"
 import { nameOwners } from "@/lib/workflows/start/store/owners"
 import { addStaff, createChecker, nameHeads } from "@/lib/workflows/start/store/people"
-import { seatMeetings } from "@/lib/workflows/start/store/seats"
 import { saveOrdinal } from "@/lib/workflows/start/store/session"
 
 const preview = runAside("lib/workflows/start/queries/files", { previewHall })
 const place = runAside("lib/workflows/start/store/hall", { placeHall }, { writes: true })
-const seat = runAside("lib/workflows/start/store/seats", { seatMeetings }, { writes: true })
+const seat = runAside("lib/workflows/editing/store/aside", { seatMeetings }, { writes: true })
 
 export const previewHallFileAction = formAction("start.hall_preview", hallFileInput, (actor, { file, sheet }) =>
   importUpload(file, (sent) => preview(actor, sent, sheet)),
@@ -38,9 +38,9 @@ export const placeHallFileAction = formAction(
   refresh,
 )
 
-export const saveOrdinalAction = formAction("start.ordinal", ordinalInput, saveOrdinal, refresh)
-export const nameHeadsAction = formAction("start.heads", headsInput, nameHeads, refresh)
-export const addStaffAction = formAction("start.staff", staffInput, addStaff, refresh)
+export const saveOrdinalAction = formAction("start.ordinal", ordinalInput, editPlan(saveOrdinal), refresh)
+export const nameHeadsAction = formAction("start.heads", headsInput, editPlan(nameHeads), refresh)
+export const addStaffAction = formAction("start.staff", staffInput, editPlan(addStaff), refresh)
 export const createCheckerAction = formAction("start.checker", checkerInput, createChecker, refresh)
 export const seatMeetingsAction = formAction("start.seats", seatsInput, seat, refresh)
 
@@ -49,7 +49,7 @@ export const nameOwnersAction = formAction(
   ownersInput,
   async (actor, input) => {
     const t = await getTranslations("tasks")
-    return listingOwners(nameOwners)(
+    return editPlan(nameOwners)(
       actor,
       input,
       Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)])),

@@ -22,7 +22,6 @@ import {
   templateInput,
   updateTaskInput,
 } from "@/lib/session/tasks/schema"
-import { listingOwners } from "@/lib/session/tasks/store/listing-owners"
 import {
   applyKeyTasks,
   assignOwner,
@@ -35,13 +34,12 @@ import {
 } from "@/lib/session/tasks/store/plan"
 import { applyTemplate, importTemplate, removeTemplate } from "@/lib/session/tasks/store/templates"
 import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
-export const createTaskAction = formAction("task.create", createTaskInput, listingOwners(createTask), () => refresh())
-export const updateTaskAction = formAction("task.update", updateTaskInput, listingOwners(updateTask), () => refresh())
-export const assignOwnerAction = formAction("task.assign", assignOwnerInput, listingOwners(assignOwner), () =>
-  refresh(),
-)
-export const deleteTaskAction = formAction("task.delete", taskInput, deleteTask, () => refresh())
+export const createTaskAction = formAction("task.create", createTaskInput, editPlan(createTask), () => refresh())
+export const updateTaskAction = formAction("task.update", updateTaskInput, editPlan(updateTask), () => refresh())
+export const assignOwnerAction = formAction("task.assign", assignOwnerInput, editPlan(assignOwner), () => refresh())
+export const deleteTaskAction = formAction("task.delete", taskInput, editPlan(deleteTask), () => refresh())
 export const reopenTaskAction = formAction("task.reopen", taskInput, reopenTask, () => refresh())
 export const acceptTaskAction = formAction(
   "task.accept",
@@ -62,18 +60,18 @@ export const applyKeyTasksAction = formAction(
   async (actor, input) => {
     const t = await getTranslations("tasks")
     const titles = Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)]))
-    return listingOwners(applyKeyTasks)(actor, { ...input, titles })
+    return editPlan(applyKeyTasks)(actor, { ...input, titles })
   },
   () => refresh(),
 )
 
-export const editTasksAction = timedAction("task.edit", editTasksInput, listingOwners(editTasks), refresh)
-export const handOverAction = timedAction("task.hand_over", handOverInput, listingOwners(handOverTasks), refresh)
-export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, listingOwners(saveAreaLeads), refresh)
+export const editTasksAction = timedAction("task.edit", editTasksInput, editPlan(editTasks), refresh)
+export const handOverAction = timedAction("task.hand_over", handOverInput, editPlan(handOverTasks), refresh)
+export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, editPlan(saveAreaLeads), refresh)
 export const applyTemplateAction = timedAction(
   "task.apply_template",
   applyTemplateInput,
-  listingOwners(applyTemplate),
+  editPlan(applyTemplate),
   refresh,
 )
 export const removeTemplateAction = timedAction("template.delete", removeTemplateInput, removeTemplate, refresh)

@@ -1,4 +1,5 @@
 import { clock } from "@/lib/platform/clock"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 
 // Somebody is absent or replaced, loses the mandate, or dies.
@@ -13,7 +14,6 @@ import { recordDeathAction } from "@/app/(office)/veterans/actions"
 import { db } from "@/lib/platform/db"
 import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { inHistory } from "./publishing"
 import type { Place } from "./reading"
 import { atDesk, busiest, type Done, present, type Scene, type Step, sortsOf, step } from "./step"
@@ -108,7 +108,7 @@ export const ABSENCE_STEPS: readonly Step[] = [
     const who = member(scene)
     const lines = [{ participationId: who.id, answer: "LEAVE", reason: "住院" }]
     const input = repliesInput.parse({ eventId: scene.eventId, lines })
-    expect(await followingAbsences(takeReplies)(scene.organiser, input, clock.now())).toMatchObject({ ok: true })
+    expect(await editPlan(takeReplies)(scene.organiser, input, clock.now())).toMatchObject({ ok: true })
     return approved(scene, who)
   }),
   step("absent", "phone", "a chair, from the meeting", (scene) => {

@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { previewHolidayNotice } from "@/lib/workflows/holidays/queries"
 import { noticeInput, removeNoticeInput } from "@/lib/workflows/holidays/schema"
 import { enterHolidayNotice, removeHolidayNotice } from "@/lib/workflows/holidays/store"
@@ -13,12 +14,12 @@ export const previewHolidayNoticeAction = formAction("office.preview_holidays", 
 export const enterHolidayNoticeAction = formAction(
   "office.enter_holidays",
   noticeInput,
-  (actor, input) => enterHolidayNotice(actor, input, clock.now()),
+  editPlan((actor, input) => enterHolidayNotice(actor, input, clock.now())),
   () => refresh(),
 )
 export const removeHolidayNoticeAction = formAction(
   "office.remove_holidays",
   removeNoticeInput,
-  (actor, input) => removeHolidayNotice(actor, input, clock.now()),
+  editPlan((actor, input) => removeHolidayNotice(actor, input, clock.now())),
   () => refresh(),
 )

@@ -10,16 +10,16 @@ import {
 } from "@/lib/core/directory/schema/inputs"
 import { bodyFromEvent, setEventBody, takeBody, takePersons } from "@/lib/core/directory/store/event-people"
 import { timedAction } from "@/lib/platform/action"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 
-export const takeBodyAction = timedAction("directory.take_body", takeBodyInput, takeBody, refresh)
-export const takePersonsAction = timedAction("directory.take_persons", takePersonsInput, takePersons, refresh)
-export const eventBodyAction = timedAction("directory.event_body", eventBodyInput, setEventBody, refresh)
-export const bodyFromEventAction = timedAction("directory.body_from_event", bodyFromEventInput, bodyFromEvent, refresh)
-export const settleOffersAction = timedAction(
-  "directory.offers",
-  settleOffersInput,
-  followingAbsences(takeOffers),
+export const takeBodyAction = timedAction("directory.take_body", takeBodyInput, editPlan(takeBody), refresh)
+export const takePersonsAction = timedAction("directory.take_persons", takePersonsInput, editPlan(takePersons), refresh)
+export const eventBodyAction = timedAction("directory.event_body", eventBodyInput, editPlan(setEventBody), refresh)
+export const bodyFromEventAction = timedAction(
+  "directory.body_from_event",
+  bodyFromEventInput,
+  editPlan(bodyFromEvent),
   refresh,
 )
+export const settleOffersAction = timedAction("directory.offers", settleOffersInput, editPlan(takeOffers), refresh)

@@ -5,15 +5,18 @@ import { formAction } from "@/lib/platform/action"
 import { applyArrangementInput, undoArrangementInput } from "@/lib/schedule/arrangement/schema/wishes"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
-import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 /** Judged by the rules that refuse saving when all of it stands. Taking back restores what was, whatever it was. */
 export const applyArrangementAction = formAction(
   "arrangement.apply",
   applyArrangementInput,
-  changePlan(applyArrangement),
+  editPlan(applyArrangement),
   () => refresh(),
 )
-export const undoArrangementAction = formAction("arrangement.undo", undoArrangementInput, undoArrangement, () =>
-  refresh(),
+export const undoArrangementAction = formAction(
+  "arrangement.undo",
+  undoArrangementInput,
+  editPlan(undoArrangement),
+  () => refresh(),
 )

@@ -7,8 +7,9 @@ import { applyChangeInput } from "@/lib/seating/schema/change"
 import { applyChange } from "@/lib/seating/store/change"
 import { reopenSeats } from "@/lib/seating/store/reopen"
 import { shareHall, unshareHall } from "@/lib/seating/store/share"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
-export const applyChangeAction = formAction("seating.change", applyChangeInput, applyChange, () => refresh())
-export const reopenSeatsAction = formAction("seating.reopen", reopenSeatsInput, reopenSeats, () => refresh())
-export const shareHallAction = formAction("seating.share", shareHallInput, shareHall, () => refresh())
-export const unshareHallAction = formAction("seating.unshare", planInput, unshareHall, () => refresh())
+export const applyChangeAction = formAction("seating.change", applyChangeInput, editPlan(applyChange), () => refresh())
+export const reopenSeatsAction = formAction("seating.reopen", reopenSeatsInput, editPlan(reopenSeats), () => refresh())
+export const shareHallAction = formAction("seating.share", shareHallInput, editPlan(shareHall), () => refresh())
+export const unshareHallAction = formAction("seating.unshare", planInput, editPlan(unshareHall), () => refresh())

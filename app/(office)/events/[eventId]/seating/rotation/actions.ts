@@ -10,13 +10,16 @@ import { importUpload } from "@/lib/platform/upload"
 import { encodedPreview } from "@/lib/seating/queries/history-import"
 import { keepHistoryInput } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
-import { confirmHistory } from "@/lib/seating/store/history-import"
+import { confirmHistory } from "@/lib/workflows/editing/store/aside"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/seating/queries/history-import", { encodedPreview })
-const confirm = runAside("lib/seating/store/history-import", { confirmHistory }, { writes: true })
+const confirm = runAside("lib/workflows/editing/store/aside", { confirmHistory }, { writes: true })
 
-export const keepHistoryAction = formAction("seating.keep_history", keepHistoryInput, keepHistory, () => refresh())
+export const keepHistoryAction = formAction("seating.keep_history", keepHistoryInput, editPlan(keepHistory), () =>
+  refresh(),
+)
 
 export const previewHistoryAction = formAction("seating.history_preview", upload, (actor, { file, ...input }) =>
   importUpload(file, (sent) => preview(actor, { ...input, file: sent })),

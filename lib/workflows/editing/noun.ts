@@ -1,0 +1,5 @@
+import type { Noun } from "@/lib/core/contracts/noun"
+
+export const editing = {
+  name: "editing",
+} satisfies Noun

@@ -1,0 +1,14 @@
+import { importMembers as writeMembers } from "@/lib/core/directory/store/import-members"
+import { importSchedule as writeSchedule } from "@/lib/core/meetings/store/import"
+import { importEventPeople } from "@/lib/core/people/store/import"
+import { confirmHistory as writeHistory } from "@/lib/seating/store/history-import"
+import { seatMeetings as writeSeats } from "@/lib/workflows/start/store/seats"
+import { editPlan } from "./edit-plan"
+
+// `runAside` runs these in another process, which an `editPlan` in their action would not reach.
+
+export const importPeople = editPlan(importEventPeople)
+export const importSchedule = editPlan(writeSchedule)
+export const importMembers = editPlan(writeMembers)
+export const confirmHistory = editPlan(writeHistory)
+export const seatMeetings = editPlan(writeSeats)

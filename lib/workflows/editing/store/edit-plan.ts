@@ -1,0 +1,60 @@
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
+import type { Actor } from "@/lib/kernel/actor"
+import { refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import { clock } from "@/lib/platform/clock"
+import { type Around, aroundTransactions } from "@/lib/platform/db"
+import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
+import { consequencesOf, followLosses, type Losses, lossesOf, NO_LOSSES } from "./consequences"
+import { takeEdited, watchPlans } from "./watch"
+
+/** The second try knows what the edit takes away. Only a colleague's edit in between makes more necessary. */
+const TRIES = 4
+
+/** Adds the check for conflicts and all consequences to a store's transaction. */
+const withConsequences =
+  (actor: Actor, given?: Date): Around =>
+  async (work, commit) => {
+    let expected: Losses = NO_LOSSES
+    for (let tries = 1; ; tries += 1) {
+      const known = expected
+      const outcome = await commit(async (tx) => {
+        const reporting = { tx, actor, now: given ?? clock.now() }
+        const rest = await followLosses(reporting, known)
+        await watchPlans(tx)
+        const written = await work(tx)
+        if (!written.ok) return written
+        const edited = await takeEdited(tx)
+        const losses = lossesOf(edited)
+        if (!isSame(losses, known)) {
+          expected = losses
+          return refuse({ code: "changed_meanwhile" })
+        }
+        const checked = await checkConflicts(tx)
+        if (!checked.ok) return checked
+        // Undo takes the rows back, and these then follow again.
+        for (const follow of [...rest, ...consequencesOf(reporting, edited)]) await unnoted(tx, follow)
+        return written
+      })
+      if (outcome.ok || expected === known || tries === TRIES) return outcome
+    }
+  }
+
+/** `editPlan` for a store whose first argument is not the actor. */
+export const editPlanAs = <T>(actor: Actor, write: () => Promise<T>, now?: Date): Promise<T> =>
+  aroundTransactions(withConsequences(actor, now), write)
+
+/**
+ * The one way to change a plan. The store locks the event, writes its rows and records its undo step. In the same transaction, this
+ * compares the plan before and after, refuses a forbidden conflict, and runs the modules' handlers for whatever has changed.
+ * An edit that takes something away is rolled back and made again after the handlers, which need the old rows.
+ * A store that is given the time has its consequences worked out for that time.
+ */
+export const editPlan =
+  <Who extends Actor, Input extends unknown[], T>(store: (actor: Who, ...input: Input) => Promise<T>) =>
+  (actor: Who, ...input: Input): Promise<T | { readonly ok: false; readonly refusal: RuleRefusal }> =>
+    editPlanAs(
+      actor,
+      () => store(actor, ...input),
+      input.find((argument) => argument instanceof Date),
+    )
