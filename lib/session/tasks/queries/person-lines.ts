@@ -18,17 +18,24 @@ const PRESSING = 60
 
 /**
  * The person's most pressing task: an urgent one that is due about now, then one that waited for the end of a meeting that is
- * closed (`freed`), then the earliest.
+ * closed (`freed`), then the earliest. In a published event it has the deadline that was announced (see `deadlineMark`), because the
+ * stored one follows the draft.
  */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
-  SELECT task.title, ${inMinutes(Prisma.sql`task."dueAt"`)} AS due, count(*) OVER ()::int AS count,
-    coalesce(task.priority = 1 AND abs(extract(epoch FROM task."dueAt" - ${now}::timestamptz)) <= ${PRESSING * 60}::int, false) AS urgent,
+  SELECT task.title, ${inMinutes(Prisma.sql`deadline.at`)} AS due, count(*) OVER ()::int AS count,
+    coalesce(task.priority = 1 AND abs(extract(epoch FROM deadline.at - ${now}::timestamptz)) <= ${PRESSING * 60}::int, false) AS urgent,
     coalesce(task.stage = 'after' AND state.phase = 'closed', false) AS freed
   FROM "Task" task LEFT JOIN "Meeting" meeting ON meeting.id = task."meetingId"
   LEFT JOIN "MeetingState" state ON state."meetingId" = task."meetingId"
-  WHERE task."ownerId" = place.id AND task.status <> 'DONE' AND meeting."cancelledAt" IS NULL
+  LEFT JOIN LATERAL (
+    SELECT split_part(key, ' ', 4) AS due FROM jsonb_each(task.told) WHERE key LIKE 'due ' || place.id || ' %'
+      AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = task."eventId" AND status = 'PUBLISHED')
+    ORDER BY value DESC LIMIT 1) announced ON true
+  CROSS JOIN LATERAL (
+    SELECT CASE WHEN announced.due ~ '^[0-9]' THEN announced.due::timestamptz ELSE task."dueAt" END AS at) deadline
+  WHERE task."ownerId" = place.id AND task.status <> 'DONE' AND coalesce(announced.due <> 'off', meeting."cancelledAt" IS NULL)
     AND (task.stage = 'after' OR state.phase IS DISTINCT FROM 'closed')
-  ORDER BY urgent DESC, freed DESC, task."dueAt", task.position, task.id LIMIT 1`
+  ORDER BY urgent DESC, freed DESC, deadline.at, task.position, task.id LIMIT 1`
 
 export const lines: PersonLines["lines"] = (found, { now }) =>
   tasks.parse(found).map(({ title, due, urgent, freed, count }): PersonLine => {

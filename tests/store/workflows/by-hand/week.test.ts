@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
 import { forgetDatabase } from "@/tests/support/forget-database"
-import { KINDS } from "./week/cast"
+import { KINDS, TASK } from "./week/cast"
+import { readLinks } from "./week/links"
 import { makeOffice, type Office } from "./week/office"
 import { Oracle } from "./week/oracle"
 import { BEFORE_SESSION, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
@@ -72,6 +74,27 @@ it.each([1, 3])("a change that still waited when leave began is told on return (
   const { faults, taken, log } = await live(steps)
   expect(faults, log.join("\n")).toEqual([])
   expect(taken).toEqual(steps)
+})
+
+it("no link and no message holds anything that only the draft says, until it is published", async () => {
+  const week = await startWeek()
+  await week.take(["tell everybody", 1])
+  const told = async () => ({
+    pages: await readLinks(office),
+    mails: await db().outboxMessage.count(),
+    waiting: week.waiting,
+  })
+  // Opening a page counts as reading it.
+  await readLinks(office)
+  const before = await told()
+  expect(Object.values(before.pages).join()).toContain(TASK)
+  const moves = Array.from({ length: 8 }, (_, seed): Step => ["move in the draft", seed + 1])
+  for (const step of [...moves, ["cancel in the draft", 1] as const]) {
+    const what = await week.take(step)
+    expect(await told(), what).toEqual(before)
+  }
+  await week.take(["publish", 1])
+  expect((await told()).pages).not.toEqual(before.pages)
 })
 
 it.each(SEEDS)("notices, past days and counts are right all week (seed %i)", async (seed) => {
