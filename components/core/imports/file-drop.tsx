@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { type DragEvent, useId, useState } from "react"
 import { buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
+import { useChosenFiles } from "@/components/ui/use-chosen-files"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
 import { PasteButton } from "./paste-button"
 
@@ -24,14 +25,12 @@ export function FileDrop({
   const [over, setOver] = useState(false)
   const id = useId()
   const more = accept.split(",").filter(Boolean).join(" ")
-  const take = (files: FileList | null) => {
-    const first = files?.[0]
-    if (first) onFile(first)
-  }
+  const chosen = useChosenFiles(([first]) => onFile(first))
   const drop = (event: DragEvent) => {
     event.preventDefault()
     setOver(false)
-    if (!busy) take(event.dataTransfer.files)
+    const first = event.dataTransfer.files[0]
+    if (first && !busy) onFile(first)
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: dropping is an extra; the input inside does the same by keyboard
@@ -53,10 +52,7 @@ export function FileDrop({
         accept={`${LIST_ENDINGS}${accept === "" ? "" : `,${accept}`}`}
         disabled={busy}
         aria-describedby={`${id}-hint`}
-        onChange={(event) => {
-          take(event.target.files)
-          event.target.value = ""
-        }}
+        {...chosen}
         className="peer sr-only"
       />
       <label

@@ -1,11 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type DragEvent, useEffect, useId, useRef, useState } from "react"
+import { type DragEvent, useId, useState } from "react"
 import { PasteButton } from "@/components/core/imports/paste-button"
 import { buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { Callout } from "@/components/ui/panel"
+import { useChosenFiles } from "@/components/ui/use-chosen-files"
 import { useList } from "@/components/ui/use-list"
 import { MOST_FILES } from "@/lib/workflows/start/schema"
 import { FileLine } from "./file-line"
@@ -27,15 +28,7 @@ export function FilesDrop({ dropped, first, forOffice = false }: Props) {
   const [over, setOver] = useState(false)
   const { files, reading, notTaken } = dropped
   const busy = reading !== null
-  const input = useRef<HTMLInputElement>(null)
-  const takeChosen = (): void => {
-    const field = input.current
-    if (!field?.files?.length) return
-    void dropped.add(Array.from(field.files))
-    field.value = ""
-  }
-  // Files chosen before hydration are in the input, but no change event has reached React.
-  useEffect(takeChosen)
+  const chosen = useChosenFiles((own) => void dropped.add(own))
   const drop = (event: DragEvent): void => {
     event.preventDefault()
     setOver(false)
@@ -58,13 +51,12 @@ export function FilesDrop({ dropped, first, forOffice = false }: Props) {
         )}
       >
         <input
-          ref={input}
+          {...chosen}
           id={id}
           type="file"
           multiple
           disabled={busy}
           aria-describedby={`${id}-hint`}
-          onChange={takeChosen}
           className="peer sr-only"
         />
         <label

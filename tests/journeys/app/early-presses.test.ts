@@ -44,3 +44,12 @@ test("a start that is typed before the page's scripts have arrived keeps the len
   await beforeScripts(page, "/meetings/new", () => page.getByLabel("开始时间").first().fill("15:00"))
   await expect.poll(() => page.getByLabel("结束时间").first().inputValue(), { timeout: 15_000 }).toBe("17:00")
 })
+
+test("a file that is chosen before the page's scripts have arrived is read", async () => {
+  const page = await signedIn("zuzhi")
+  const file = { name: "名单.csv", mimeType: "text/csv", buffer: Buffer.from("姓名,单位\n欧阳明,县医院\n") }
+  await beforeScripts(page, `/events/${await sample.eventId()}/people/import`, () =>
+    page.locator('input[type="file"]').setInputFiles(file),
+  )
+  await page.getByText("欧阳明").first().waitFor()
+})
