@@ -1,11 +1,12 @@
-import type { EventAccess } from "@/lib/core/events/queries/access"
+import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { momentWithin } from "@/lib/core/presence/rules/dated"
-import { scopeOf } from "@/lib/core/presence/rules/scope"
+import { type PresenceScope, partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 
 /** Approved leave from the event or a span of it, which stands or has ended with a return. */
@@ -75,4 +76,49 @@ export async function periodsFor(
       }),
     ),
   ]
+}
+
+/** Approved leave of any extent that is not over. */
+export const standingLeave = (now: Date): Prisma.PresenceWhereInput => ({
+  decision: "APPROVED",
+  noticeId: null,
+  endedAt: null,
+  AND: [
+    { OR: [{ to: null }, { to: { gt: now } }] },
+    { OR: [{ meetingId: null }, { meeting: { OR: [{ endsAt: null }, { endsAt: { gt: now } }] } }] },
+  ],
+})
+
+export type Absentee = {
+  /** Of the leave. */
+  readonly id: string
+  readonly participationId: string
+  readonly name: string
+  readonly group: string
+  /** Null: the whole event. */
+  readonly part: PresenceScope | null
+  readonly meetingTitle: string
+  readonly substituteName: string
+}
+
+/** Those who can be recorded as back, the latest first. Empty for those who do not decide on leave. */
+export async function absenteesFor(actor: Actor, eventId: string, now: Date): Promise<Absentee[]> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayDecidePresence(actor, access.membership)) return []
+  const name = { select: { name: true } } as const
+  const rows = await db().presence.findMany({
+    where: { participation: { eventId, listedUntil: null }, ...standingLeave(now) },
+    include: { participation: { select: { person: name, group: name } }, meeting: { select: { title: true } } },
+    orderBy: { id: "desc" },
+  })
+  const barred = await barredAbsences({ eventIds: [eventId] })
+  return rows
+    .filter(({ id }) => !barred.has(id))
+    .map((row) => ({
+      ...pick(row, ["id", "participationId", "substituteName"]),
+      name: row.participation.person.name,
+      group: row.participation.group?.name ?? "",
+      part: partOf(scopeOf(row)),
+      meetingTitle: row.meeting?.title ?? "",
+    }))
 }

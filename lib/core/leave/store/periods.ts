@@ -10,7 +10,7 @@ import { lockPresence } from "@/lib/core/presence/store/say"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { fieldOfInstant, instantOfField, stampOf } from "@/lib/kernel/zoned"
-import { DATED_LEAVE } from "../queries/periods"
+import { DATED_LEAVE, standingLeave } from "../queries/periods"
 import { endLeave } from "./request"
 
 type Correction = z.output<typeof correctPeriodInput>
@@ -23,8 +23,8 @@ export const recordReturn = (
   now: Date,
 ): Promise<Outcome<unknown>> =>
   inEventAs<unknown>(actor, eventId, mayDecidePresence, async (tx) => {
-    const row = await tx.presence.findFirst({ where: { id, participation: { eventId }, ...DATED_LEAVE } })
-    if (!row || (row.to && row.to <= now)) return refuse({ code: "no_such_leave" })
+    const row = await tx.presence.findFirst({ where: { id, participation: { eventId }, ...standingLeave(now) } })
+    if (!row) return refuse({ code: "no_such_leave" })
     return endLeave(tx, actor, { eventId, participationId: row.participationId }, id, now)
   })
 

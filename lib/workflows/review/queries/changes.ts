@@ -27,6 +27,8 @@ export type ListedChange = {
   readonly sentences: readonly string[]
   readonly more: number
   readonly meetingIds: readonly string[]
+  /** Those who come back with it. */
+  readonly returningIds: readonly string[]
   /** An earlier review has held it back. */
   readonly wasHeld: boolean
   /** It is an answer, which already counts. */
@@ -105,6 +107,7 @@ export async function listChanges(
       sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
       more: Math.max(0, parts.length - NAMED),
       meetingIds: meetingIdsOf(parts),
+      returningIds: parts.flatMap(({ kind, id }) => (kind === "return" ? id : [])),
       wasHeld: parts.some(({ kind, id }) => heldKeys.includes(keyOf(kind, id))),
       isAnswer: parts.some(({ kind }) => kind === "absence" || kind === "return"),
       byNames: [...new Set(own.map(({ byName }) => byName))],

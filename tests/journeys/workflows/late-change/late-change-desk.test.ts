@@ -357,6 +357,28 @@ test("a plenary of the second day is put off, and the presidium right after it m
   ])
 })
 
+test("somebody who is away comes after all, and the review opens for that alone", async () => {
+  const away = () =>
+    rows<Person>(
+      `select p.id, q.name from "Presence" a join "Participation" p on p.id = a."participationId" join "Person" q on q.id = p."personId"
+       where p."eventId" = $1 and a.decision = 'APPROVED' and a."endedAt" is null order by a.id desc`,
+      [eventId],
+    )
+  const [back, ...others] = await away()
+  const { page } = await deskFor("销假")
+  await axe(page)
+  await lookInBoth(page, "change-return", "main li")
+  await page.getByRole("button", { name: `销假 · ${back.name}` }).click()
+  const question = page.getByRole("dialog").getByRole("button", { name: /^确认/ })
+  const review = page.getByRole("heading", { level: 1, name: "核对并通知" })
+  await question.or(review).waitFor()
+  if (await question.isVisible()) await question.click()
+  await page.waitForURL(new RegExp(`/publish\\?only=${back.id}`))
+  await page.getByText(back.name).first().waitFor()
+  await lookAt(page, "review-return")
+  expect(await away()).toEqual(others)
+})
+
 test("a scope that is chosen before the page has answered keeps the person", async () => {
   const { page } = await deskFor("请假")
   const { id, name } = await onRostrum(2)

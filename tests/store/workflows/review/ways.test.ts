@@ -1,17 +1,29 @@
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest"
+import { recordReturnAction } from "@/app/(office)/events/[eventId]/notices/actions"
+import { absenteesFor } from "@/lib/core/leave/queries/periods"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
+import { newestStep, turnStep } from "@/tests/support/row-steps"
 import { closeFirstMeeting, makeOffice, type Office } from "../late-change/walk/office"
 import { publishDraft, publishUrgent } from "../late-change/walk/publishing"
 import { lastMessage, messagesAfter, type Reading, readOffice } from "../late-change/walk/reading"
 import { atDesk } from "../late-change/walk/step"
 import { ABSENCE_STEPS, member } from "../late-change/walk/steps-absence"
 import { importPerson, LIST_STEPS } from "../late-change/walk/steps-list"
-import { CHANGES, drag, fillIn, importRow, meetingAmong, movedAtDesk } from "../late-change/walk/steps-meetings"
-import { byApi, fromPhone } from "../late-change/walk/ways"
+import {
+  CHANGES,
+  drag,
+  fillIn,
+  importRow,
+  MEETING_STEPS,
+  meetingAmong,
+  movedAtDesk,
+} from "../late-change/walk/steps-meetings"
+import { byApi, fromPhone, press } from "../late-change/walk/ways"
+import { accepted } from "../publishing/flow"
 import { at } from "../publishing/session"
 
 // The same change is made in every way that offers it, and published. What people then hold and hear has to be the same.
@@ -131,10 +143,26 @@ const CASES = {
       })
       await fromPhone(id, "withdraw-leave", { presenceId: leave.id })
     }),
+    desk: back(async ({ organiser, eventId }, who) => {
+      const absent = await absenteesFor(organiser, eventId, clock.now())
+      await press(organiser, recordReturnAction, {
+        eventId,
+        id: absent.find((own) => own.participationId === who.id).id,
+      })
+    }),
     API: back(({ token, eventId }, { personId }) =>
       byApi(token, "POST /receipts", { personId, eventId, answer: "ATTEND" }),
     ),
   },
+  "a meeting is cancelled": {
+    form: step(MEETING_STEPS, "cancelled", "form"),
+    "form, undo and redo": async (scene) => {
+      await step(MEETING_STEPS, "cancelled", "form")(scene)
+      const made = await newestStep()
+      for (const redo of [false, true]) accepted(await turnStep(scene.organiser, made, redo))
+    },
+  },
+  "a deputy is removed": Object.fromEntries(["form", "Today"].map((way) => [way, step(LIST_STEPS, "removed", way)])),
   "a guest is added": {
     desk: (scene) =>
       atDesk(scene, { what: "joins", category: "INVITED", ...GUEST, details: { unit: "县医院", listNumber: 99 } }),

@@ -32,7 +32,11 @@ export function askedFor(eventId: string, search: Search, unnamed: string, cooki
     const value = search[field]
     return typeof value === "string" && value.length <= 500 ? [[field, value] as const] : []
   })
-  const address: Record<string, string> = { what, scope: "event", ...Object.fromEntries(given) }
+  const address: Record<string, string> = {
+    what: search.what === "return" ? "return" : what,
+    scope: "event",
+    ...Object.fromEntries(given),
+  }
   const chosen = choices.parse(choices.safeParse(jsonOf(search.choices)).data ?? {})
   const details = readEnteredPerson(cookie, address.form)
   const happened = { ...address, details, ...(what === "substitute" ? { name: unnamed, post: "…" } : {}) }

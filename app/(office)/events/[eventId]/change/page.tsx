@@ -23,6 +23,7 @@ import type { Choice, PlaceChoices, PlaceWords } from "./_components/types"
 import { confirmChangeAction } from "./actions"
 import { askedFor } from "./asked"
 import { ENTERED_PERSON } from "./entered-person"
+import { loadReturnable } from "./returnable"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
 
@@ -61,6 +62,7 @@ export default async function ChangePage({ params, searchParams }: Props) {
         mayPublishAhead={event.settings.checkAfterwards}
         places={await placesToChoose(event, pageData.places)}
         confirm={confirmChangeAction}
+        returnable={await loadReturnable(actor, event)}
       />
     </>
   )

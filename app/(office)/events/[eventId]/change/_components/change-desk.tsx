@@ -3,13 +3,11 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { type ReactElement, useOptimistic, useState, useTransition } from "react"
-import { useAssembly } from "@/components/core/events/assembly"
 import { EmptyState } from "@/components/ui/panel"
 import { PendingBar } from "@/components/ui/pending-bar"
 import { CurrentPreview, PreviewScope } from "@/components/ui/preview-scope"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
-import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
 import { withTypedName } from "@/lib/workflows/late-change/rules/typed-name"
 import { type ChangeInput, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
@@ -18,8 +16,10 @@ import { forgetEnteredPerson } from "../entered-person"
 import { Area } from "./area"
 import { HappenedFields } from "./happened"
 import { type TypedWords, typedFor } from "./happened-fields"
+import { Kinds } from "./kinds"
 import { PlacesArea } from "./places-area"
 import { PreviewAreas } from "./preview-areas"
+import { Returns } from "./returns"
 import { SeatsArea } from "./seats-area"
 import { SumPanel } from "./sum-panel"
 import type { ChangeDeskProps, Choices } from "./types"
@@ -54,7 +54,6 @@ export const ChangeDesk = (props: ChangeDeskProps): ReactElement => (
 function Desk(props: ChangeDeskProps) {
   const { eventId, zone, what, address, choices, details, confirm } = props
   const t = useTranslations("lateChange")
-  const assembly = useAssembly()
   const several = useSeveral()
   const refusalWords = useRefusalWords()
   const router = useRouter()
@@ -104,21 +103,20 @@ function Desk(props: ChangeDeskProps) {
   const renew = waiting || what === "rank" ? undefined : t("joins.show")
   const recipients = preview?.lines.told
   const mailed = (recipients?.mailed ?? 0) + Number(recipients?.mailsNewcomer === true && words.email.trim() !== "")
+  const isReturn = wanted.what === "return"
+  const kinds = <Kinds {...props} kind={isReturn ? "return" : fields.what} who={wanted.who} onChange={go} />
+  if (isReturn)
+    return (
+      <>
+        <section className="mb-4 rounded-lg border border-line bg-white p-4">{kinds}</section>
+        <Returns eventId={eventId} people={props.returnable} />
+      </>
+    )
   return (
     <div aria-busy={waiting}>
       {waiting ? <PendingBar /> : null}
       <section className="mb-4 grid gap-3 rounded-lg border border-line bg-white p-4">
-        <div>
-          <Segmented
-            label={t("what")}
-            value={fields.what}
-            options={WHATS.filter((value) => isOffered(value, props)).map((value) => ({
-              value,
-              label: t(`whats.${value}`, { assembly }),
-            }))}
-            onChange={(next) => go({ what: next, ...(wanted.who ? { who: wanted.who } : {}) })}
-          />
-        </div>
+        {kinds}
         <RefusedFields prefix="happened." refusal={action.refusal}>
           <HappenedFields {...fields} wanted={wanted} key={fields.what} words={words} onWords={setWords} onShow={go} />
         </RefusedFields>
@@ -178,9 +176,6 @@ function fieldsOf(props: ChangeDeskProps, wanted: ChangeDeskProps["address"]): C
   if (what === props.what) return props
   return { ...props, what, address: wanted, preview: wanted.who && !props.preview?.request ? props.preview : null }
 }
-
-const isOffered = (what: ChangeDeskProps["what"], { groups, places }: ChangeDeskProps): boolean =>
-  (what !== "delegation" || groups.length > 0) && (what !== "days" || places.lastDays.length > 0)
 
 const touchesNothing = ({ meetings, nowhere, answers }: ChangeLines): boolean =>
   meetings.length + nowhere.length === 0 && answers.every(({ lines }) => lines.length === 0)

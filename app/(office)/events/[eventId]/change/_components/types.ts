@@ -4,6 +4,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
 import type { ChangeInput, confirmChangeInput, undoChangeInput, WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { Confirmed } from "@/lib/workflows/late-change/store/confirm"
+import type { Returnable } from "./returns"
 
 type Action<S extends z.ZodType, T> = (fields: z.input<S>) => Promise<Outcome<T>>
 type ConfirmAction = Action<typeof confirmChangeInput, Confirmed>
@@ -31,6 +32,7 @@ export type PlaceWords = {
 export type Choices = Pick<ChangeInput, "seats" | "answers" | "prefer">
 
 export type ChangeDeskProps = {
+  returnable: readonly Returnable[]
   eventId: string
   zone: string
   what: WhatHappened["what"]

@@ -22,7 +22,7 @@ type Props = {
   lead: string
   /** Null before the first version. */
   changes: readonly ListedChange[] | null
-  /** The meeting from whose form the user comes. The changes of others begin held back. */
+  /** The meeting or returning person for whom the user comes. Other changes begin held back. */
   only?: string
   route: Route
   /** The problems of the draft, of which `blockerCount` block publishing. The follow-ups may solve some. */
@@ -34,10 +34,12 @@ type Props = {
 
 const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
 
-function heldAtFirst(changes: readonly ListedChange[], meetingId = ""): string[] {
-  const others = changes.filter(({ meetingIds }) => !meetingIds.includes(meetingId))
-  return (others.length < changes.length ? others : changes.filter(({ wasHeld }) => wasHeld)).map(({ key }) => key)
-}
+const heldAtFirst = (changes: readonly ListedChange[], only?: string): string[] =>
+  changes
+    .filter(({ meetingIds, returningIds, wasHeld }) =>
+      only ? ![...meetingIds, ...returningIds].includes(only) : wasHeld,
+    )
+    .map(({ key }) => key)
 
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
 export function Review({
