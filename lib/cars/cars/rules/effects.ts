@@ -1,7 +1,11 @@
 import { LEGAL_REST } from "@/lib/cars/dispatch/schema"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
+import { timeOf } from "@/lib/kernel/zoned"
 import type { CarPlan, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
+import { findRidersAway } from "./away"
 import {
+  dayIn,
   isRide,
   keyOf,
   pickUpsOf,
@@ -62,14 +66,14 @@ export function rideChanges(plan: CarPlan, draft: Draft): RideChange[] {
     ...(after?.stops ?? []),
   ])
   const trips = tripsAfter(plan, draft)
-  const timeOf = ({ before, after }: RideChange): number => (after ?? before)?.pickUp.at ?? 0
+  const pickUpAt = ({ before, after }: RideChange): number => (after ?? before)?.pickUp.at ?? 0
   return [...new Map(stops.filter(({ brokenOff }) => !brokenOff).map((stop) => [keyOf(stop), stop])).values()]
     .map(({ requestId, leg }) => {
       const key = { requestId, leg }
       return { ...key, before: seatOf(plan.trips, key), after: seatOf(trips, key) }
     })
     .filter(({ before, after }) => !isSame(before, after))
-    .sort((a, b) => timeOf(a) - timeOf(b))
+    .sort((a, b) => pickUpAt(a) - pickUpAt(b))
 }
 
 /** The most minutes that are driven on these trips without a rest. A drive that has time to spare for a rest has one. */
@@ -159,7 +163,12 @@ export function warningsOf(plan: CarPlan, draft: Draft, reports: readonly Troubl
     if (after.pickUp.at < plan.now && after.pickUp.at !== before?.pickUp.at) warn("past", { who })
     if (isAtShortNotice(plan, draft, change))
       warnings.push({ key: SHORT_NOTICE, values: { who, minutes: NOTICE_MINUTES } })
-    for (const name of ridesTwice(plan, trips, key, after)) warn("twice", { who: name })
+    const twice = ridesTwice(plan, trips, key, after)
+    for (const name of twice) warn("twice", { who: name })
+    for (const { name, until } of findRidersAway(plan, trips, key)) {
+      const day = dayIn(plan, until) === dayIn(plan, after.pickUp.at) ? "" : `${dayIn(plan, until)} `
+      if (!twice.includes(name)) warn("away", { who: name, time: day + timeOf(fromMinutes(until), plan.zone) })
+    }
   }
   for (const { id, name } of plan.drivers.filter(({ id }) => draft.put.some(({ driverId }) => driverId === id))) {
     const minutes = longestStint(
