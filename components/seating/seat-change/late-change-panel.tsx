@@ -12,9 +12,12 @@ import { ChangeDone } from "./change-done"
 import { ChangeItems } from "./change-items"
 import { ChangeWays } from "./change-ways"
 import { ClosedSeats } from "./closed-seats"
+import { LeaveFields, type LeaveGrounds } from "./leave-fields"
 import { LeaveStrip } from "./leave-strip"
 import type { LateChangePanelProps } from "./panel-props"
 import { useChange } from "./use-change"
+
+const NO_GROUNDS: LeaveGrounds = { reason: "", approvedBy: "" }
 
 /** 临时缺席调整: asks what happened to the selected people, and shows how many cards each solution moves. */
 export function LateChangePanel(props: LateChangePanelProps) {
@@ -24,6 +27,7 @@ export function LateChangePanel(props: LateChangePanelProps) {
   const { view, closed } = slot
   const { change, nothing, waiting, say, clear } = useChange(view?.change ?? null)
   const [done, setDone] = useState<ChangeProposal | null>(null)
+  const [grounds, setGrounds] = useState(NO_GROUNDS)
   const apply = useAction(slot.actions.apply)
   const reopen = useAction(slot.actions.reopen, { done: (value) => t("closed.done", value) })
   const fresh = !nothing && !waiting && view !== null && JSON.stringify(view.change) === JSON.stringify(change)
@@ -34,9 +38,10 @@ export function LateChangePanel(props: LateChangePanelProps) {
   const use = async (proposal: ChangeProposal): Promise<void> => {
     onChanging(true)
     const shown = proposal.cards.map((card) => ({ ...card }))
-    const outcome = await apply.run({ eventId, planId, change, method: proposal.method, shown })
+    const outcome = await apply.run({ eventId, planId, change, method: proposal.method, shown, ...grounds })
     if (outcome?.ok) {
       setDone(proposal)
+      setGrounds(NO_GROUNDS)
       clear()
     } else onChanging(false)
   }
@@ -62,6 +67,7 @@ export function LateChangePanel(props: LateChangePanelProps) {
         ) : null}
       </div>
       {nothing ? null : <ChangeItems {...{ change, name, seatOf }} onChange={ask} onClear={clear} />}
+      {!nothing && view?.leave ? <LeaveFields leave={view.leave} grounds={grounds} onChange={setGrounds} /> : null}
       {done ? <ChangeDone {...{ title, name, seatOf }} proposal={done} onHide={() => setDone(null)} /> : null}
       <div aria-live="polite">
         {nothing ? null : fresh ? (

@@ -1,8 +1,11 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import type { EventSettings } from "@/lib/core/events/schema"
+import { mayDecidePresence } from "@/lib/core/presence/policy"
 import type { Actor } from "@/lib/kernel/actor"
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
+import { findAbsences, type SeatAbsence } from "../rules/change/absences"
 import { canFloorStay } from "../rules/change/can-stay"
 import { type Proposals, proposeChange } from "../rules/change/propose"
 import { type ChangeInput, outOf } from "../rules/change/sort-out"
@@ -32,6 +35,17 @@ export async function shouldKeepSeats(
   return (await loadSettledMeetings(eventId, tx)).has(input.meetingId ?? "") && canFloorStay(input, change)
 }
 
+/** Those for whom a change enters leave. Callers check permissions. */
+export async function loadAbsences(
+  eventId: string,
+  input: ChangeInput,
+  change: SeatChange,
+  tx: Tx = db(),
+): Promise<SeatAbsence[]> {
+  const select = { kind: true, bodyId: true, settings: true } as const
+  return findAbsences(input, change, await tx.event.findUniqueOrThrow({ where: { id: eventId }, select }))
+}
+
 /** The possible ways to handle a late change. Null when the plan does not exist or the actor may not edit it. */
 export async function lateChangeFor(
   actor: Actor,
@@ -54,10 +68,18 @@ export async function lateChangeFor(
     awayAfter(plan, hall.geometry, proposal.cards).some((id) => !known.has(id)),
   )
   const title = plan.hallFrom?.title ?? null
+  const absences = await loadAbsences(eventId, input, change)
+  const leave = {
+    count: absences.length,
+    mayEnter: mayDecidePresence(actor, access.membership),
+    needsReason: eventTraits(access.event).needsLeaveReason && absences.some(({ substitute }) => !substitute),
+    needsApprover: access.event.settings.leaveNeedsSecondPerson,
+  }
   return {
     change,
     proposals: shown(possible),
     problems,
+    leave: absences.length > 0 ? leave : null,
     sharedWith: possible.length === 0 ? title : null,
     emptyHere: empties ? title : null,
   }

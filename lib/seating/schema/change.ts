@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { answerFields } from "@/lib/core/presence/schema"
 
 /**
  * recommended: for each row and block the method that changes least. closeUp 补位, pullReserve 抽补, reseat 重排,
@@ -54,6 +55,9 @@ export const applyChangeInput = z.object({
   method: z.enum(CHANGE_METHODS),
   /** The cards as shown when the user chose this. */
   shown: z.array(cardMove).max(20_000),
+  /** For the leave of those who stop coming. The event's rules say whether they are needed. */
+  reason: answerFields.shape.reason.unwrap().optional(),
+  approvedBy: z.string().trim().max(50).optional(),
 })
 export type ApplyChangeInput = z.output<typeof applyChangeInput>
 
@@ -62,6 +66,8 @@ export type LateChangeView = {
   change: SeatChange
   proposals: ChangeProposal[]
   problems: ChangeProblem[]
+  /** What it takes to enter leave for those who stop coming. Null when nobody does. */
+  leave: { count: number; mayEnter: boolean; needsReason: boolean; needsApprover: boolean } | null
   /** The hall is shared with this meeting's plan, and every method would change its seats. Make the change there. */
   sharedWith: string | null
   /** Seats of the hall shared with this meeting's plan. They would be empty here and stay taken there. */

@@ -1,4 +1,5 @@
 import { setRanks } from "@/lib/core/people/store/ranks"
+import type { MeetingLeave } from "@/lib/core/presence/store/meeting-leave"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -12,6 +13,7 @@ import { awayAfter, sharedChange } from "../rules/shared-hall"
 import type { SeatMove } from "../schema"
 import type { ApplyChangeInput, CardMove } from "../schema/change"
 import type { SeatingRefusal } from "../schema/refusals"
+import { type AbsenceRefusal, recordAbsences } from "./absences"
 import { keepWhole } from "./keep"
 import type { OpenPlan } from "./open"
 import { openPlan } from "./open"
@@ -24,18 +26,40 @@ export type ChangeDone = { moved: number; made: number; removed: number; revisio
  * Applies a late change with the chosen method. Computes it again under the plan's lock. If the plan has changed and
  * other cards would move than shown, refuses plan_changed_meanwhile with the number of different cards, and the user
  * has to look at the new proposals. Broken seats stay closed for this meeting; new ranks are stored with the people.
+ * People who stop coming get approved leave from the meeting, which is undone with the seats.
  * Other refusals: no_such_event, not_allowed (also for ranks without the right to edit people), no_such_plan,
- * hall_shared, and those of single moves.
+ * hall_shared, those of single moves, and those of entering leave.
  */
-export const applyChange = (actor: Actor, input: ApplyChangeInput): Promise<Outcome<ChangeDone, SeatingRefusal>> =>
-  inTransaction((tx) => changeSeats(tx, actor, input))
+export const applyChange = (
+  actor: Actor,
+  input: ApplyChangeInput,
+): Promise<Outcome<ChangeDone, SeatingRefusal | AbsenceRefusal>> =>
+  inTransaction<Outcome<ChangeDone, SeatingRefusal | AbsenceRefusal>>(async (tx) => {
+    const solved = await solveAsShown(tx, actor, input)
+    if (!solved.ok) return solved
+    const { opened, chosen } = solved.value
+    const leaves = await recordAbsences(tx, actor, opened, input)
+    return leaves.ok ? writeChange(tx, actor, opened, input, chosen, leaves.value) : leaves
+  })
 
-/** applyChange as part of a larger change, in the caller's transaction. */
+type ChangeFields = ApplyChangeInput & { isSettled?: boolean | undefined }
+
+/** The seats and ranks of applyChange, in the transaction of a larger change that enters the absences itself. */
 export async function changeSeats(
   tx: Tx,
   actor: Actor,
-  fields: ApplyChangeInput & { isSettled?: boolean | undefined },
+  fields: ChangeFields,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
+  const solved = await solveAsShown(tx, actor, fields)
+  return solved.ok ? writeChange(tx, actor, solved.value.opened, fields, solved.value.chosen) : solved
+}
+
+/** Opens the plan, checks that the change still moves the cards that were shown, and stores its ranks. */
+async function solveAsShown(
+  tx: Tx,
+  actor: Actor,
+  fields: ChangeFields,
+): Promise<Outcome<{ opened: OpenPlan; chosen: WorkedProposal }, SeatingRefusal>> {
   const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value
@@ -52,7 +76,7 @@ export async function changeSeats(
     const stored = await setRanks(tx, actor, opened.value, ranks)
     if (!stored.ok) return stored
   }
-  return writeChange(tx, actor, opened.value, fields, chosen)
+  return accept({ opened: opened.value, chosen })
 }
 
 /**
@@ -80,6 +104,7 @@ async function writeChange(
   opened: OpenPlan,
   input: ApplyChangeInput,
   chosen: WorkedProposal,
+  leaves: readonly MeetingLeave[] = [],
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
   const { situation, hall, plan } = opened
   const moves = movesOf(chosen)
@@ -109,7 +134,7 @@ async function writeChange(
     cards: { moved, made, removed },
     closed: input.change.broken.length,
   })
-  await keepWhole(tx, actor, opened, "seating.change", moves, data)
+  await keepWhole(tx, actor, opened, "seating.change", moves, data, leaves)
   return accept({ moved, made, removed, revision: plan.revision + 1 })
 }
 

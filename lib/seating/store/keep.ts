@@ -1,3 +1,4 @@
+import type { MeetingLeave } from "@/lib/core/presence/store/meeting-leave"
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
 import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
@@ -28,6 +29,7 @@ export async function keepSeats(
   step: PlanStep,
   action: string,
   settings: SettingsChange = null,
+  leaves: readonly MeetingLeave[] = [],
 ): Promise<MadeStep> {
   const { plan, event, situation, hall } = opened
   const kept = keptStep(step, plan.seats, settings)
@@ -49,7 +51,7 @@ export async function keepSeats(
     },
     who: ids.slice(0, 3).map((id) => ({ id, name: names.get(id) ?? "" })),
     touched: [plan.id, ...(ids.length > WHOLE ? [] : [...ids, ...new Set(seats)].map((id) => `${plan.id}.${id}`))],
-    data: kept,
+    data: leaves.length > 0 ? { ...kept, leaves } : kept,
   })
 }
 
@@ -71,9 +73,10 @@ export function keepWhole(
   action: string,
   moves: readonly SeatMove[],
   data: ReturnType<typeof planData>,
+  leaves: readonly MeetingLeave[] = [],
 ): Promise<MadeStep> {
   const { plan } = opened
   const { settings } = planData(plan, plan.settings, plan)
   const same = JSON.stringify(settings) === JSON.stringify(data.settings)
-  return keepSeats(tx, actor, opened, { kind: "move", moves }, action, same ? null : [settings, data.settings])
+  return keepSeats(tx, actor, opened, { kind: "move", moves }, action, same ? null : [settings, data.settings], leaves)
 }

@@ -5,6 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import { turnedStep } from "../rules/kept-step"
 import { type PlanInput, planState } from "../schema"
 import { type SeatStep, seatStep } from "../schema/step"
+import { turnAbsences } from "./absences"
 import { lockSeats } from "./lock"
 import { moveSeats } from "./move"
 
@@ -18,6 +19,11 @@ export const turn: Turn = async (tx, actor, stored, redo, zone) => {
   const step = turnedStep(kept, redo)
   const input = { eventId, planId }
   const action = redo ? "seating.redo" : "seating.undo"
+  // The leave comes first, because nobody on leave can be given a seat.
+  if (kept.kind === "move" && kept.leaves) {
+    const turned = await turnAbsences(tx, actor, eventId, kept.leaves, redo)
+    if (!turned.ok) return turned
+  }
   if (kept.kind === "move") await turnSettings(tx, input, kept, redo)
   const done =
     step.kind === "move"

@@ -4,7 +4,16 @@ import { pick } from "@/tests/journeys/steps/pick"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
-import { cardsOf, movedBetween, seatingPage, storedSeats, way, ways } from "../steps/late-change"
+import {
+  cardsOf,
+  giveGrounds,
+  isOnLeave,
+  movedBetween,
+  seatingPage,
+  storedSeats,
+  way,
+  ways,
+} from "../steps/late-change"
 import { saved, seat, sitsThere, sitter } from "../steps/seat-map"
 import { fitsWidth } from "../steps/sign-in"
 
@@ -27,7 +36,6 @@ async function fifth(meetingId: string): Promise<{ id: string; name: string; sea
   return found
 }
 const undo = (page: Page) => page.getByRole("button", { name: "撤销" })
-const tray = (page: Page, name: string) => page.getByRole("button", { name: new RegExp(`^${name}`) }).first()
 const adopt = (page: Page, method: string) => way(page, method).getByRole("button", { name: "采用" })
 const find = async (page: Page, name: string) => {
   await page.getByRole("combobox", { name: "查询人员" }).fill(name)
@@ -62,9 +70,10 @@ test("one of the rostrum drops out: priced, told in words, done, printed, taken 
     .click()
   await page.getByRole("list", { name: "按行走路线" }).getByText(gone.name).waitFor()
   await axe(page)
+  await giveGrounds(page)
   await saved(page, () => adopt(page, "补位").click())
   await page.getByText(`已按“补位”调整：移动 ${moving} 张，新制 0 张，撤下 1 张。`).first().waitFor()
-  await tray(page, gone.name).waitFor()
+  expect(await isOnLeave(meetingId, gone.name)).toBe(true)
   const after = await storedSeats(meetingId)
   expect(after.has(gone.id)).toBe(false)
   expect(movedBetween(before, after)).toBe(moving)
@@ -119,12 +128,13 @@ test("by keyboard alone: found, absent, adopted with the focus on what was done,
   await page.keyboard.press("Enter")
   await way(page, "建议").waitFor()
   const moving = await cardsOf(page, "建议")
+  await giveGrounds(page)
   await tabTo("采用")
   await saved(page, () => page.keyboard.press("Enter"))
   await page.getByText(`已按“建议”调整：移动 ${moving} 张，新制 0 张，撤下 1 张。`).first().waitFor()
   expect(await focused()).toContain("已按“建议”调整")
   expect(movedBetween(before, await storedSeats(meetingId))).toBe(moving)
-  await tray(page, gone.name).waitFor()
+  expect(await isOnLeave(meetingId, gone.name)).toBe(true)
   await saved(page, () => page.keyboard.press("Control+z"))
   await expect.poll(async () => [...(await storedSeats(meetingId))].sort()).toEqual([...before].sort())
 })
@@ -148,6 +158,7 @@ test("seven of the hall drop out: chosen in the list, the suggestion adopted; in
   const text = (await row.innerText()).replace(/\s+/g, " ")
   const moving = Number(/(\d+) cards? moves?/.exec(text)?.[1] ?? 0)
   expect(text).toContain("7 cards removed")
+  await giveGrounds(page)
   await saved(page, () => row.getByRole("button", { name: "Use this" }).click())
   await page.getByText(`“Suggested” applied: ${moving} moved, 0 new, 7 removed.`).first().waitFor()
   const after = await storedSeats(meetingId)
@@ -182,9 +193,10 @@ test("a substitute sits down, a rank changes", async () => {
   await page.getByRole("button", { name: "确定" }).click()
   await page.getByText(`${name}更换为${stands}`).waitFor()
   await way(page, "留空").waitFor()
+  await giveGrounds(page)
   await saved(page, () => adopt(page, "留空").click())
   await sitsThere(page, place, stands)
-  await tray(page, name).waitFor()
+  expect(await isOnLeave(meetingId, name)).toBe(true)
   await saved(page, () => undo(page).click())
   await saved(page, () => undo(page).click())
   await expect.poll(async () => [...(await storedSeats(meetingId))].sort()).toEqual([...before].sort())
@@ -274,6 +286,7 @@ test("on a phone: found, absent, adopted, taken back; nothing is wider than the 
   await fitsWidth(page)
   await page.getByRole("button", { name: "全图" }).tap()
   await axe(page)
+  await giveGrounds(page)
   await saved(page, () => adopt(page, "抽补").tap())
   await page
     .getByText(/已按“抽补”调整/)

@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
-import { seatingPage, storedSeats, way } from "../steps/late-change"
+import { giveGrounds, seatingPage, storedSeats, way } from "../steps/late-change"
 import { drag, saved, seat, sitsThere, sitter } from "../steps/seat-map"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 
@@ -69,6 +69,7 @@ test("one hall for two plenaries: moved there, moved here; refused here with the
   await page.getByRole("button", { name: "请假、缺席" }).click()
   await page.getByText(`台下座次与“${FIRST}”共用：仅空出本场会议的座位，“${FIRST}”不变。`).waitFor()
   await axe(page)
+  await giveGrounds(page)
   await saved(page, () => way(page, "建议").getByRole("button", { name: "采用" }).click())
   await sitsThere(page, from, "")
   expect(await storedSeats(first)).toEqual(there)

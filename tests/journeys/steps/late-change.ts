@@ -45,3 +45,18 @@ export async function cardsOf(page: Page, method: string): Promise<number> {
 /** How many people sit elsewhere in the second than in the first, of those in both. */
 export const movedBetween = (before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): number =>
   [...before].filter(([id, seatId]) => after.has(id) && after.get(id) !== seatId).length
+
+/** Fills in what a congress asks for when somebody is marked as absent on the seat map. */
+export async function giveGrounds(page: Page): Promise<void> {
+  await page.getByLabel(/^(请假事由|Reason for leave)/).fill("住院")
+  await page.getByLabel(/^(批准人|Approved by)/).fill("李秋实")
+}
+
+export async function isOnLeave(meetingId: string, name: string): Promise<boolean> {
+  const found = await rows(
+    `select from "Presence" a join "Participation" p on p.id = a."participationId" join "Person" q on q.id = p."personId"
+     where a."meetingId" = $1 and q.name = $2 and a.decision = 'APPROVED' and a."endedAt" is null`,
+    [meetingId, name],
+  )
+  return found.length > 0
+}

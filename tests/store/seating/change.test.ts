@@ -8,7 +8,7 @@ import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { freshDatabase } from "@/tests/support/database"
-import { code, type Session, session, user } from "./session"
+import { code, GROUNDS, type Session, session, user } from "./session"
 
 freshDatabase()
 
@@ -18,6 +18,7 @@ beforeAll(async () => {
   own = await session()
 })
 beforeEach(async () => {
+  await db().presence.deleteMany()
   await db().seatingPlan.deleteMany({ where: { eventId: own.eventId } })
   const made = await createAndArrangePlan(own.organiser, own.eventId, own.plenary)
   if (!made.ok) throw new Error(made.refusal.code)
@@ -42,11 +43,11 @@ const view = async (change: SeatChange) => {
 }
 const ask = async (change: SeatChange, method: ChangeMethod) => {
   const shown = (await view(change)).proposals.find((one) => one.method === method)?.cards ?? []
-  return { eventId: own.eventId, planId, change, method, shown: [...shown] }
+  return { eventId: own.eventId, planId, change, method, shown: [...shown], ...GROUNDS }
 }
 
 describe("a late change from the proposals to the plan", () => {
-  it("does exactly what was shown, stores it with method and counts, and leaves the absent in the tray", async () => {
+  it("does exactly what was shown, stores it with method and counts, and no longer expects the absent", async () => {
     const absent = [await on("stage/0/6"), await on("0/4/10")]
     const change = lateChange.parse({ absent })
     const before = await at()
@@ -59,7 +60,7 @@ describe("a late change from the proposals to the plan", () => {
     const after = await at()
     for (const card of asked.shown) before.set(card.participationId, card.to ?? "")
     expect([...after].sort()).toEqual([...before].filter(([, seatId]) => seatId !== "").sort())
-    expect((await plan()).unseatedIds.sort()).toEqual([...absent].sort())
+    expect((await plan()).unseatedIds).toEqual([])
     const entry = await db().auditEntry.findFirst({ where: { action: "seating.change" }, orderBy: { id: "desc" } })
     expect(entry?.after).toMatchObject({ method: "recommended", cards: { removed: 2 } })
   })
@@ -73,6 +74,7 @@ describe("a late change from the proposals to the plan", () => {
       const asked = await ask(change, "recommended")
       expect(asked.shown).toMatchObject([{ participationId: id }])
       expect(code(await applyChange(own.organiser, asked))).toBe("ok")
+      await db().presence.deleteMany()
     }
   })
 

@@ -9,6 +9,9 @@ const HALL = join(import.meta.dirname, "../../../prisma/sample/county-session/ha
 
 export { user }
 
+/** What a congress asks for when somebody is marked as absent. */
+export const GROUNDS = { reason: "住院", approvedBy: "李秋实" }
+
 export type Session = { eventId: string; organiser: UserActor; plenary: string; second: string; elsewhere: string }
 
 /** The sample people in the sample hall with two plenaries there and one meeting in a room without a hall. */

@@ -13,7 +13,7 @@ import { reopenSeats } from "@/lib/seating/store/reopen"
 import { shareHall, unshareHall } from "@/lib/seating/store/share"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
-import { code, type Session, session, user } from "./session"
+import { code, GROUNDS, type Session, session, user } from "./session"
 
 freshDatabase()
 filesAgree()
@@ -129,7 +129,7 @@ describe("two plenaries that share their hall", () => {
     const [best] = view?.proposals ?? []
     expect(best?.cards).toEqual([{ participationId: id, from: seatId, to: null }])
     const shown = [...(best?.cards ?? [])]
-    const input = { eventId: own.eventId, planId: follower, change, method: "recommended" as const, shown }
+    const input = { eventId: own.eventId, planId: follower, change, method: "recommended" as const, shown, ...GROUNDS }
     expect(code(await applyChange(own.organiser, input))).toBe("ok")
     expect((await seats(own.plenary)).get(id)).toBe(seatId)
     expect((await seats(own.second)).has(id)).toBe(false)
@@ -141,6 +141,7 @@ describe("two plenaries that share their hall", () => {
     const settings = seatingSettings.parse({})
     expect(code(await arrange(own.organiser, { eventId: own.eventId, planId: follower, settings }))).toBe("ok")
     expect((await seats(own.second)).has(id)).toBe(false)
+    await db().presence.deleteMany()
     expect(code(await move(follower, id, null, seatId))).toBe("hall_shared")
     expect(code(await move(follower, id, null, rear))).toBe("ok")
     expect((await plan(own.second)).away).toEqual([])
@@ -160,10 +161,11 @@ describe("two plenaries that share their hall", () => {
     const change = lateChange.parse({ absent: [id], broken: [seatId] })
     const view = await lateChangeFor(own.organiser, own.eventId, own.second, change)
     const shown = [...(view?.proposals.find((one) => one.method === "leaveGap")?.cards ?? [])]
-    const input = { eventId: own.eventId, planId: follower, change, method: "leaveGap" as const, shown }
+    const input = { eventId: own.eventId, planId: follower, change, method: "leaveGap" as const, shown, ...GROUNDS }
     expect(code(await applyChange(own.organiser, input))).toBe("ok")
     const state = await plan(own.second)
     expect(state.closed).toEqual([seatId])
+    await db().presence.deleteMany()
     expect(code(await move(follower, id, null, seatId))).toBe("seat_blocked")
     const mend = { eventId: own.eventId, planId: follower, seatIds: [seatId, "0/19/20"] }
     const stranger = await user(`stranger-${follower}`, "ORGANISER")

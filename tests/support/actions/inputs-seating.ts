@@ -42,6 +42,8 @@ export const seatingInputs: Record<string, Trial> = {
       ...plan,
       change: { absent: [personId] },
       method: "leaveGap",
+      reason: "住院",
+      approvedBy: "李秋实",
       shown: [{ participationId: personId, from: "0/0/0", to: null }],
     },
   },

@@ -40,7 +40,7 @@ export type AnswerRefusal = FieldsRefusal | { readonly code: "settled_by_mandate
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 
 /** What says whether those who attend an event hold a mandate. */
-type Gathering = { readonly kind: string; readonly bodyId: string | null; readonly settings: unknown }
+export type Gathering = { readonly kind: string; readonly bodyId: string | null; readonly settings: unknown }
 
 const traitsOf = (event?: Pick<Gathering, "settings">): AssemblyTraits =>
   ASSEMBLIES[eventSettings.parse(event?.settings ?? {}).eventType]
