@@ -12,13 +12,20 @@ import { MatterDesk } from "./matter-desk"
 import { matterKey, UndoGroup } from "./parts"
 import { UnitDetails } from "./unit-details"
 
-type Props = { actor: Actor; eventId: string; matters: readonly Matter[]; now: Date }
+type Props = {
+  actor: Actor
+  eventId: string
+  matters: readonly Matter[]
+  now: Date
+  /** Lists only the people with these participation ids. */
+  only?: ReadonlySet<string>
+}
 
 /** An event's waiting matters within one of its pages. Callers check access to the event. */
-export async function EventUntold({ actor, eventId, matters, now }: Props): Promise<ReactNode> {
+export async function EventUntold({ actor, eventId, matters, now, only }: Props): Promise<ReactNode> {
   const [t, reseated, posted] = await Promise.all([
     getTranslations("byHand"),
-    loadQuietlyReseated(eventId),
+    loadQuietlyReseated(eventId, only),
     loadJustPosted(actor, eventId, now),
   ])
   const needless =
@@ -35,6 +42,7 @@ export async function EventUntold({ actor, eventId, matters, now }: Props): Prom
           actor={actor}
           matter={matter}
           now={now}
+          only={only}
           tone={at === 0 ? "primary" : "plain"}
         >
           {at === 0 ? needless : null}

@@ -32,20 +32,27 @@ type Props = {
   tone?: ButtonTone
   /** Only the matter's own page shows numbers and lists everybody. Others link to it. */
   page?: { search: string; isUnfolded: boolean }
+  /** Lists only the people with these participation ids. A text for a group or unit stays whole, because it is posted once. */
+  only?: ReadonlySet<string> | undefined
   /** Stands below the people. */
   children?: ReactNode
 }
 
 /** What waits in one matter: the text for the group, and beside it the people for whom that is not enough. */
-export async function MatterDesk({ actor, matter, now, tone, page, children }: Props): Promise<ReactNode> {
-  const { round, open } = matter
-  const [t, shared, units, ticks] = await Promise.all([
+export async function MatterDesk({ actor, matter, now, tone, page, only, children }: Props): Promise<ReactNode> {
+  const { round } = matter
+  const isListed = ({ participationId }: HandLine): boolean => only?.has(participationId) ?? true
+  const open = matter.open.filter(isListed)
+  const [t, groupText, allUnits, ticks] = await Promise.all([
     getTranslations("byHand"),
     groupTextOf(matter),
     unitsOf(matter),
     loadTicks(matter),
   ])
-  const covered = new Set(shared?.covers)
+  const isForOthers = only && groupText && toldByText(open, groupText.leftFor).length === 0
+  const shared = isForOthers ? null : groupText
+  const units = only ? allUnits.filter(({ covers }) => covers.some(isListed)) : allUnits
+  const covered = new Set(shared?.covers.filter(isListed))
   const lines = matching(open, page?.search ?? "")
   const singles = lines.filter((line) => !covered.has(line))
   const others = lines.filter((line) => covered.has(line))
@@ -105,7 +112,7 @@ export async function MatterDesk({ actor, matter, now, tone, page, children }: P
         <Panel
           title={t("forGroup")}
           aside={t("people", {
-            count: peopleIn(toldByText(open, shared.leftFor).map(({ line }) => line)) || peopleIn(open),
+            count: peopleIn(toldByText(matter.open, shared.leftFor).map(({ line }) => line)) || peopleIn(open),
           })}
         >
           <div className="p-4">

@@ -2,7 +2,7 @@ import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
 import { db } from "@/lib/platform/db"
 
 /** The names of those whom the newest version has reseated, and who never heard of a seat. Callers check permissions. */
-export async function loadQuietlyReseated(eventId: string): Promise<string[]> {
+export async function loadQuietlyReseated(eventId: string, only?: ReadonlySet<string>): Promise<string[]> {
   const people = await db().$queryRaw<{ id: string; name: string }[]>`
     SELECT place.id, person.name FROM "Itinerary" own
     JOIN "Participation" place ON place.id = own."participationId" JOIN "Person" person ON person.id = place."personId"
@@ -13,5 +13,5 @@ export async function loadQuietlyReseated(eventId: string): Promise<string[]> {
     db(),
     people.map(({ id }) => id),
   )
-  return people.filter(({ id }) => unaware.has(id)).map(({ name }) => name)
+  return people.filter(({ id }) => unaware.has(id) && (only?.has(id) ?? true)).map(({ name }) => name)
 }

@@ -161,6 +161,7 @@ export type ChangeHead = {
     status: string
     authorId: string
     coAuthorIds: string[]
+    lateChangeIds: string[]
     publishedAt: Date | null
     number: number | null
     checkerName: string | null

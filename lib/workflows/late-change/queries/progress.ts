@@ -11,6 +11,7 @@ import { absenceOf } from "../rules/touched"
 import type { ProgressLine } from "../schema/progress"
 import type { Answered, ChangeRecord } from "../schema/record"
 import { checkersOf } from "./checkers"
+import { loadConcernedIds } from "./concerned"
 import type { ChangeHead } from "./page-data"
 import { stateOf } from "./work-out"
 
@@ -20,16 +21,16 @@ import { stateOf } from "./work-out"
  */
 export async function progressOf(event: EventHead, change: ChangeHead): Promise<ProgressLine[]> {
   const eventId = event.id
-  const { record, version, undoneAt, byName } = change
+  const { record, undoneAt, byName } = change
   if (undoneAt) {
     const wentOut = await db().planVersion.count({
       where: { eventId, status: "PUBLISHED", lateChangeIds: { has: change.id } },
     })
-    const correction = wentOut > 0 ? await versionLines(event, version, undoneAt) : []
+    const correction = wentOut > 0 ? await versionLines(event, change, undoneAt) : []
     return [...correction, ...(await followUps(record.undo?.answers ?? []))]
   }
   const lines = await Promise.all([
-    versionLines(event, version, change.at),
+    versionLines(event, change, change.at),
     papersLine(change),
     followUps(record.answers),
     openLines(event, change),
@@ -37,7 +38,8 @@ export async function progressOf(event: EventHead, change: ChangeHead): Promise<
   return [{ key: "written", step: "written", done: true, by: byName }, ...lines.flat()]
 }
 
-async function versionLines(event: EventHead, version: ChangeHead["version"], since: Date): Promise<ProgressLine[]> {
+async function versionLines(event: EventHead, change: ChangeHead, since: Date): Promise<ProgressLine[]> {
+  const { version } = change
   if (!version) return [{ key: "check", step: "notProposed", done: false }]
   if (version.status === "WITHDRAWN") return [{ key: "check", step: "withdrawn", done: false }]
   const { number, publishedAt, checkerName: by, returnReason: reason } = version
@@ -60,16 +62,17 @@ async function versionLines(event: EventHead, version: ChangeHead["version"], si
   return [
     ...(unchecked ? [] : [check]),
     { key: "published", step: "published", done: true, number, seconds },
-    ...(await toldLines(version.id)),
+    ...(await toldLines(version.id, await loadConcernedIds(event.id, change))),
   ]
 }
 
-async function toldLines(versionId: string): Promise<ProgressLine[]> {
+async function toldLines(versionId: string, concernedIds: ReadonlySet<string>): Promise<ProgressLine[]> {
   const people = await db().$queryRaw<{ name: string; reach: Reach }[]>`
     SELECT person.name, ${REACH} AS reach
     FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id
     JOIN "Participation" place ON place.id = r."participationId" JOIN "Person" person ON person.id = place."personId"
-    WHERE n."versionId" = ${versionId} ORDER BY place.rank, place."listNumber", place.id`
+    WHERE n."versionId" = ${versionId} AND place.id = ANY(${[...concernedIds]}::text[])
+    ORDER BY place.rank, place."listNumber", place.id`
   const unseen = several(people.filter(({ reach }) => reach !== "seen"))
   return people.length === 0
     ? []

@@ -4,6 +4,7 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { db } from "@/lib/platform/db"
 import { applyMoves } from "@/lib/seating/store/move"
 import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
+import { loadConcernedIds } from "@/lib/workflows/late-change/queries/concerned"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
@@ -92,4 +93,31 @@ test("the tasks to move cards end when a later change restores the seats", async
   const moves = [{ participationId: idOf("赵四"), from: null, to: from, reason: null }]
   accepted(await applyMoves(organiser, { eventId, planId, moves }))
   expect(await statuses()).toEqual(["DONE"])
+})
+
+test.each([
+  ["one after the other", true],
+  ["together", false],
+])("of two changes published %s, each names only its own people", async (_, isApart) => {
+  const { session, confirm, asked, idOf, chairedBy } = await lateDesk()
+  const { eventId, organiser, checker } = session
+  const leave = (name: string) => ({
+    what: "leave",
+    who: idOf(name),
+    scope: "event",
+    reason: "住院",
+    approvedBy: "李秋实",
+  })
+  const first = accepted(await confirm(asked(leave("李龚"), { answers: chairedBy("张三") })))
+  if (isApart) accepted(await confirmUrgent(checker, first.versionId, later(5)))
+  const second = accepted(await confirm(asked(leave("赵四"))))
+  accepted(await confirmUrgent(checker, second.versionId, later(6)))
+  const peopleOf = async (changeId: string) => {
+    const { event, changes } = await changesOf(organiser, eventId, changeId)
+    const ids = await loadConcernedIds(eventId, changes[0])
+    const told = (await progressOf(event, changes[0])).find(({ step }) => step === "told")
+    return { names: ["李龚", "张三", "赵四"].filter((name) => ids.has(idOf(name))), told }
+  }
+  expect(await peopleOf(first.changeId)).toMatchObject({ names: ["李龚", "张三"], told: { count: 2 } })
+  expect(await peopleOf(second.changeId)).toMatchObject({ names: ["赵四"], told: { count: 1 } })
 })

@@ -13,6 +13,7 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { printedCards } from "@/lib/session/documents/queries/prints"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { loadConcernedIds } from "@/lib/workflows/late-change/queries/concerned"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
@@ -43,9 +44,12 @@ export default async function ChangeRecordPage({ params }: Props) {
   const { record, at, byName, undoneAt, undoneByName, version } = change
   const lines = await progressOf(found.event, change)
   const now = clock.now()
+  const concernedIds = await loadConcernedIds(eventId, change)
   const matters = version?.publishedAt
     ? (await untoldFor(actor, now, eventId)).matters.filter(({ open }) =>
-        open.some(({ news, createdAt }) => news && createdAt >= at),
+        open.some(
+          ({ news, createdAt, participationId }) => news && createdAt >= at && concernedIds.has(participationId),
+        ),
       )
     : []
   // The list of cards to change is made by comparing with the printed ones.
@@ -88,7 +92,9 @@ export default async function ChangeRecordPage({ params }: Props) {
             {t("record.undone", { time: momentLabel(undoneAt, zone, locale), name: undoneByName ?? "" })}
           </Callout>
         ) : null}
-        {version?.publishedAt ? <EventUntold actor={actor} eventId={eventId} matters={matters} now={now} /> : null}
+        {version?.publishedAt ? (
+          <EventUntold actor={actor} eventId={eventId} matters={matters} now={now} only={concernedIds} />
+        ) : null}
         {lines.length > 0 ? (
           <ChangeProgress eventId={eventId} changeId={changeId} lines={lines} small={isSmallMeeting(found.event)} />
         ) : null}
