@@ -8,6 +8,7 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { MoreFields } from "@/components/ui/more-fields"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { isDayAndTime } from "@/lib/core/events/rules/lead-time"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { resolveLocalTime } from "@/lib/kernel/clock-change"
 import type { Editing } from "@/lib/kernel/editing"
@@ -62,15 +63,15 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
   ) => {
     const due = day ? resolveLocalTime(day, (time || USUAL_DUE_TIME) + repetition, zone) : null
     if (due && !due.ok) return due
-    const lead =
-      counting === "date"
-        ? { leadDays: null, leadMinutes: null }
-        : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
+    const dueAt = due ? fromMinutes(due.value).toISOString() : null
+    // A day with a time is shown as its date, and stays relative unless that is edited.
+    const dated = isDayAndTime(given) && dueAt === given.dueAt ? undefined : { leadDays: null, leadMinutes: null }
+    const lead = counting === "date" ? dated : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
     const input = {
       ...typed,
       ...lead,
       priority: Number(typed.priority),
-      dueAt: due ? fromMinutes(due.value).toISOString() : null,
+      dueAt,
     }
     return task
       ? actions.update({ ...input, taskId: task.id, revision: task.revision }, editing)

@@ -1,3 +1,4 @@
+import { isDayAndTime } from "@/lib/core/events/rules/lead-time"
 import {
   type DetailChecks,
   type DetailHit,
@@ -29,6 +30,9 @@ import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS, taskAssembly } fr
 import type { TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
+
+/** False for a deadline in working days, whose time of day nobody has chosen. */
+const hasOwnTime = (task: TaskRecord): boolean => task.leadDays === null || isDayAndTime(task)
 
 /** Key tasks of scheduled meetings that are missing or have no owner. */
 export const taskChecks = defineChecks({
@@ -166,7 +170,7 @@ const ofOwnerAndDeadline: DetailChecks<Part> = {
       ({ plan }) =>
         ({ task, due, meeting }) =>
           due !== null &&
-          task.leadDays === null &&
+          hasOwnTime(task) &&
           (engagements(plan).get(task.ownerId ?? "") ?? []).some(
             ({ meeting: other }) => other.from < due && due < other.to && other.roomId !== meeting?.roomId,
           ),
@@ -242,9 +246,7 @@ const ofPlanning: DetailChecks<Part> = {
     area: "people",
     find(part) {
       const most = part.event.settings.limits.tasksPerHour
-      const timed = openIn(part).filter(
-        ({ task, due }) => most > 0 && task.ownerId && task.leadDays === null && due !== null,
-      )
+      const timed = openIn(part).filter(({ task, due }) => most > 0 && task.ownerId && hasOwnTime(task) && due !== null)
       return [...groupedBy(timed, ({ task }) => task.ownerId ?? "")].flatMap(([ownerId, own]) => {
         const times = own.map(({ due }) => due ?? 0).sort((a, b) => a - b)
         const from = times.find((time, at) => (times[at + most] ?? Number.POSITIVE_INFINITY) < time + 60)

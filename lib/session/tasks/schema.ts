@@ -48,7 +48,10 @@ const details = z.object({
 
 /** Working days before its meeting or the event, from which the deadline is counted; negative: after it. */
 const leadDays = z.number().int().min(-400).max(400).nullable()
-/** Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. */
+/**
+ * Instead of `leadDays`: minutes before the start, after the start or after the end, as its stage says. Together with `leadDays`: the
+ * minute of the day, and the days are calendar days.
+ */
 const leadMinutes = z.number().int().min(0).max(MOST_LEAD_MINUTES).nullable()
 
 /** A task as rules see it, and as an event file holds it: only add to it, with defaults. Instants are ISO texts in UTC. */

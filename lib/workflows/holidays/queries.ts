@@ -1,6 +1,6 @@
 import { eventFor, eventOrOfficeFor } from "@/lib/core/events/queries/access"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
-import { hasLeadTime, type LeadContext, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
+import { hasLeadTime, isDayAndTime, type LeadContext, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -48,17 +48,22 @@ async function changedTasks(
       title: meeting ? `${task.title} · ${meeting.title}` : task.title,
       from: due && toMinutes(due),
     } as const
-    if (task.leadDays !== null) {
+    if (task.leadDays !== null && !isDayAndTime(task)) {
       const counted = leadDeadline(task, after)
       return counted && toMinutes(counted) !== deadline.from ? [{ ...deadline, to: toMinutes(counted) }] : []
     }
-    if (!due || hasLeadTime(task) || firstChanged === undefined) return []
     const typed = typedDues.get(task.id)
+    const isTypedDay = isDayAndTime(task) && typed !== undefined
+    if (!due || (hasLeadTime(task) && !isTypedDay) || firstChanged === undefined) return []
     const was = typed ? typedDeadlines(typed, task.meetingId, meetings, before) : []
     const is = typed ? typedDeadlines(typed, task.meetingId, meetings, after) : []
     // A deadline that the words do not give has been changed since they were typed.
     const counted = was.length === is.length ? is[was.indexOf(due.toISOString())] : undefined
-    if (counted && counted !== due.toISOString()) return [{ ...deadline, to: toMinutes(new Date(counted)) }]
+    // A day with a time is stored in calendar days, which would bring the old date back.
+    if (counted && counted !== due.toISOString())
+      return [
+        isTypedDay ? { ...deadline, to: null, doubtful: true } : { ...deadline, to: toMinutes(new Date(counted)) },
+      ]
     const day = dayOf(due, event.zone)
     if (worksFor(event, before.ownDays)(day) && !worksFor(event, ownDays)(day)) return [{ ...deadline, to: null }]
     const originKnown = typed?.words === "" || was.length > 0

@@ -1,10 +1,11 @@
 import { workingDaysBefore } from "@/lib/core/office/rules/deadline"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
-import { DAY } from "@/lib/kernel/day-minutes"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, daysLater, type Zone } from "@/lib/kernel/zoned"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf, daysLater, instantOf, timeOf } from "@/lib/kernel/zoned"
 import type { EventHead } from "../schema"
 
 type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">
@@ -47,6 +48,9 @@ function anchorOf(stage: LeadTime["stage"], meetings: readonly MeetingTimes[]): 
 export const meetingsMeant = (meetingId: string | null, { meetings }: LeadContext): MeetingTimes[] =>
   meetings.filter(({ id, cancelled }) => (meetingId === null ? !cancelled : id === meetingId))
 
+/** 会前一天下午5点: a lead time with both fields is so many calendar days before the meeting, at that minute of the day. */
+export const isDayAndTime = ({ leadDays, leadMinutes }: LeadTime): boolean => leadDays !== null && leadMinutes !== null
+
 /** The ISO day from which working days are counted. Null while the meeting has no time. */
 function dayCountedFrom({ meetingId, leadDays }: OfMeeting, context: LeadContext): string | null {
   const { startsOn, endsOn, zone } = context.event
@@ -69,13 +73,41 @@ export function leadDeadline(lead: OfMeeting, context: LeadContext): Date | null
     // Whole days keep the time of day across a clock change.
     return daysLater(fromMinutes(anchor + (minutes % DAY)), Math.trunc(minutes / DAY), event.zone)
   }
+  if (leadMinutes !== null) {
+    const anchor = anchorOf(stage, meetingsMeant(meetingId, context))
+    if (anchor === null) return null
+    const due = dayAfter(dayOf(fromMinutes(anchor), event.zone), -leadDays)
+    return instantOf(due, clockText(leadMinutes % DAY), event.zone)
+  }
   const day = dayCountedFrom(lead, context)
   return day === null ? null : workingDaysBefore(day, leadDays, event.zone, worksFor(event, ownDays))
 }
 
+/**
+ * The lead time that gives `dueAt` today: as a day and a time of day, or else as a distance in minutes. Null without a time to count
+ * from, or when the stage cannot hold that distance.
+ */
+export function leadGiving(
+  dueAt: Date,
+  { meetingId, stage }: Pick<OfMeeting, "meetingId" | "stage">,
+  as: "dayAndTime" | "minutes",
+  context: LeadContext,
+): LeadTime | null {
+  const anchor = anchorOf(stage, meetingsMeant(meetingId, context))
+  if (anchor === null) return null
+  if (as === "minutes") {
+    const leadMinutes = stage === "before" ? anchor - toMinutes(dueAt) : toMinutes(dueAt) - anchor
+    return leadMinutes < 0 ? null : { stage, leadDays: null, leadMinutes }
+  }
+  const { zone } = context.event
+  const [hours = 0, minutes = 0] = timeOf(dueAt, zone).split(":").map(Number)
+  const leadDays = (Date.parse(dayOf(fromMinutes(anchor), zone)) - Date.parse(dayOf(dueAt, zone))) / (DAY * 60_000)
+  return { stage, leadDays, leadMinutes: hours * 60 + minutes }
+}
+
 /** The years without a holiday notice through which a lead time counts working days. Its deadline is provisional while there are any. */
 export function leadYears(lead: OfMeeting, context: LeadContext): number[] {
-  const day = lead.leadDays === null ? null : dayCountedFrom(lead, context)
+  const day = lead.leadDays === null || isDayAndTime(lead) ? null : dayCountedFrom(lead, context)
   const due = day === null ? null : leadDeadline(lead, context)
   return day && due ? provisionalYears(day, dayOf(due, context.event.zone), context.ownDays) : []
 }
@@ -85,7 +117,7 @@ export function provisionalYearsOf(
   tasks: readonly (OfMeeting & { readonly status: string })[],
   context: LeadContext,
 ): number[] {
-  const counted = tasks.filter(({ status, leadDays }) => status !== "DONE" && leadDays !== null)
+  const counted = tasks.filter((task) => task.status !== "DONE" && task.leadDays !== null && !isDayAndTime(task))
   const distinct = new Map(counted.map((task) => [`${task.meetingId} ${task.leadDays}`, task]))
   return [...new Set([...distinct.values()].flatMap((task) => leadYears(task, context)))].sort()
 }
@@ -96,7 +128,8 @@ export const hasLeadTime = ({ leadDays, leadMinutes }: LeadTime): boolean => lea
 /** The stage of a task that joins a meeting. Work with a date after the start is no preparation. */
 export function stageAtMeeting(task: TaskDeadline, { from, to }: MeetingTimes): LeadTime["stage"] {
   const { stage, dueAt } = task
-  if (stage !== "before" || hasLeadTime(task) || !dueAt || from === null || dueAt <= fromMinutes(from)) return stage
+  const isDated = !hasLeadTime(task) || isDayAndTime(task)
+  if (stage !== "before" || !isDated || !dueAt || from === null || dueAt <= fromMinutes(from)) return stage
   return dueAt < fromMinutes(to ?? from) ? "during" : "after"
 }
 
@@ -114,26 +147,21 @@ export function overtakenDeadlines<Task extends TaskDeadline>(
   })
 }
 
-function atSameDistance(
+/** The start of a meeting that had no time, if the date of its preparation lies after that. */
+function dueByNewStart(
   { stage, dueAt }: TaskDeadline,
-  zone: Zone,
   earlier: readonly MeetingTimes[] = [],
   later: readonly MeetingTimes[] = [],
 ): Date | null {
-  const was = anchorOf(stage, earlier)
-  const is = anchorOf(stage, later)
-  if (!dueAt || is === null) return null
-  // A meeting that had no time gives no distance, but its preparation must still end before it starts.
-  if (was === null) return earlier.length > 0 && stage === "before" && dueAt > fromMinutes(is) ? fromMinutes(is) : null
-  // The deadline follows by calendar days, and then by what the meeting has moved within its day.
-  const days = Math.round((is - was) / DAY)
-  const rest = is * 60_000 - daysLater(fromMinutes(was), days, zone).getTime()
-  return new Date(daysLater(dueAt, days, zone).getTime() + rest)
+  const start = anchorOf("before", later)
+  const wasUntimed = earlier.length > 0 && anchorOf("before", earlier) === null
+  if (!wasUntimed || stage !== "before" || !dueAt || start === null) return null
+  return dueAt > fromMinutes(start) ? fromMinutes(start) : null
 }
 
 /**
- * The tasks that get another deadline when the meetings `earlier` become those of `ground`, each with its new one. Lead times are
- * counted anew. A deadline set by hand keeps its distance from its meeting. Nothing moves while the meeting has no time.
+ * The tasks that get another deadline when the meetings `earlier` become those of `context`, each with its new one. Lead times are
+ * counted anew. A date stays when its meeting moves. Nothing moves while the meeting has no time.
  */
 export function movedDeadlines<Task extends TaskDeadline>(
   tasks: readonly Task[],
@@ -144,9 +172,7 @@ export function movedDeadlines<Task extends TaskDeadline>(
   const now = groupedBy(context.meetings, ({ id }) => id)
   return tasks.flatMap((task) => {
     const id = task.meetingId ?? ""
-    const dueAt = hasLeadTime(task)
-      ? leadDeadline(task, context)
-      : atSameDistance(task, context.event.zone, then.get(id), now.get(id))
+    const dueAt = hasLeadTime(task) ? leadDeadline(task, context) : dueByNewStart(task, then.get(id), now.get(id))
     return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
   })
 }

@@ -15,7 +15,7 @@ async function adoptTasks(tx: Tx, eventId: string, meeting: MeetingTimes): Promi
 }
 
 /**
- * Moves the deadlines of unfinished tasks with their meetings: what was due fourteen hours before one still is. Every change of a
+ * Moves the relative deadlines of unfinished tasks with their meetings. A typed date stays. Every change of a
  * meeting's time calls this, also an import and an undo.
  */
 export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: OpenedMeetings): Promise<void> {

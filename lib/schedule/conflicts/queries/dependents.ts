@@ -15,12 +15,12 @@ async function publishedMeetings(eventId: string, tx: Tx = db()): Promise<Publis
   return row ? { number: row.number, meetingIds: new Set(row.ids ?? []) } : null
 }
 
-/** The unfinished tasks of an event's meetings with the names of their owners, soonest first. Callers check permissions. */
+/** The unfinished tasks of an event's meetings (soonest first), with the owners of relative deadlines. Callers check permissions. */
 const openTasksOfMeetings = (eventId: string, tx: Tx) => tx.$queryRaw<
   { meetingId: string; title: string; stage: string; owner: string | null }[]
 >`
   SELECT "meetingId", title, stage, (SELECT person.name FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
-    WHERE place.id = task."ownerId") AS owner
+    WHERE place.id = task."ownerId" AND num_nonnulls(task."leadDays", task."leadMinutes") > 0) AS owner
   FROM "Task" task WHERE "eventId" = ${eventId} AND "meetingId" IS NOT NULL AND status <> 'DONE' ORDER BY "dueAt", id`
 
 /**

@@ -1,4 +1,4 @@
-import type { LeadTime } from "@/lib/core/events/rules/lead-time"
+import { isDayAndTime, type LeadTime } from "@/lib/core/events/rules/lead-time"
 import { MOST_LEAD_MINUTES } from "../schema/choices"
 
 /** A lead time as people say it: 会前3个工作日. `days` are working days. */
@@ -20,8 +20,10 @@ export function leadTimeOf({ stage, amount, unit }: SpokenLead): LeadTime | null
   return { stage, leadDays: stage === "after" ? -count : count, leadMinutes: null }
 }
 
-/** How a lead time is said, in hours where they are whole. Null for a deadline set by hand. */
-export function spokenLead({ stage, leadDays, leadMinutes }: LeadTime): SpokenLead | null {
+/** How a lead time is said, in hours where they are whole. Null for a deadline set by hand, and for a day with a time. */
+export function spokenLead(lead: LeadTime): SpokenLead | null {
+  const { stage, leadDays, leadMinutes } = lead
+  if (isDayAndTime(lead)) return null
   if (leadDays !== null) return { stage: leadDays < 0 ? "after" : "before", amount: Math.abs(leadDays), unit: "days" }
   if (leadMinutes === null) return null
   return leadMinutes > 0 && leadMinutes % 60 === 0

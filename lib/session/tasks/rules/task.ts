@@ -111,7 +111,7 @@ export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: 
   const byHand = next.dueAt !== task.dueAt || next.meetingId !== task.meetingId || next.stage !== task.stage
   const { leadDays = null, leadMinutes = null } = change
   if (byHand || change.leadDays !== undefined || change.leadMinutes !== undefined)
-    Object.assign(next, { leadDays, leadMinutes: leadDays === null ? leadMinutes : null })
+    Object.assign(next, { leadDays, leadMinutes })
   if (next.backupId === next.ownerId) next.backupId = null
   return { ...next, helperIds: [...new Set(next.helperIds)].filter((id) => id !== next.ownerId).sort() }
 }

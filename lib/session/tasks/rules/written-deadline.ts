@@ -2,6 +2,7 @@ import {
   type LeadContext,
   type LeadTime,
   leadDeadline,
+  leadGiving,
   leadYears,
   meetingsMeant,
   worksFor,
@@ -58,8 +59,8 @@ export function stageOf({ from: { origin, shift } }: Phrase): LeadTime["stage"] 
 }
 
 /**
- * The lead time that a phrase is: 会前3天, 散会后. Null when it is one that cannot exist (会前0个工作日). Undefined when it says more than a
- * lead time can hold (会前一天下午5点, 会前一个月), or is not counted from a meeting.
+ * The lead time that a phrase is: 会前3天, 散会后. Null when it is one that cannot exist (会前0个工作日). Undefined when it says more than an
+ * amount (会前一天下午5点, 会前一个月), or is not counted from a meeting.
  */
 export function leadOfPhrase(phrase: Phrase): LeadTime | null | undefined {
   const { origin, shift, time } = phrase.from
@@ -119,9 +120,14 @@ export function deadlinesOf(
   }
   const readings = readingsOf(written, { now, zone: event.zone, works, anchor: spanOf(countedFrom, context) })
   const years = [...new Set([...asked].flatMap((day) => provisionalYears(day, day, ownDays)))].sort()
+  const { origin, shift, time } = written.phrase.from
+  const isRelative = origin?.kind === "anchor" && countedFrom === meetingId
+  const isDistance = !time && !shift?.wholeDay && (shift?.period?.unit ?? "minutes") === "minutes"
+  const leadFor = (due: Date): LeadTime | null =>
+    isRelative ? leadGiving(due, { ...fixed, meetingId }, isDistance ? "minutes" : "dayAndTime", context) : null
   return readings
     .flatMap(({ from, to }) => instantOfMoment(to ?? from, event.zone) ?? [])
-    .map((due) => ({ ...fixed, dueAt: due.toISOString(), provisionalYears: years }))
+    .map((due) => ({ ...(leadFor(due) ?? fixed), dueAt: due.toISOString(), provisionalYears: years }))
 }
 
 /**

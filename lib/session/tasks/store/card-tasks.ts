@@ -31,6 +31,8 @@ type CardTask = {
   readonly title: Worded
   readonly owner: Named | null
   readonly dueAt: Date | null
+  /** Null when the deadline follows no meeting. */
+  readonly leadMinutes: number | null
   readonly cards: readonly CardsToMove[]
 }
 type Cause = Pick<Change, "event" | "subject" | "cards" | "now">
@@ -77,6 +79,7 @@ async function cardTasksFor(
       title: say((t) => t(`onChange.cards.${way}`, values)),
       owner: ownerAt(meetingId),
       dueAt,
+      leadMinutes: dueAt && own.length === 1 && due <= first ? (first - due) / 60_000 : null,
       cards: own,
     }
   })
@@ -129,7 +132,7 @@ async function raise(
   tasks: readonly CardTask[],
   idOf = (id: string): string => id,
 ): Promise<Outcome<string[]>> {
-  const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt }) => ({
+  const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt, leadMinutes }) => ({
     ...blankTask(newId()),
     meetingId: spansMeetings ? null : meetingId,
     area: "cards" as const,
@@ -137,6 +140,7 @@ async function raise(
     ownerId: owner && idOf(owner.id),
     assignedAt: now.toISOString(),
     dueAt: dueAt?.toISOString() ?? null,
+    leadMinutes,
     priority: 1,
   }))
   const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [], idOf)]))

@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
-import { hasLeadTime, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
+import { hasLeadTime, type LeadTime, leadDeadline, leadGiving, worksFor } from "@/lib/core/events/rules/lead-time"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
@@ -163,6 +163,12 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
     const meetings = (await meetingPlansOf(eventId, tx)).map((meeting) => ({ ...meeting, ...heldOf(meeting) }))
     const leads = await areaLeadsOf(eventId, tx)
     const calendar = { zone: event.zone, works: worksFor(event, (await officeSettingsOf(tx)).ownDays) }
+    const context = await leadContextOf(event, tx)
+    // A deadline on an earlier day keeps its time of day, so that it stays in office hours when the meeting moves.
+    const onEarlierDay = (meetingId: string, dueAt: Date | null): LeadTime | null => {
+      const lead = dueAt && leadGiving(dueAt, { meetingId, stage: "before" }, "dayAndTime", context)
+      return lead?.leadDays ? lead : null
+    }
     const put = missingKeyTasks(meetings, tasks, calendar, now).map(({ meetingId, kind, dueAt, leadMinutes }) =>
       withAreaLead(
         {
@@ -171,6 +177,7 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
           title: titles[kind] ?? kind,
           dueAt: dueAt?.toISOString() ?? null,
           leadMinutes,
+          ...onEarlierDay(meetingId, dueAt),
           priority: 1,
         },
         leads,

@@ -90,12 +90,10 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
   await meetingForm.getByLabel("开始", { exact: true }).fill("09:00")
   await meetingForm.getByLabel("结束", { exact: true }).fill("11:30")
   await meetingForm.getByRole("button", { name: "预览并通知" }).click()
-  // With the three key tasks of the plenary. A working day before it is still the same day.
-  await seeText(page, "5 项任务的期限随会议时间调整")
+  // The key tasks of the plenary keep their time of day, and a working day before it is still the same day.
+  await seeText(page, "2 项任务的期限随会议时间调整")
   const owners = page.getByText(/涉及负责人/)
-  expect((await owners.innerText()).split("：").at(-1).split("、").sort()).toEqual(
-    ["陆翔", "苏波", "蒋毅", "田思旭"].sort(),
-  )
+  expect((await owners.innerText()).split("：").at(-1).split("、").sort()).toEqual(["蒋毅", "田思旭"].sort())
   await owners.scrollIntoViewIfNeeded()
   await lookAt(page, "deadlines-move")
   const { phone, path } = await phoneOf(eventId, await staffId("田思旭"))

@@ -93,7 +93,11 @@ test.each([
   ["开幕大会前一天让苏波归档", "01-11 09:00", { meetingId: "开幕大会", stage: "before", leadMinutes: 1440 }],
   ["第二次大会散会后 苏波 归档", "01-13 17:00", { meetingId: "第二次大会", stage: "after", leadMinutes: 0 }],
   ["开幕大会前1小时 苏波 归档 @第二次", "01-12 08:00", { meetingId: "第二次大会", leadMinutes: null }],
-  ["会前一天下午5点前 苏波 归档 @第二次", "01-12 17:00", { meetingId: "第二次大会", leadMinutes: null }],
+  [
+    "会前一天下午5点前 苏波 归档 @第二次",
+    "01-12 17:00",
+    { meetingId: "第二次大会", leadDays: 1, leadMinutes: 17 * 60 },
+  ],
 ])("%s is counted from the meeting that it names", (line, due, task) => {
   const read = readTaskLine(line, two)
   expect(dueOfLine(read)).toBe(due)

@@ -8,7 +8,7 @@ import { ask, event, minutesAt } from "./stage"
 
 freshDatabase()
 
-test("the tasks of a meeting stay as far from it as they were, however it moves", async () => {
+test("relative deadlines stay as far from their meeting as they were and dates stay, however it moves", async () => {
   const { eventId, actor } = await event()
   const made = await createMeeting(actor, ask(eventId, "全会", "09:00-10:00", null))
   if (!made.ok) throw new Error(made.refusal.code)
@@ -17,15 +17,16 @@ test("the tasks of a meeting stay as far from it as they were, however it moves"
     db().task.create({
       data: { eventId, meetingId, kind: "OTHER", title, dueAt: new Date("2027-01-11T09:00Z"), ...more },
     })
-  await task("桌牌", {})
-  await task("材料", { status: "DONE" })
+  await task("桌牌", { leadMinutes: 16 * 60 })
+  await task("送审", {})
+  await task("材料", { leadMinutes: 16 * 60, status: "DONE" })
   await task("另定", { dueAt: null })
   await task("其他会议", { meetingId: null })
   const due = async () => {
     const rows = await db().task.findMany({ where: { eventId }, orderBy: { title: "asc" } })
     return Object.fromEntries(rows.map(({ title, dueAt }) => [title, dueAt?.toISOString().slice(5, 16) ?? null]))
   }
-  const others = { 材料: "01-11T09:00", 另定: null, 其他会议: "01-11T09:00" }
+  const others = { 送审: "01-11T09:00", 材料: "01-11T09:00", 另定: null, 其他会议: "01-11T09:00" }
   const to = { from: minutesAt("11:00"), to: minutesAt("12:00"), roomId: null, family: false }
   expect((await moveMeeting(actor, { eventId, meetingId, revision: 0, ...to })).ok).toBe(true)
   expect(await due()).toEqual({ ...others, 桌牌: "01-11T11:00" })

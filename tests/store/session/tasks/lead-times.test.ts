@@ -1,6 +1,8 @@
 import { expect, test } from "vitest"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { pastedFile } from "@/lib/kernel/sheets/list-files"
 import { db } from "@/lib/platform/db"
+import { readTaskLine } from "@/lib/session/tasks/rules/line"
 import { updateTaskInput } from "@/lib/session/tasks/schema"
 import { applyKeyTasks, deleteTask, updateTask } from "@/lib/session/tasks/store/plan"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
@@ -44,7 +46,7 @@ test("hours of the whole event are counted from its first and its last meeting t
   expect(await deadlines()).toMatchObject({ 返程: "01-12 19:00" })
 })
 
-test("what comes after a meeting follows its end, also with a deadline set by hand", async () => {
+test("what comes after a meeting follows its end, unless its deadline is a date", async () => {
   const { move, addTask, deadlines } = await withTemplate()
   await addTask("交记录", { stage: "after", dueAt: "2027-01-12T12:00:00+08:00" })
   await addTask("倒茶", { stage: "during", dueAt: "2027-01-12T09:30:00+08:00" })
@@ -54,7 +56,7 @@ test("what comes after a meeting follows its end, also with a deadline set by ha
     巡视: "01-12 09:20",
     倒茶: "01-12 09:30",
     清场: "01-12 11:30",
-    交记录: "01-12 13:00",
+    交记录: "01-12 12:00",
   })
 })
 
@@ -96,7 +98,7 @@ test("a lead time can be given, replaced by a date, and given again", async () =
   expect(await deadlines()).toEqual({ 订车: "01-07 17:30" })
   await change({ dueAt: "2027-01-07T17:30:00+08:00", leadDays: null })
   await move("10:00-11:00")
-  expect(await deadlines()).toEqual({ 订车: "01-07 18:30" })
+  expect(await deadlines()).toEqual({ 订车: "01-07 17:30" })
   await change({ leadDays: 1 })
   await move("11:00-12:00", "2027-01-13")
   expect(await deadlines()).toEqual({ 订车: "01-12 17:30" })
@@ -139,4 +141,33 @@ test("a preparation is due by the start of a meeting that is placed again before
   await move("")
   await move("08:30-09:30")
   expect(await deadlines()).toEqual({ 试音: "01-12 08:30" })
+})
+
+test("a typed date stays when its meeting moves, and what was typed relative to the meeting follows it", async () => {
+  const { eventId, meetingId, addTask, move, deadlines } = await plenaryWithStaff()
+  const leadGround = await leadContextOf(await db().event.findUniqueOrThrow({ where: { id: eventId } }))
+  const meetings = [{ id: meetingId, title: "全会", cancelled: false }]
+  const context = { now: new Date("2027-01-04T02:00Z"), leadGround, staff: [], meetings }
+  for (const line of [
+    "1月11日中午前 送审",
+    "1月11日前 印刷",
+    "会前2小时 开门",
+    "会前一天下午5点前 试音",
+    "散会前半小时 备车",
+  ]) {
+    const { task } = readTaskLine(`${line} @全会`, context)
+    await addTask(task.title, task)
+  }
+  const dates = { 送审: "01-11 12:00", 印刷: "01-11 18:00" }
+  await move("15:00-16:00")
+  expect(await deadlines()).toEqual({ ...dates, 开门: "01-12 13:00", 试音: "01-11 17:00", 备车: "01-12 15:30" })
+  await move("10:00-11:00", "2027-01-14")
+  expect(await deadlines()).toEqual({ ...dates, 开门: "01-14 08:00", 试音: "01-13 17:00", 备车: "01-14 10:30" })
+})
+
+test("key tasks stay in office hours when their meeting moves to the afternoon", async () => {
+  const { eventId, actor, move, deadlines } = await plenaryWithStaff()
+  accepted(await applyKeyTasks(actor, { eventId, titles: { NAME_CARDS: "桌牌摆放", MATERIALS: "材料分发" } }))
+  await move("15:00-16:00")
+  expect(await deadlines()).toMatchObject({ 桌牌摆放: "01-11 17:30", 材料分发: "01-11 15:00" })
 })

@@ -44,7 +44,7 @@ test("a task stays finished if the office finished it, or its meeting is cancell
 
 test("the sheet gives the meeting's time, and marks a deadline that has moved", async () => {
   const { owner, addTask, move } = await plenaryWithStaff()
-  await addTask("订车", { dueAt: "2027-01-12T00:00:00.000Z" })
+  await addTask("订车", { leadMinutes: 60 })
   await post(owner.link, "accept-tasks")
   expect(await sheet(owner.link)).not.toContain("期限已调整")
   await move("07:30-08:30")

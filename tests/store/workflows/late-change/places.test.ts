@@ -107,7 +107,8 @@ describe("a meeting at another time", () => {
     await db().task.createMany({
       data: [
         { ...task, title: "取钥匙", leadDays: 1 },
-        { ...task, title: "试音" },
+        { ...task, title: "试音", leadMinutes: 15 * 60 },
+        { ...task, title: "送审" },
         {
           ...task,
           title: "汇总",

@@ -206,7 +206,7 @@ test("the owner of a task hears a meeting's new time only when it is published",
   const participationId = late.idOf("周海燕")
   await db().task.updateMany({
     where: { kind: "MATERIALS" },
-    data: { dueAt: at("2027-01-13", "08:00"), assignedAt: NOW },
+    data: { dueAt: at("2027-01-13", "08:00"), leadMinutes: 30, assignedAt: NOW },
   })
   await remindOfTasks(NOW)
   const heard = async () => {
@@ -225,7 +225,7 @@ test("the owner of a task hears a meeting's new time only when it is published",
 })
 
 test("a task that nobody has heard of yet is announced with the deadline of the published time", async () => {
-  const given = { dueAt: at("2027-01-13", "08:00"), assignedAt: later(1) }
+  const given = { dueAt: at("2027-01-13", "08:00"), leadMinutes: 30, assignedAt: later(1) }
   await db().task.updateMany({ where: { kind: "MATERIALS" }, data: given })
   await move(late.session.opening, "09:00", "11:00")
   const states = [...(await loadTaskStates(db(), eventId)).values()]

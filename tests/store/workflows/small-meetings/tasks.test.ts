@@ -88,7 +88,7 @@ it.each([
 
 it("a move takes along a task stored without its meeting, and lists the owner at once", async () => {
   const { id, correct, news } = await meetingWithTask("2027-04-14")
-  await db().task.update({ where: { id }, data: { meetingId: null } })
+  await db().task.update({ where: { id }, data: { meetingId: null, leadMinutes: 30 } })
   await correct({ day: "2027-04-13", from: "15:00", to: "16:00" })
   expect(await news()).toContain("会议时间：4月13日 周二 15:00")
   expect(await news()).toContain("期限：4月13日 周二 14:30")
