@@ -1,5 +1,5 @@
 import type { Tx } from "@/lib/platform/db"
-import type { Reporting } from "./absences"
+import type { Reporting } from "./change"
 
 /** Where a person lives or has lived, and the addresses of other people and of open places, which must stay. */
 type Homes = { readonly own: readonly string[]; readonly others: readonly string[] }

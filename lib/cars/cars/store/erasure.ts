@@ -1,4 +1,4 @@
-import type { Reporting } from "@/lib/core/contracts/absences"
+import type { Reporting } from "@/lib/core/contracts/change"
 import type { Erasure } from "@/lib/core/contracts/erasure"
 import { forgetRecords } from "@/lib/core/undo-steps/store/erase"
 import type { Prisma } from "@/lib/generated/prisma/client"

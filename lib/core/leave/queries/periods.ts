@@ -3,7 +3,7 @@ import { hasEventBegun } from "@/lib/core/events/rules/under-way"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { momentWithin } from "@/lib/core/presence/rules/dated"
-import { type PresenceScope, partOf, scopeOf } from "@/lib/core/presence/rules/scope"
+import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
@@ -96,7 +96,7 @@ export type Absentee = {
   readonly name: string
   readonly group: string
   /** Null: the whole event. */
-  readonly part: PresenceScope | null
+  readonly part: ReturnType<typeof partOf>
   readonly meetingTitle: string
   readonly substituteName: string
 }

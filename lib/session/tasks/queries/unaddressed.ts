@@ -11,7 +11,7 @@ const UNANNOUNCED = Prisma.sql`
     AND (task.stage = 'after' OR NOT EXISTS (SELECT FROM "MeetingState" WHERE "meetingId" = task."meetingId" AND phase = 'closed'))`
 
 /** The unannounced tasks of owners without email or account. Callers check permissions. */
-export async function loadUnaddressedTaskIds(eventId: string, tx: Tx): Promise<string[]> {
+export async function loadUnaddressedTaskIds(eventId: string, tx: Tx = db()): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT task.id ${UNANNOUNCED} AND e.id = ${eventId} AND person.email = ''
       AND NOT EXISTS (SELECT FROM "User" WHERE "personId" = person.id)`

@@ -1,6 +1,6 @@
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import { refuse } from "@/lib/kernel/outcome"
+import { type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
 import { type Around, aroundTransactions } from "@/lib/platform/db"
@@ -51,8 +51,10 @@ export const editPlanAs = <T>(actor: Actor, write: () => Promise<T>, now?: Date)
  * A store that is given the time has its consequences worked out for that time.
  */
 export const editPlan =
-  <Who extends Actor, Input extends unknown[], T>(store: (actor: Who, ...input: Input) => Promise<T>) =>
-  (actor: Who, ...input: Input): Promise<T | { readonly ok: false; readonly refusal: RuleRefusal }> =>
+  <Who extends Actor, Input extends unknown[], T, R extends Refusal>(
+    store: (actor: Who, ...input: Input) => Promise<Outcome<T, R>>,
+  ) =>
+  (actor: Who, ...input: Input): Promise<Outcome<T, R | RuleRefusal>> =>
     editPlanAs(
       actor,
       () => store(actor, ...input),

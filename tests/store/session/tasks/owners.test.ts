@@ -7,11 +7,14 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { standingToken } from "@/lib/core/directory/queries/standing-links"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { inEventAs } from "@/lib/core/events/store/lock"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { createParticipant } from "@/lib/core/people/store/edit"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
@@ -184,6 +187,14 @@ test.each([
   ])
 })
 
+const listOwners = (now: Date) =>
+  inEventAs(
+    THE_PROGRAM,
+    eventId,
+    () => true,
+    async (tx, event) => accept(await listUnaddressedOwners({ tx, actor: THE_PROGRAM, event, now })),
+  )
+
 test("a new owner keeps their address, and one without any is shown as not told", async () => {
   const addressed = accepted(await give("new:Tom Reid", "tom@example.org"))
   const { id } = accepted(await give("new:Mary Dunne"))
@@ -192,7 +203,7 @@ test("a new owner keeps their address, and one without any is shown as not told"
   expect(pending).toContain(id)
   expect(pending).not.toContain(addressed.id)
   const later = at("2027-01-11", "15:00")
-  await listUnaddressedOwners(eventId, later)
+  await listOwners(later)
   expect(await loadUnaddressedTaskIds(eventId)).toEqual([])
   expect((await loadUntoldOwners(organiser, later, eventId)).map(({ name }) => name)).toContain("Mary Dunne")
 })
@@ -209,7 +220,7 @@ test.each([
     const later = at("2027-01-11", "16:00")
     const { id: taskId } = accepted(await give(`new:${name}`))
     const participationId = await offered(name)
-    if (listedFirst) await listUnaddressedOwners(eventId, later)
+    if (listedFirst) await listOwners(later)
     const actor = byOwner ? ({ kind: "delegate", eventId, participationId, name } as const) : organiser
     const input = { eventId, taskId, result: "已印" }
     accepted(await act(actor, input, later))
