@@ -27,6 +27,12 @@ export async function smallMeetingFor(actor: Actor, meetingId: string, tx: Tx = 
   }
 }
 
+/** The address of the edit form of this event's meeting. Null unless it is a small meeting that the actor runs. */
+export async function findEditForm(actor: Actor, eventId: string): Promise<string | null> {
+  const row = await db().meeting.findFirst({ where: { eventId, event: { kind: "meeting" } }, select: { id: true } })
+  return row && (await smallMeetingFor(actor, row.id))?.mayRun ? `/meetings/${row.id}/edit` : null
+}
+
 export type Checker = { id: string; name: string }
 
 /** The accounts that can check a notice. */

@@ -45,6 +45,9 @@ export function askedFor(eventId: string, search: Search, unnamed: string, cooki
   return { what, address, choices: chosen, ask, compared, details }
 }
 
+export const isOfTimeOrRoom = (what: ChangeInput["happened"]["what"]): boolean =>
+  what === "time" || what === "hall" || what === "days"
+
 function jsonOf(text: string | string[] | undefined): unknown {
   try {
     return typeof text === "string" && text.length < 60_000 ? JSON.parse(text) : {}

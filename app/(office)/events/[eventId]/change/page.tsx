@@ -1,12 +1,12 @@
 import { cookies } from "next/headers"
-import { notFound } from "next/navigation"
+import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
-import type { EventHead } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { categoryLabel, offeredCategories } from "@/lib/core/people/rules/categories"
 import { formTime } from "@/lib/kernel/clock-change"
 import { listed } from "@/lib/kernel/listed"
@@ -17,11 +17,11 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { listOtherLastDays } from "@/lib/workflows/late-change/queries/last-day"
 import { type ChangePlaces, type ChangePreview, changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
+import { findEditForm, goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { ChangeDesk } from "./_components/change-desk"
 import type { Choice, PlaceChoices, PlaceWords } from "./_components/types"
 import { confirmChangeAction } from "./actions"
-import { askedFor } from "./asked"
+import { askedFor, isOfTimeOrRoom } from "./asked"
 import { ENTERED_PERSON } from "./entered-person"
 import { loadReturnable } from "./returnable"
 
@@ -37,6 +37,8 @@ export default async function ChangePage({ params, searchParams }: Props) {
   const [t, people] = await Promise.all([getTranslations("lateChange"), getTranslations("people")])
   const entered = (await cookies()).get(ENTERED_PERSON)?.value
   const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"), entered)
+  const editForm = isOfTimeOrRoom(asked.what) ? await findEditForm(actor, eventId) : null
+  if (editForm) redirect(editForm)
   const pageData = await changePageData(actor, eventId, ask, compared, clock.now())
   if (!pageData) notFound()
   const { event, preview, published, waiting } = pageData
@@ -81,7 +83,7 @@ async function scopesOf(event: EventHead): Promise<Choice[]> {
   return [{ value: "event", label: t(isEventUnderWay(event, clock.now()) ? "fromNow" : "wholeEvent") }, ...days]
 }
 
-/** Days, meetings, rooms and halls as options. */
+/** Days, meetings, rooms and halls as options. A small meeting changes its time and room in its edit form, so it has none to move. */
 async function placesToChoose(
   event: EventHead,
   { meetings, rooms, allRooms, halls }: ChangePlaces,
@@ -107,6 +109,7 @@ async function placesToChoose(
     rooms: rooms.map(named),
     allRooms: allRooms.map(named),
     halls: halls.map(named),
+    ...(isSmallMeeting(event) && { meetings: [], lastDays: [], rooms: [] }),
   }
 }
 
