@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { PageUndo } from "@/components/core/undo/undo-buttons"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import type { RowArea } from "@/lib/core/undo-steps/schema"
+import type { StepArea } from "@/lib/core/undo-steps/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { rowStepsFor } from "@/lib/workflows/undo/queries/list"
 import { undoOrRedoAction } from "../events/[eventId]/history/actions"
@@ -11,7 +11,7 @@ export async function StepButtons({
   area,
   eventId = OFFICE_ID,
 }: {
-  area: RowArea
+  area: StepArea
   eventId?: string
 }): Promise<ReactNode> {
   const read = await rowStepsFor(await requireActor(), area, eventId)

@@ -21,7 +21,8 @@ import {
   returnMeetingNotice,
   sendMeetingNotice,
 } from "@/lib/workflows/small-meetings/store/announce"
-import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting, reinstateMeeting } from "@/lib/workflows/small-meetings/store/call-off"
+import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 
@@ -37,7 +38,18 @@ export const holdBookedMeetingAction = timedAction(
 )
 export const correctMeetingAction = timedAction("smallMeeting.correct", correctInput, editPlan(correctMeeting), refresh)
 export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffInput, editPlan(callOffMeeting), refresh)
-export const sendMeetingNoticeAction = timedAction("smallMeeting.send", meetingInput, sendMeetingNotice, refresh)
+export const reinstateMeetingAction = timedAction(
+  "smallMeeting.reinstate",
+  callOffInput,
+  editPlan(reinstateMeeting),
+  refresh,
+)
+export const sendMeetingNoticeAction = timedAction(
+  "smallMeeting.send",
+  meetingInput,
+  editPlan(sendMeetingNotice),
+  refresh,
+)
 export const approveMeetingNoticeAction = timedAction(
   "smallMeeting.approve",
   versionInput,

@@ -5,7 +5,7 @@ import type { Worded } from "@/lib/kernel/worded"
 export type StepArea = PlanArea | RowArea
 
 /** The parts of an event's plan. Their stores say what a step has changed, and take it back themselves. */
-export const PLAN_AREAS = ["meetings", "seating", "people", "tasks"] as const
+export const PLAN_AREAS = ["meetings", "seating", "people", "tasks", "small-meetings"] as const
 export type PlanArea = (typeof PLAN_AREAS)[number]
 
 /** The nouns whose steps are the rows that a transaction has changed (store/keep-step.ts). */

@@ -21,6 +21,7 @@ export const smallMeetingInputs: Record<string, Trial> = {
   holdBookedMeetingAction: { input: { bookingId: ROOMS_WORLD.bookingId }, allowedFor: ["other_organiser"] },
   correctMeetingAction: { input: { ...form, ...ofLargeEvent, revision: 0 }, mayRefuse },
   callOffMeetingAction: { input: { ...ofLargeEvent, revision: 0 }, mayRefuse },
+  reinstateMeetingAction: { input: { ...ofLargeEvent, revision: 0 }, mayRefuse },
   sendMeetingNoticeAction: { input: ofLargeEvent, mayRefuse },
   approveMeetingNoticeAction: { input: { versionId }, mayRefuse },
   returnMeetingNoticeAction: { input: { versionId, reason: "时间有误" }, allowedFor: ["checker"] },

@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useState } from "react"
+import { type ReactElement, useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
@@ -10,6 +10,7 @@ import { useAction } from "@/components/ui/use-action"
 import {
   approveMeetingNoticeAction,
   callOffMeetingAction,
+  reinstateMeetingAction,
   returnMeetingNoticeAction,
   sendMeetingNoticeAction,
 } from "../actions"
@@ -65,6 +66,29 @@ export function CallOffButton({ meetingId, revision, title, toTell }: CallOff) {
         onConfirm={() => run({ meetingId, revision })}
       >
         <p className="m-0">{toTell > 0 ? t("callOffTells", { count: toTell }) : t("callOffQuiet")}</p>
+      </ConfirmDialog>
+    </>
+  )
+}
+
+type Reinstate = Omit<CallOff, "toTell"> & { isOut: boolean }
+
+export function ReinstateButton({ meetingId, revision, title, isOut }: Reinstate): ReactElement {
+  const t = useTranslations("smallMeetings.page")
+  const [open, setOpen] = useState(false)
+  const { run, busy } = useAction(reinstateMeetingAction, { done: useAnnouncedWords(), onDone: () => setOpen(false) })
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>{t("reinstate")}</Button>
+      <ConfirmDialog
+        open={open}
+        busy={busy}
+        title={t("reinstateTitle", { title })}
+        confirm={t("reinstateConfirm")}
+        onClose={() => setOpen(false)}
+        onConfirm={() => run({ meetingId, revision })}
+      >
+        <p className="m-0">{t(isOut ? "reinstateTells" : "reinstateQuiet")}</p>
       </ConfirmDialog>
     </>
   )

@@ -4,8 +4,9 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { requireActor } from "@/lib/platform/auth"
 import { toldIfCalledOff } from "@/lib/workflows/publishing/queries/addressees"
 import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
-import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
-import { CallOffButton } from "./notice-buttons"
+import { hasGoneOut, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
+import { StepButtons } from "../../history/step-buttons"
+import { CallOffButton, ReinstateButton } from "./notice-buttons"
 
 /** What can be done with a small meeting as a whole. Nothing for a meeting of a large event. */
 export async function SmallMeetingButtons({ meetingId }: { meetingId: string }) {
@@ -15,9 +16,14 @@ export async function SmallMeetingButtons({ meetingId }: { meetingId: string }) 
   const { phase } = await stateOfMeeting(meetingId)
   const isAhead = phase === "notBegun" || phase === "doorsOpen"
   const { cancelledAt, revision, title, eventId } = small.meeting
+  const mayEdit = small.mayRun && phase !== "closed"
   return (
     <>
-      {small.mayRun && !cancelledAt && phase !== "closed" ? (
+      {mayEdit ? <StepButtons area="small-meetings" eventId={eventId} /> : null}
+      {mayEdit && cancelledAt ? (
+        <ReinstateButton meetingId={meetingId} revision={revision} title={title} isOut={await hasGoneOut(eventId)} />
+      ) : null}
+      {mayEdit && !cancelledAt ? (
         <>
           <LinkButton href={`/meetings/${meetingId}/edit`}>{t("correct")}</LinkButton>
           {isAhead ? (

@@ -14,6 +14,7 @@ export async function forgetPerson(tx: Tx, personId: string): Promise<void> {
     WHERE area = 'people' AND position(${personId} IN data::text) > 0)
   DELETE FROM "Step" step USING places
   WHERE step."eventId" = places."eventId" AND position(places.id IN concat(words::text, data::text)) > 0`
+  await tx.$executeRaw`DELETE FROM "Step" WHERE area = 'small-meetings' AND position(${personId} IN data::text) > 0`
   await forgetRecords(tx, [personId])
 }
 

@@ -38,7 +38,7 @@ export type FormStart = { form: MeetingForm; after: string; bookingId: string }
 const blankForm = (actor: UserActor): MeetingForm =>
   typedForm.parse({ title: "", day: "", from: "09:00", to: "11:00", endDay: "", contactName: actor.name.slice(0, 50) })
 
-function timesOf(from: Date, to: Date, zone: Zone): Pick<MeetingForm, "day" | "from" | "to" | "endDay"> {
+export function timesOf(from: Date, to: Date, zone: Zone): Pick<MeetingForm, "day" | "from" | "to" | "endDay"> {
   const day = dayOf(from, zone)
   return {
     day,

@@ -3,9 +3,11 @@ import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/ev
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { delayNewMessages } from "@/lib/core/notices/store/outbox"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
@@ -13,10 +15,18 @@ import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told
 import { checkLocked, returnVersion } from "@/lib/workflows/publishing/store/check"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
-import { checkerFor, checkerOfEvent, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
+import {
+  checkerFor,
+  checkerOfEvent,
+  hasGoneOut,
+  roomObstacle,
+  type SmallMeeting,
+  smallMeetingFor,
+} from "../queries/meeting"
 import { differsFromSent } from "../queries/unsent"
 import { differsFrom } from "../rules/unsent"
 import { finishNoticeTask } from "./key-tasks"
+import { seatAfterLeave } from "./seat-by-rank"
 
 /** `people`: how many were told. `checkerName`: whom it went to first; "" = nobody. */
 export type Announced = { people: number; checkerName: string }
@@ -81,6 +91,51 @@ export async function announce(
   return accept({ people: affected, checkerName: "" })
 }
 
+/**
+ * Passes a change on to task owners, and to those who have had the notice, or to the checker who has it. Where it cannot go out yet, as when the new
+ * room waits for approval, the change is kept and the meeting's page says that people have not been told.
+ */
+async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): Promise<Outcome<Announced>> {
+  const opened = await openMeeting(tx, actor, meetingId)
+  if (!opened.ok) return opened
+  const { event, meeting } = opened.value
+  await announceMeetingChange({ tx, actor, event, now })
+  const isOut = await hasGoneOut(event.id, tx)
+  if (!isOut || (meeting.endsAt && meeting.endsAt <= now)) return accept(NOBODY_TOLD)
+  const announced = await announce(tx, actor, opened.value, now)
+  return announced.ok ? announced : accept(NOBODY_TOLD)
+}
+
+/** `passOn` for an edit. Its messages wait a little, so that the next edit or an undo replaces them. */
+export async function passOnCorrection(
+  tx: Tx,
+  actor: UserActor,
+  { id, eventId }: SmallMeeting["meeting"],
+  now: Date,
+): Promise<Outcome<Announced>> {
+  const announced = await passOn(tx, actor, id, now)
+  beforeCommit(tx, async () => {
+    await delayNewMessages(tx, eventId, now)
+    return accept(null)
+  })
+  return announced
+}
+
+/**
+ * `passOn` for a cancellation or its reversal, once the modules' handlers have run. Publishing earlier would free the meeting's cars
+ * before the handler that remembers them. The result is filled in before the commit.
+ */
+export function passOnLast(tx: Tx, actor: UserActor, meetingId: string, now: Date): Outcome<Announced> {
+  const result = { ...NOBODY_TOLD }
+  beforeCommit(tx, async () => {
+    const announced = await passOn(tx, actor, meetingId, now)
+    if (!announced.ok) return announced
+    Object.assign(result, announced.value)
+    return accept(null)
+  })
+  return accept(result)
+}
+
 /** What a late change has proposed goes out at once where nobody checks. Otherwise a small meeting's checker is admitted to it. */
 export async function passProposal(
   tx: Tx,
@@ -106,8 +161,13 @@ export const sendMeetingNotice = (
   ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
     const opened = await openMeeting(tx, actor, meetingId)
     if (!opened.ok) return opened
-    const { endsAt } = opened.value.meeting
-    return endsAt && endsAt <= now ? refuse({ code: "meeting_is_over" }) : announce(tx, actor, opened.value, now)
+    const { eventId, endsAt } = opened.value.meeting
+    if (endsAt && endsAt <= now) return refuse({ code: "meeting_is_over" })
+    keepNoSteps(tx)
+    const seated = await seatAfterLeave(tx, actor, { eventId, meetingId })
+    // New seats have raised the revision of the draft.
+    const current = seated.ok ? await openMeeting(tx, actor, meetingId) : seated
+    return current.ok ? announce(tx, actor, current.value, now) : current
   })
 
 /** 审核通过并发送: the second person sends the notice as it was proposed. */

@@ -5,7 +5,7 @@ import { ordinalOf, withOrdinal, yearOf } from "@/lib/core/events/rules/series"
 import { rewriteHolds } from "@/lib/core/meetings/store/holds"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import type { UserActor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { hasGoneOut, smallMeetingFor } from "../queries/meeting"
 import { heldBy, nextNumberOf } from "../queries/start"
@@ -40,7 +40,11 @@ async function laterThan({ tx, actor, bodyId, now }: InSeries, startsAt: Date, t
   return later
 }
 
-async function shift({ tx, actor }: InSeries, meetings: readonly Later[], by: 1 | -1): Promise<Outcome<null>> {
+async function shift(
+  { tx, actor }: InSeries,
+  meetings: readonly Omit<Later, "isFixed">[],
+  by: number,
+): Promise<Outcome<null>> {
   for (const { eventId, meetingId: id, title: was, number } of meetings) {
     const opened = await openMeetings(tx, actor, eventId)
     if (!opened.ok) return opened
@@ -73,6 +77,40 @@ export async function closeUpAfter(
   return shift(series, end < 0 ? later : later.slice(0, end), -1)
 }
 
+/** The meetings that must take the next number, so that the number of the first becomes free. */
+const inTheWayOf = (later: readonly Later[], first: number): Later[] =>
+  later.filter(({ number }, at) => number === first + at)
+
+/**
+ * Gives a restored meeting its place in the series again: later meetings that had moved up go back, unless one is fixed. Refuses
+ * `number_given_away` when a fixed meeting has its number by now.
+ */
+export async function numberAgain(
+  series: InSeries,
+  { id: meetingId, eventId, title, startsAt }: { id: string; eventId: string; title: string; startsAt: Date | null },
+): Promise<Outcome<null>> {
+  const { tx, bodyId } = series
+  const { number } = await tx.event.findUniqueOrThrow({ where: { id: eventId }, select: { number: true } })
+  if (number === null || startsAt === null) return accept(null)
+  const later = await laterThan(series, startsAt, title)
+  const rows = await tx.event.findMany({
+    where: { ...heldBy(bodyId), id: { not: eventId }, number: { not: null } },
+    select: { title: true, number: true, startsOn: true },
+  })
+  const others = rows.filter((other) => yearOf(other.title) === yearOf(title))
+  const twin = others.find((other) => other.number === number)
+  const take = (wanted: number): Promise<Outcome<null>> =>
+    shift(series, wanted === number ? [] : [{ eventId, meetingId, title, number }], wanted - number)
+  const [next] = later
+  if (!next) return take(twin ? Math.max(...others.map((other) => other.number ?? 0)) + 1 : number)
+  if (!twin && next.number > number) return accept(null)
+  const inTheWay = inTheWayOf(later, next.number)
+  if (inTheWay.some(({ isFixed }) => isFixed))
+    return twin ? refuse({ code: "number_given_away", number, day: twin.startsOn }) : accept(null)
+  const shifted = await shift(series, inTheWay, 1)
+  return shifted.ok ? take(next.number) : shifted
+}
+
 /**
  * Frees the number of the meeting that follows a new one, which names that number or the one after the body's latest. Returns the
  * title of the new one. Nothing changes where a fixed meeting is in the way.
@@ -82,7 +120,7 @@ export async function makeWayFor(series: InSeries, title: string, startsAt: Date
   const later = named === null ? [] : await laterThan(series, startsAt, title)
   const [next] = later
   if (!next || (named !== next.number && named !== (await nextNumberOf(series.tx, series.bodyId)))) return accept(title)
-  const inTheWay = later.filter(({ number }, at) => number === next.number + at)
+  const inTheWay = inTheWayOf(later, next.number)
   if (inTheWay.some(({ isFixed }) => isFixed)) return accept(title)
   const shifted = await shift(series, inTheWay, 1)
   return shifted.ok ? accept(withOrdinal(title, next.number)) : shifted

@@ -1,9 +1,10 @@
 import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
-import type { Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { seatingSituations } from "@/lib/seating/queries/situation"
 import { seatingSettings } from "@/lib/seating/schema"
-import { adjustSeats, type SettledPlan } from "@/lib/seating/store/adjust"
+import { adjustSeats, loadSettledPlan, type SettledPlan } from "@/lib/seating/store/adjust"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { writePlan } from "@/lib/seating/store/plan"
 import { BY_RANK } from "../rules/seating-defaults"
@@ -30,4 +31,27 @@ export async function seatByRank(
   if (!made.ok) return made
   const { rostrum } = settings.rostrum === "byKind" ? made.value.settings : settings
   return arrangeSeats(tx, actor, { eventId, planId: made.value.planId, settings: { ...settings, rostrum } })
+}
+
+/** Frees the seats of people on leave, and seats their substitutes and whoever comes after all. Otherwise it writes nothing. */
+export async function seatAfterLeave(
+  tx: Tx,
+  actor: UserActor,
+  { eventId, meetingId }: Pick<Seated, "eventId" | "meetingId">,
+): Promise<Outcome<unknown>> {
+  const leaves = await tx.presence.findMany({
+    where: { participation: { eventId }, decision: "APPROVED" },
+    select: { participationId: true, substituteId: true },
+  })
+  const [situation] = leaves.length > 0 ? await seatingSituations(eventId, meetingId, tx) : []
+  const roomId = situation?.meeting.roomId
+  if (!situation?.plan?.seats.length || !roomId || situation.meeting.cancelled) return accept(null)
+  const seatedIds = situation.plan.seats.map(({ participationId }) => participationId)
+  const isWrong = (id: string | null): boolean =>
+    id !== null && seatedIds.includes(id) !== situation.attendIds.includes(id)
+  if (!leaves.some(({ participationId, substituteId }) => isWrong(participationId) || isWrong(substituteId)))
+    return accept(null)
+  const settled = await loadSettledPlan(tx, eventId, meetingId)
+  // The order of the top table is compared with that of the people for whom the plan was made.
+  return seatByRank(tx, actor, { eventId, meetingId, roomId, settled: settled && { ...settled, attendIds: seatedIds } })
 }

@@ -28,7 +28,7 @@ import { chairAmong } from "../rules/chair"
 import type { MeetingForm } from "../schema"
 import type { Invitee } from "../schema/people"
 import { writeKeyTasks } from "./key-tasks"
-import { seatByRank } from "./seat-by-rank"
+import { seatAfterLeave, seatByRank } from "./seat-by-rank"
 import { writePeople } from "./write-people"
 
 export type MeetingToWrite = {
@@ -180,7 +180,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
     chairBefore === (await chairOf()) &&
     isSame(absentBefore, await absentIds(tx, eventId))
   const seated = seatsStay
-    ? accept(null)
+    ? await seatAfterLeave(tx, actor, { eventId, meetingId })
     : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after, settled })
   if (!seated.ok) return seated
   const { owners, answers } = form
@@ -189,7 +189,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
 }
 
 /** Who is on leave from the meeting. Another time may change that, and with it the seats. */
-async function absentIds(tx: Tx, eventId: string): Promise<string[]> {
+export async function absentIds(tx: Tx, eventId: string): Promise<string[]> {
   const presence = await presenceOf(eventId, tx)
   if (presence.size === 0) return []
   const { id: meetingId, startsAt } = await tx.meeting.findFirstOrThrow({ where: { eventId } })

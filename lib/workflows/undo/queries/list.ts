@@ -1,10 +1,10 @@
 import { pageOf } from "@/lib/core/directory/rules/paging"
-import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { type Membership, OFFICE_ID } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { headsOf, undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { needsOf } from "@/lib/core/undo-steps/rules/needs"
+import { mayTurnSteps } from "@/lib/core/undo-steps/rules/rights"
 import { PLAN_AREAS, type RowArea, type StepArea, type StepHead, type Undoable } from "@/lib/core/undo-steps/schema"
 import type { Reach, RowSteps } from "@/lib/core/undo-steps/store/turn"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -90,7 +90,7 @@ export async function historyFor(actor: UserActor, eventId: string, page: number
   if (!access) return null
   const { event, membership } = access
   const reaches: Reaches = new Map([
-    ...PLAN_AREAS.filter((area) => mayEditArea(actor, membership, area)).map((area) => [area, "all"] as const),
+    ...PLAN_AREAS.filter((area) => mayTurnSteps(actor, membership, area)).map((area) => [area, "all"] as const),
     ...(await reachesOf(actor, membership, "event")),
   ])
   if (reaches.size === 0) return null
@@ -129,12 +129,12 @@ export async function officeHistoryFor(actor: UserActor, page: number): Promise<
 export async function reachIn(actor: UserActor, area: StepArea, eventId: string): Promise<Reach> {
   const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
   const ofPlan = PLAN_AREAS.find((name) => name === area)
-  if (ofPlan) return access && mayEditArea(actor, access.membership, ofPlan) ? "all" : "none"
+  if (ofPlan) return access && mayTurnSteps(actor, access.membership, ofPlan) ? "all" : "none"
   return (access && (await rowStepsOf(area)?.reach(actor, access.membership, db()))) ?? "none"
 }
 
-/** What a page of an area of rows offers the actor. Null: they may turn nothing there. */
-export async function rowStepsFor(actor: UserActor, area: RowArea, eventId: string): Promise<Undoable | null> {
+/** What a page of an area offers the actor. Null: they may turn nothing there. */
+export async function rowStepsFor(actor: UserActor, area: StepArea, eventId: string): Promise<Undoable | null> {
   const reach = await reachIn(actor, area, eventId)
   return reach !== "none" ? undoableFor(actor, { eventId, area }) : null
 }

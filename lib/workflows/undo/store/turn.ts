@@ -6,6 +6,7 @@ import { lockForDay } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
+import { rightFor } from "@/lib/core/undo-steps/rules/rights"
 import { PLAN_AREAS, type PlanArea, type StepArea, stepWords } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
 import { isOfImport } from "@/lib/core/undo-steps/store/ask-import"
@@ -61,7 +62,7 @@ async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): 
   if (!rowSteps) {
     const area = PLAN_AREAS.find((name) => name === known?.area)
     if (!area) return refuse({ code: "no_such_step" })
-    const locked = await lockDraft(tx, actor, eventId, area)
+    const locked = await lockDraft(tx, actor, eventId, rightFor(area))
     return locked.ok ? accept({ event, area }) : locked
   }
   const reach = await rowSteps.reach(actor, access.membership, tx)

@@ -22,12 +22,14 @@ import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
-import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting, reinstateMeeting } from "@/lib/workflows/small-meetings/store/call-off"
+import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -69,6 +71,7 @@ async function riderTo(place: string, day: string, more: object = {}) {
   accepted(await askOwnCar(rider, asked, NOW))
   const request = async () => (await requestsOf(db(), { riders: { some: { personId } } }))[0]
   return {
+    meetingId,
     request,
     rider,
     path,
@@ -86,6 +89,16 @@ test("a ride that somebody has asked for to the place of their meeting follows i
   const { request, move } = await riderTo("县政府", "2027-03-09")
   await move()
   expect((await request()).at).toBe(toMinutes(at("2027-03-09", "13:30")))
+})
+
+test("a ride is cancelled with its meeting, and comes back when that is restored", async () => {
+  const { request, meetingId } = await riderTo("县政府", "2027-03-30")
+  const seen = async () => ({ meetingId, revision: (await smallMeetingFor(admin, meetingId)).meeting.revision })
+  const { state } = await request()
+  accepted(await editPlan(callOffMeeting)(admin, await seen(), NOW))
+  expect((await request()).state).not.toBe(state)
+  accepted(await editPlan(reinstateMeeting)(admin, await seen(), NOW))
+  expect((await request()).state).toBe(state)
 })
 
 test("a ride to another place stays when the meeting moves, and its rider is warned", async () => {

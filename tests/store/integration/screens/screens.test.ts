@@ -13,7 +13,7 @@ import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
-import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting } from "@/lib/workflows/small-meetings/store/call-off"
 import { freshDatabase } from "@/tests/support/database"
 import { accepted, MONDAY, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 

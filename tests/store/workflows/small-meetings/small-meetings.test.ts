@@ -43,7 +43,8 @@ import {
   returnMeetingNotice,
   sendMeetingNotice,
 } from "@/lib/workflows/small-meetings/store/announce"
-import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
+import { callOffMeeting } from "@/lib/workflows/small-meetings/store/call-off"
+import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"

@@ -91,7 +91,7 @@ async function correct({ organiser, smallId }: Scene, change: object): Promise<v
   await press(organiser, correctMeetingAction, { ...form, ...change })
 }
 
-/** An import and a correction leave no step, so they are taken back by saving what was. */
+/** An import or a correction can also be taken back by saving what was. */
 async function bySavingAgain<T>(save: (value: T) => Promise<unknown>, was: T, is: T): Promise<Done> {
   await save(is)
   return { undo: () => save(was) }
@@ -177,7 +177,7 @@ export const MEETING_STEPS: readonly Step[] = [
   step("removed", "API", "from the small meeting", (scene) => smallList(scene, (ids) => ids.toSpliced(1, 1))),
 ]
 
-/** A small meeting that is called off stays so, which makes this the last step of all. */
+/** The API cannot restore a small meeting that it has called off, which makes this the last step of all. */
 export const LAST_STEP: Step = step("cancelled", "API", "the small meeting", async ({ token, smallId }) => {
   await byApi(token, `DELETE /meetings/${smallId}`)
   return { undo: () => Promise.reject(new Error("It cannot be taken back.")) }

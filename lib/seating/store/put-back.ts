@@ -1,0 +1,51 @@
+import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { movesBetween } from "../rules/moves"
+import type { SeatingSeat } from "../schema"
+import type { SeatingRefusal } from "../schema/refusals"
+import { openPlan } from "./open"
+import { auditMoves } from "./write"
+import { writeSeats } from "./write-seats"
+
+/** The columns of a plan and of its seats, as they were stored. */
+type StoredChart = {
+  readonly hallId: string
+  readonly settings: unknown
+  readonly constraints: unknown
+  readonly seats: readonly (Omit<SeatingSeat, "reason"> & { readonly reason: unknown })[]
+}
+
+/**
+ * Gives a meeting's plan the seats that it had, without the people who no longer come. It stays as it is if its hall is another by now,
+ * or has lost one of these seats. Refusals: those of openPlan.
+ */
+export async function putChartBack(
+  tx: Tx,
+  actor: Actor,
+  { eventId, meetingId }: { eventId: string; meetingId: string },
+  chart: StoredChart,
+): Promise<Outcome<null, SeatingRefusal>> {
+  const row = await tx.seatingPlan.findFirst({ where: { meetingId, hallId: chart.hallId }, select: { id: true } })
+  if (!row) return accept(null)
+  const opened = await openPlan(tx, actor, { eventId, planId: row.id })
+  if (!opened.ok) return opened
+  const { situation, hall, plan } = opened.value
+  const seats = chart.seats.filter(({ participationId }) => situation.attendIds.includes(participationId))
+  const inHall = new Set(hall.geometry.seats.map(({ id }) => id))
+  if (seats.some(({ seatId }) => !inHall.has(seatId))) return accept(null)
+  await tx.seatAssignment.deleteMany({ where: { planId: plan.id } })
+  await writeSeats(tx, plan.id, seats as SeatingSeat[])
+  await tx.seatingPlan.update({
+    where: { id: plan.id },
+    data: {
+      settings: chart.settings as Prisma.InputJsonValue,
+      constraints: chart.constraints as Prisma.InputJsonValue,
+    },
+  })
+  const unlocked = plan.seats.map((seat) => ({ ...seat, locked: false }))
+  const moves = movesBetween(unlocked, seats as SeatingSeat[])
+  if (moves.length > 0) await auditMoves(tx, actor, opened.value, "seating.move", moves)
+  return accept(null)
+}
