@@ -1,3 +1,4 @@
+import { type LeadContext, type LeadTime, leadGiving } from "@/lib/core/events/rules/lead-time"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { inOfficeHours } from "@/lib/core/office/rules/deadline"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -33,6 +34,12 @@ export function fitLeadMinutes(kind: PlannedTask["kind"], from: number, now: Dat
   const half = Math.max(0, Math.floor((from - toMinutes(now)) / 20) * 10)
   const due = toMinutes(inOfficeHours(fromMinutes(from - Math.min(LEAD_MINUTES[kind], half)), zone, works))
   return due > toMinutes(now) ? from - due : 0
+}
+
+/** A deadline on an earlier day keeps its time of day, so that it stays in office hours when the meeting moves. Otherwise null. */
+export function leadOnEarlierDay(meetingId: string, dueAt: Date | null, context: LeadContext): LeadTime | null {
+  const lead = dueAt && leadGiving(dueAt, { meetingId, stage: "before" }, "dayAndTime", context)
+  return lead?.leadDays ? lead : null
 }
 
 /**

@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
-import { hasLeadTime, type LeadTime, leadDeadline, leadGiving, worksFor } from "@/lib/core/events/rules/lead-time"
+import { hasLeadTime, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
@@ -11,7 +11,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { daysLater } from "@/lib/kernel/zoned"
 import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
-import { missingKeyTasks } from "../rules/key-tasks"
+import { leadOnEarlierDay, missingKeyTasks } from "../rules/key-tasks"
 import { blankTask, changedTask, peopleOfLead, withAreaLead, worksOn } from "../rules/task"
 import {
   type AssignOwnerInput,
@@ -164,11 +164,6 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
     const leads = await areaLeadsOf(eventId, tx)
     const calendar = { zone: event.zone, works: worksFor(event, (await officeSettingsOf(tx)).ownDays) }
     const context = await leadContextOf(event, tx)
-    // A deadline on an earlier day keeps its time of day, so that it stays in office hours when the meeting moves.
-    const onEarlierDay = (meetingId: string, dueAt: Date | null): LeadTime | null => {
-      const lead = dueAt && leadGiving(dueAt, { meetingId, stage: "before" }, "dayAndTime", context)
-      return lead?.leadDays ? lead : null
-    }
     const put = missingKeyTasks(meetings, tasks, calendar, now).map(({ meetingId, kind, dueAt, leadMinutes }) =>
       withAreaLead(
         {
@@ -177,7 +172,7 @@ export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput &
           title: titles[kind] ?? kind,
           dueAt: dueAt?.toISOString() ?? null,
           leadMinutes,
-          ...onEarlierDay(meetingId, dueAt),
+          ...leadOnEarlierDay(meetingId, dueAt, context),
           priority: 1,
         },
         leads,

@@ -10,7 +10,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { fitLeadMinutes } from "@/lib/session/tasks/rules/key-tasks"
+import { fitLeadMinutes, leadOnEarlierDay } from "@/lib/session/tasks/rules/key-tasks"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
 import { parseUnlistedId, unlistedId } from "@/lib/session/tasks/schema/choices"
@@ -80,7 +80,9 @@ export async function writeKeyTasks(
   if (!open.ok) return open
   const t = wordsFor(officeLocale(), "tasks")
   const { event } = open.value
-  const works = worksFor(event, (await officeSettingsOf(tx)).ownDays)
+  const { ownDays } = await officeSettingsOf(tx)
+  const works = worksFor(event, ownDays)
+  const context = { event, ownDays, meetings: [{ id: meetingId, from, to: null, cancelled: false }] }
   const put: TaskRecord[] = []
   for (const kind of KEY_TASK_KINDS) {
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
@@ -92,14 +94,15 @@ export async function writeKeyTasks(
         : await placeOfOwner(tx, actor, { eventId, answers }, chosenId, eventTraits(event).hasSecretariat)
     if (!place.ok) return place
     const leadMinutes = fitLeadMinutes(kind, from, now, { zone: event.zone, works })
-    const dueAt = fromMinutes(from - leadMinutes).toISOString()
+    const dueAt = fromMinutes(from - leadMinutes)
     const fresh = {
       ...blankTask(newId(), kind),
       meetingId,
       title: t(`kinds.${kind}`),
       priority: 1,
       leadMinutes,
-      dueAt,
+      dueAt: dueAt.toISOString(),
+      ...leadOnEarlierDay(meetingId, dueAt, context),
     }
     const task = changedTask(known ?? fresh, { ownerId: place.value }, now)
     put.push(

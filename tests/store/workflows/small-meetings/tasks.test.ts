@@ -48,6 +48,22 @@ it.each([
   expect(tasks.map(({ dueAt }) => stampOf(dueAt, DEFAULT_ZONE).slice(5))).toEqual(due)
 })
 
+it("a task that is due the day before keeps its time of day when the meeting moves to the evening", async () => {
+  const now = new Date("2027-03-01T09:00+08:00")
+  const form = { title: "座谈会", day: "2027-03-25", from: "09:00", to: "10:00", roomId, names: "贺敏" }
+  const answers = { [readPastedNames(form.names).names[0].key]: "new" }
+  const { meetingId } = accepted(await holdMeeting(clerk, holdInput.parse({ ...form, answers }), now))
+  const small = await smallMeetingFor(clerk, meetingId)
+  const moved = { ...(await formOfMeeting(clerk, small)), meetingId, revision: small.meeting.revision }
+  accepted(await correctMeeting(clerk, correctInput.parse({ ...moved, from: "19:00", to: "20:00" }), now))
+  const tasks = await db().task.findMany({ where: { meetingId }, orderBy: { dueAt: "asc" } })
+  expect(tasks.map(({ dueAt }) => stampOf(dueAt, DEFAULT_ZONE).slice(5))).toEqual([
+    "03-18 09:00",
+    "03-24 15:00",
+    "03-24 17:30",
+  ])
+})
+
 const NOW = new Date("2027-04-01T10:00+08:00")
 
 /** A meeting from 09:00 to 10:00 whose notice is out. 林芳 knows of her task, which was added without naming the meeting. */
