@@ -122,8 +122,8 @@ export async function passOnCorrection(
 }
 
 /**
- * `passOn` for a cancellation or its reversal, once the modules' handlers have run. Publishing earlier would free the meeting's cars
- * before the handler that remembers them. The result is filled in before the commit.
+ * `passOn` for a cancellation or its reversal, once the modules' handlers have run, so that it announces what they did.
+ * The result is filled in before the commit.
  */
 export function passOnLast(tx: Tx, actor: UserActor, meetingId: string, now: Date): Outcome<Announced> {
   const result = { ...NOBODY_TOLD }

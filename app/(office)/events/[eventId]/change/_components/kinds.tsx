@@ -13,7 +13,10 @@ type Props = ChangeDeskProps & { kind: Kind; who?: string; onChange: (address: R
 const KINDS = WHATS.flatMap((what): Kind[] => (what === "substitute" ? [what, "return"] : [what]))
 
 const isOffered = (what: Kind, { groups, places }: ChangeDeskProps): boolean =>
-  (what !== "delegation" || groups.length > 0) && (what !== "days" || places.lastDays.length > 0)
+  (what !== "delegation" || groups.length > 0) &&
+  (what !== "days" || places.lastDays.length > 0) &&
+  (what !== "time" || places.meetings.length > 0) &&
+  (what !== "hall" || places.rooms.length > 0)
 
 /** The choice of what has happened. */
 export function Kinds({ kind, who, onChange, ...desk }: Props): ReactElement {
