@@ -48,6 +48,8 @@ export type ReviewChoices = z.output<typeof reviewChoices>
 export const previewInput = reviewChoices.extend({
   eventId: idInput,
   name: z.string().trim().max(50).default(""),
+  /** It shows the version that waits for its check, and not the draft. */
+  ofSubmitted: z.boolean().default(false),
   answerBy: z.coerce.date().nullable().default(null),
 })
 export type PreviewInput = z.output<typeof previewInput>

@@ -19,7 +19,7 @@ import { findParts, PlanPair } from "../rules/compare"
 import { groupParts } from "../rules/dependencies"
 import { describePart, type Wording } from "../rules/sentences"
 import { keyOf, type Part } from "../schema"
-import { loadPending } from "./pending"
+import { loadPending, type Published } from "./pending"
 
 export type ListedChange = {
   readonly key: string
@@ -31,6 +31,8 @@ export type ListedChange = {
   readonly returningIds: readonly string[]
   /** An earlier review has held it back. */
   readonly wasHeld: boolean
+  /** The version that waits for its check has some of it. */
+  readonly isSubmitted: boolean
   /** It is an answer, which already counts. */
   readonly isAnswer: boolean
   /** Who made it, if that is known. */
@@ -42,6 +44,7 @@ export type ListedChange = {
 }
 
 const NAMED = 6
+const OPEN = ["PROPOSED" as const, "CHECKED" as const]
 type Step = { readonly id: bigint; readonly byName: string; readonly touches: (part: Part) => boolean }
 
 async function loadSteps(eventId: string, since: Date): Promise<Step[]> {
@@ -61,11 +64,23 @@ async function loadSteps(eventId: string, since: Date): Promise<Step[]> {
 /** What the last review has held back. Versions without some changes keep the revision of the last one that had all. */
 async function loadHeldBack(eventId: string, draftRevision: number): Promise<string[]> {
   const version = await db().planVersion.findFirst({
-    where: { eventId, status: "PUBLISHED", draftRevision, heldBack: { isEmpty: false } },
+    where: { eventId, status: { in: ["PUBLISHED", ...OPEN] }, draftRevision, heldBack: { isEmpty: false } },
     select: { heldBack: true },
-    orderBy: { number: "desc" },
+    orderBy: { id: "desc" },
   })
   return version?.heldBack ?? []
+}
+
+/** The keys of the parts that the version which waits for its check would publish. */
+async function loadSubmittedKeys(event: EventHead, published: Published, now: Date): Promise<Set<string>> {
+  const where = { eventId: event.id, status: { in: OPEN } }
+  const open = await db().planVersion.findFirst({ where, select: { ...PLAN_KEY, lateChangeIds: true } })
+  if (!open) return new Set()
+  const { changes } = await loadPending(db(), event, published, now, {
+    ...open,
+    snapshot: await storedPlan(db(), open),
+  })
+  return new Set(changes.flatMap(({ parts }) => parts.map(({ kind, id }) => keyOf(kind, id))))
 }
 
 /** The changes of the draft, or of one version, in words. Null before the first version. Callers check permissions. */
@@ -89,6 +104,7 @@ export async function listChanges(
   const { pair, changes, records } = await loadPending(db(), event, published, now, submitted)
   const steps = changes.length > 0 ? await loadSteps(event.id, earlier.publishedAt) : []
   const heldKeys = changes.length > 0 ? await loadHeldBack(event.id, earlier.draftRevision) : []
+  const submittedKeys = submitted ? null : await loadSubmittedKeys(event, published, now)
   const late = wordsFor(locale, "lateChange")
   const wording: Wording = {
     t: wordsFor(locale, "review"),
@@ -109,6 +125,7 @@ export async function listChanges(
       meetingIds: meetingIdsOf(parts),
       returningIds: parts.flatMap(({ kind, id }) => (kind === "return" ? id : [])),
       wasHeld: parts.some(({ kind, id }) => heldKeys.includes(keyOf(kind, id))),
+      isSubmitted: parts.some(({ kind, id }) => submittedKeys?.has(keyOf(kind, id)) ?? true),
       isAnswer: parts.some(({ kind }) => kind === "absence" || kind === "return"),
       byNames: [...new Set(own.map(({ byName }) => byName))],
       stepId: only && !another && parts.every(only.touches) ? String(only.id) : null,
@@ -147,7 +164,7 @@ export async function countUnpublished(actor: Actor, eventId: string, now: Date)
     const count = published ? (await loadPending(db(), event, published, now)).changes.length : 0
     known = counts.set(eventId, { state, at: now.getTime(), count })
   }
-  const where = { eventId, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
+  const where = { eventId, status: { in: OPEN } }
   return { count: known.count, isSubmitted: known.count > 0 && (await db().planVersion.count({ where })) > 0 }
 }
 

@@ -32,7 +32,7 @@ export type Pending = {
   readonly presence: Presence
 }
 
-type Published = { readonly snapshot: PlanSnapshot; readonly draftRevision: number }
+export type Published = { readonly snapshot: PlanSnapshot; readonly draftRevision: number }
 
 async function loadOpenLeaves(tx: Tx, pair: PlanPair, absences: readonly OpenAnswer[]): Promise<OpenLeave[]> {
   if (absences.length === 0) return []

@@ -21,11 +21,11 @@ const NAMED = 5
 
 type Trial = Omit<Prepared, "proposal"> & { readonly versionId: string | null }
 
-/** The version that is submitted already, or else the next one. It has no id while problems block it. */
+/** The version that is submitted already, or the next one, which would replace it. It has no id while problems block it. */
 async function findVersion(writing: Writing, input: PreviewInput): Promise<Outcome<Trial>> {
   const { tx, actor, event, now } = writing
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
-  const open = await tx.planVersion.findFirst({ where, select: { id: true } })
+  const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
   if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], mark: "" })
   const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared

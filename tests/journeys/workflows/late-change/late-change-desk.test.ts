@@ -374,7 +374,7 @@ test("somebody who is away comes after all, and the review opens for that alone"
   await question.or(review).waitFor()
   if (await question.isVisible()) await question.click()
   await page.waitForURL(new RegExp(`/publish\\?only=${back.id}`))
-  await page.getByText(back.name).first().waitFor()
+  await page.getByRole("checkbox", { name: new RegExp(back.name), checked: true }).waitFor()
   await lookAt(page, "review-return")
   expect(await away()).toEqual(others)
 })

@@ -215,7 +215,7 @@ it("sends a first schedule by its own SMS template, with the day, time and place
 it("a dry run of a version says when and where, and publishes nothing", async () => {
   await use("gateway")
   await checked(session)
-  const asked = previewInput.parse({ eventId: session.eventId, name: "王伟" })
+  const asked = previewInput.parse({ eventId: session.eventId, name: "王伟", ofSubmitted: true })
   const { messages } = accepted(await previewReview(session.organiser, asked, minute(0), "zh-CN"))
   expect(messages.texts).toMatchObject([{ text: expect.stringMatching(/王伟.*1月13日.*08:30.*大礼堂/) }])
   expect([await latestPublished(db(), session.eventId), await arrivedAt(minute(1))]).toEqual([null, 0])

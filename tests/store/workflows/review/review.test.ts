@@ -285,3 +285,22 @@ test("with a second person's check, a part of the draft is submitted, or publish
   })
   expect(await startOf(opening)).toBe(at("2027-01-13", "08:30").toISOString())
 })
+
+test("a change that is made while a version waits for its check joins that version", async () => {
+  const { opening, debate } = late.session
+  await db().event.update({ where: { id: eventId }, data: { settings: { secondCheck: true } } })
+  await move(opening, "09:00", "11:00")
+  accepted(await proposeVersion(organiser, eventId, "", NOW))
+  await move(debate, "15:00", "17:30")
+  expect(Object.fromEntries((await listed()).map(({ key, isSubmitted }) => [key, isSubmitted]))).toEqual({
+    [`place:${opening}`]: true,
+    [`place:${debate}`]: false,
+  })
+  const words = async (choices) => JSON.stringify((await preview(choices)).messages.texts)
+  expect(await words({ ofSubmitted: true })).not.toContain("15:00")
+  expect(await words({})).toContain("15:00")
+  const review = { ...previewInput.parse({ eventId }), shown: (await preview()).shown }
+  const { versionId } = accepted(await proposeVersion(organiser, eventId, "", NOW, undefined, review))
+  expect(await listChanges(await head(), NOW, "en", versionId)).toHaveLength(2)
+  expect(await db().planVersion.count({ where: { status: "PROPOSED" } })).toBe(1)
+})

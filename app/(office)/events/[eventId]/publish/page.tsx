@@ -9,7 +9,7 @@ import { ReleaseList } from "@/components/session/itinerary/release-list"
 import { VersionHistory } from "@/components/session/itinerary/version-history"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { Panel } from "@/components/ui/panel"
+import { Callout, Panel } from "@/components/ui/panel"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { publishesDirectly } from "@/lib/core/events/schema"
@@ -30,7 +30,7 @@ import { ProgrammePanel } from "./programme-panel"
 
 type Props = {
   params: Promise<{ eventId: string }>
-  searchParams: Promise<{ from?: string; to?: string; again?: string; only?: string }>
+  searchParams: Promise<{ from?: string; to?: string; again?: string; only?: string; more?: string }>
 }
 
 /** A first version has no differences to show, so its checker reads these pages. */
@@ -76,11 +76,18 @@ async function Standing({ pageData, changes, lead, actorId }: StandingProps): Pr
     />
   )
   const later = open ? await countLeftOut(event, open) : 0
+  const ofDraft = open && mayRun ? await listChanges(event, clock.now(), locale) : null
+  const hasMore = ofDraft !== null && (later > 0 || ofDraft.some(({ isSubmitted }) => !isSubmitted))
   return (
     <>
       <PageHead title={review("title")} lead={lead} actions={buttons} />
       <div className="mb-4 flex flex-col gap-4">
         {open ? <OpenProposal version={open} zone={zone} own={actorId === open.authorId} later={later} /> : null}
+        {hasMore ? (
+          <div>
+            <LinkButton href={`/events/${eventId}/publish?more=1`}>{review("replaces.button")}</LinkButton>
+          </div>
+        ) : null}
         {!open && published && mayRun ? <UpToDate eventId={eventId} version={published} /> : null}
         {open && !published ? (
           <p className="m-0 flex flex-wrap items-center gap-2">
@@ -121,14 +128,16 @@ export default async function PublishPage({ params, searchParams }: Props) {
   const pageData = await publishPageData(actor, eventId)
   if (!pageData) notFound()
   const [t, locale, query] = await Promise.all([getTranslations("publishing"), currentLocale(), searchParams])
+  const review = await getTranslations("review")
   const asked = pair.safeParse(query)
   const compared = asked.success ? await compareVersions(actor, eventId, asked.data.from, asked.data.to) : null
   const { event, open, published, next, mayRun } = pageData
   const { zone, draftRevision } = event
-  const changes = await listChanges(event, clock.now(), locale, open?.id)
+  const replaces = open && published && mayRun && (query.more ?? query.only) !== undefined ? open : null
+  const changes = await listChanges(event, clock.now(), locale, replaces ? undefined : open?.id)
   const isDirect = publishesDirectly(event)
   const number = (published?.number ?? 0) + 1
-  const isToReview = mayRun && !open && (changes?.length !== 0 || query.again === String(number))
+  const isToReview = mayRun && (!open || replaces !== null) && (changes?.length !== 0 || query.again === String(number))
   const lead = published?.publishedAt
     ? t("lead", { number: published.number ?? 0, time: momentLabel(published.publishedAt, zone, locale) })
     : t("leadNone")
@@ -154,6 +163,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
           findings={<DraftFindings pageData={pageData} />}
           blockerCount={pageData.readiness.blockers.length}
         >
+          {replaces ? <Callout title={review("replaces.title", { name: replaces.authorName })} /> : null}
           {published ? <FollowUpLinks eventId={eventId} versionId={published.id} /> : null}
           {isDirect && pageData.toTell > 0 ? <NoMail actor={actor} /> : null}
         </Review>

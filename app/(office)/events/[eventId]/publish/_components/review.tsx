@@ -22,7 +22,7 @@ type Props = {
   lead: string
   /** Null before the first version. */
   changes: readonly ListedChange[] | null
-  /** The meeting or returning person for whom the user comes. Other changes begin held back. */
+  /** The meeting or returning person for whom the user comes. Other changes begin held back, unless they are submitted already. */
   only?: string
   route: Route
   /** The problems of the draft, of which `blockerCount` block publishing. The follow-ups may solve some. */
@@ -36,6 +36,7 @@ const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
 
 const heldAtFirst = (changes: readonly ListedChange[], only?: string): string[] =>
   changes
+    .filter(({ isSubmitted }) => !isSubmitted)
     .filter(({ meetingIds, returningIds, wasHeld }) =>
       only ? ![...meetingIds, ...returningIds].includes(only) : wasHeld,
     )
@@ -67,7 +68,7 @@ export function Review({
   const isAllHeld = keys.length > 0 && included === 0
   const answerBy = instantOfField(deadline, zone)
   const { preview, refusal, isCurrent } = usePreview(
-    isAllHeld ? null : { ...choices, eventId: draft.eventId, name, answerBy },
+    isAllHeld ? null : { ...choices, eventId: draft.eventId, name, answerBy, ofSubmitted: false },
     JSON.stringify([draft, keys, blockerCount, tries]),
   )
   const messages = preview?.messages ?? null
@@ -156,7 +157,10 @@ export function SubmittedMessages({ eventId, versionId }: { eventId: string; ver
   const t = useTranslations("review")
   const refusalWords = useRefusalWords()
   const [name, setName] = useState("")
-  const { preview, refusal } = usePreview({ ...NO_CHOICES, eventId, name, answerBy: null }, versionId)
+  const { preview, refusal } = usePreview(
+    { ...NO_CHOICES, eventId, name, answerBy: null, ofSubmitted: true },
+    versionId,
+  )
   const instead = refusal ? refusalWords(refusal) : t("working")
   return <MessagesPanel messages={preview?.messages ?? null} instead={instead} name={name} onName={setName} />
 }
