@@ -58,7 +58,7 @@ const withdrawProposals = (tx: Tx, eventId: string): Promise<unknown> =>
  * Publishes a locked meeting as it stands, which tells whom it concerns, or hands that to the checker. Does nothing when it has been
  * done. Writes nothing before it refuses.
  */
-export async function announce(
+async function announce(
   tx: Tx,
   actor: UserActor,
   { event, meeting, bodyId }: SmallMeeting,

@@ -21,6 +21,7 @@ const LOCKED_BY_OTHERS: Record<string, string> = {
   "lib/schedule/bookings/store/extend.ts": "openBooking has locked the booking's room",
   "lib/schedule/bookings/store/decide.ts": "openOnwards has locked the rooms",
   "lib/schedule/bookings/store/appointments.ts": "people's time only, which nobody holds alone",
+  "lib/schedule/bookings/store/time-away.ts": "people's time only, which nobody holds alone",
   "lib/logistics/buses/store/holds.ts": NO_ROOMS,
   "lib/cars/cars/store/changes.ts": NO_ROOMS,
   "lib/cars/cars/store/holds.ts": NO_ROOMS,

@@ -51,12 +51,15 @@ test("every list of answers is known here", () => {
   )
 })
 
+/** What a list needs to run an entry as an edit of a plan. */
+const WRAPPING = ["@/lib/kernel/actor", "@/lib/workflows/editing/store/edit-plan"]
+
 test.each(Object.entries(EXPORTS))("the list %s has every module that exports %s", (list, name) => {
   const exported = new RegExp(`^export (?:const|(?:async )?function) ${name}\\b`, "m")
   const answering = modules.filter(({ text }) => exported.test(text))
   const text = read(`lib/workflows/nouns/answers/${list}.ts`)
   const imported = [...text.matchAll(/^import (?!type).* from "(.+)"$/gm)].map(([, path]) => path)
-  expect(imported.sort()).toEqual(answering.map(({ path }) => path).sort())
+  expect(imported.filter((path) => !WRAPPING.includes(path)).sort()).toEqual(answering.map(({ path }) => path).sort())
   // Steps are taken back by their area. Every other list is by noun, and stored records rely on those names and their order.
   if (list !== "turn")
     expect([...text.matchAll(/^ {2}"?([\w-]+)/gm)].map(([, key]) => key)).toEqual(answering.map(({ noun }) => noun))
