@@ -67,9 +67,16 @@ function versionOf<T>(
     if (parsed.success) return accept(parsed.data)
     return refuse({ code: "record_damaged", at: parsed.error.issues[0]?.path.join(".") ?? "" })
   }
+  // Parsing a large plan takes 70 ms, so a result of `freeze` is not parsed again.
+  const frozen = new WeakSet<object>()
   return {
     version,
-    freeze: (value) => schema.parse(value),
+    freeze: (value) => {
+      if (value instanceof Object && frozen.has(value)) return value
+      const parsed = schema.parse(value)
+      if (parsed instanceof Object) frozen.add(parsed)
+      return parsed
+    },
     read,
     open: (stored) => {
       const outcome = read(stored)

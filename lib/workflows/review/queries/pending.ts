@@ -1,5 +1,6 @@
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
+import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
@@ -30,6 +31,8 @@ export type Pending = {
   readonly returns: readonly OpenAnswer[]
   readonly records: readonly Unpublished[]
   readonly presence: Presence
+  /** The draft's meetings and people, unless a submitted version was compared. */
+  readonly read?: KnownPlan
 }
 
 export type Published = { readonly snapshot: PlanSnapshot; readonly draftRevision: number }
@@ -79,7 +82,8 @@ export async function loadPending(
   submitted?: Submitted,
 ): Promise<Pending> {
   const presence = await presenceOf(event.id, tx)
-  const next = submitted?.snapshot ?? planFormat.freeze(await draftPlan(tx, event, undefined, presence))
+  const read = submitted ? undefined : await readPlan(event, tx)
+  const next = submitted?.snapshot ?? planFormat.freeze(await draftPlan(tx, event, read, presence))
   const pair = new PlanPair(published.snapshot, next)
   const { closedIds } = await closedOf(event.id, tx)
   const coming = pair.is.meetings.filter((meeting) => isComing(meeting, now) && !closedIds.includes(meeting.id))
@@ -99,5 +103,5 @@ export async function loadPending(
     ...absences.map((answer) => tieOfAnswer(pair, presence, "absence", answer)),
     ...returns.map((answer) => tieOfAnswer(pair, presence, "return", answer)),
   ]
-  return { pair, changes: groupParts(pair, parts, ties), leaves, returns, records, presence }
+  return { pair, changes: groupParts(pair, parts, ties), leaves, returns, records, presence, read }
 }

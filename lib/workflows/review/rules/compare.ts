@@ -1,4 +1,5 @@
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
+import { oncePer } from "@/lib/kernel/recent"
 import { isSame } from "@/lib/kernel/same"
 import { byId } from "@/lib/kernel/tables/rows"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
@@ -33,6 +34,7 @@ export class PlanPair {
   readonly meetings: Readonly<Record<"was" | "is", Map<string, SnapshotMeeting>>>
   readonly people: Readonly<Record<"was" | "is", Map<string, Person>>>
   readonly charts: Readonly<Record<"was" | "is", Map<string, Chart>>>
+  private readonly reseated = new Map<string, string[]>()
 
   constructor(
     readonly was: PlanSnapshot,
@@ -58,13 +60,16 @@ export class PlanPair {
 
   /** The people whose seat at a meeting differs. */
   reseatedAt(meetingId: string): string[] {
-    const seats = ({ hallId, seats: own }: Chart): [string, unknown][] =>
-      own.map((seat) => [seat.participationId, { ...seat, hallId }])
-    const [was, is] = [this.charts.was, this.charts.is].map((charts) => {
-      const chart = charts.get(meetingId)
-      return new Map(chart && seats(chart))
-    }) as [Map<string, unknown>, Map<string, unknown>]
-    return [...new Set([...was.keys(), ...is.keys()])].filter((id) => !isSame(was.get(id), is.get(id)))
+    const known = this.reseated.get(meetingId) ?? this.compareSeats(meetingId)
+    this.reseated.set(meetingId, known)
+    return known
+  }
+
+  private compareSeats(meetingId: string): string[] {
+    const charts = [this.charts.was.get(meetingId), this.charts.is.get(meetingId)]
+    const [was, is] = charts.map((chart) => new Map(chart?.seats.map((seat) => [seat.participationId, seat])))
+    const ids = [...new Set([...(was?.keys() ?? []), ...(is?.keys() ?? [])])]
+    return charts[0]?.hallId === charts[1]?.hallId ? ids.filter((id) => !isSame(was?.get(id), is?.get(id))) : ids
   }
 
   isHallRedrawn(hallId: string): boolean {
@@ -99,10 +104,12 @@ const ownFields = (person: Person | undefined): object | undefined =>
   person && { ...person, groupName: "", groupShortName: "", groupPosition: 0 }
 
 /** The ids of those who are added, removed or edited. */
-export const changedPeople = ({ people }: PlanPair): string[] =>
-  [...new Set([...people.is.keys(), ...people.was.keys()])].filter(
-    (id) => !isSame(ownFields(people.was.get(id)), ownFields(people.is.get(id))),
-  )
+export const changedPeople = oncePer(({ people }: PlanPair): readonly string[] =>
+  [...new Set([...people.is.keys(), ...people.was.keys()])].filter((id) => {
+    const [was, is] = [people.was.get(id), people.is.get(id)]
+    return !isSame(was, is) && !isSame(ownFields(was), ownFields(is))
+  }),
+)
 
 const uniqueParts = (parts: readonly Part[]): Part[] => [
   ...new Map(parts.map((part) => [keyOf(part.kind, part.id), part])).values(),

@@ -1,4 +1,5 @@
 import type { EventState, Writing } from "@/lib/core/contracts/change"
+import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { findConsequences, stateOf, type WorkedOut } from "@/lib/workflows/late-change/queries/work-out"
 import { applyConsequences } from "@/lib/workflows/late-change/store/apply"
@@ -16,6 +17,9 @@ export type FollowedUp = { followUps: FollowUp[]; marks: string[]; meetingIds: s
 
 type Finder = (state: EventState, decisions: Decisions) => Found | null | Promise<Found | null>
 
+/** `known`: the draft, while nothing has changed it. `isTrial`: all is rolled back, so nothing is prepared for an undo. */
+type Following = { readonly compared: string | null; readonly known?: KnownPlan; readonly isTrial: boolean }
+
 const NO_DECISIONS: Decisions = { seats: {}, answers: {} }
 
 /** An absence is always recorded, which marks it as arranged. */
@@ -29,10 +33,10 @@ async function followOne(
   writing: Writing,
   find: Finder,
   decisions: Decisions,
-  compared: string | null,
+  { compared, known, isTrial }: Following,
 ): Promise<Outcome<WorkedOut | null>> {
   const { tx, event } = writing
-  const { read, state } = await stateOf(event, tx)
+  const { read, state } = await stateOf(event, tx, known)
   const found = await find(state, decisions)
   if (!found) return accept(null)
   const { before, happening, cause, newcomerIds: [newcomerId = null, ...furtherIds] = [] } = found
@@ -42,7 +46,8 @@ async function followOne(
     compared,
   })
   if (!needsRecord(worked)) return accept(worked)
-  const hadBlockers = await blockersAt(tx, { event, read }, worked.absence ? worked.lines.meetings : worked.lines.halls)
+  const mended = worked.absence ? worked.lines.meetings : worked.lines.halls
+  const hadBlockers = isTrial ? [] : await blockersAt(tx, { event, read }, mended)
   const answers = [...worked.beforeSeats, ...worked.afterSeats]
   const differences = await watchArrangements(writing, { state, answers })
   const people = { ...NOTHING, newcomerId, ...(furtherIds.length > 0 && { furtherIds }) }
@@ -70,11 +75,13 @@ export async function followUp(
   pending: Pending,
   parts: readonly Part[],
   { decisions, compared }: ReviewChoices,
+  isTrial: boolean,
 ): Promise<Outcome<FollowedUp>> {
   const idsOf = (wanted: Part["kind"]): string[] => parts.filter(({ kind }) => kind === wanted).map(({ id }) => id)
   const done: FollowedUp = { followUps: [], marks: [], meetingIds: [], hasWritten: false }
   const follow = async (key: string, find: Finder): Promise<Outcome<unknown>> => {
-    const followed = await followOne(writing, find, decisions[key] ?? NO_DECISIONS, compared)
+    const known = done.hasWritten ? undefined : pending.read
+    const followed = await followOne(writing, find, decisions[key] ?? NO_DECISIONS, { compared, known, isTrial })
     if (!followed.ok || !followed.value) return followed
     const { lines, shown, absence } = followed.value
     const { answers, seats, halls, places } = lines

@@ -1,6 +1,7 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { actorId } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
@@ -12,7 +13,7 @@ import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import type { Proposal } from "@/lib/workflows/publishing/store/propose"
-import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
+import { draftFindings, findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { loadPending } from "../queries/pending"
 import { blockersOf, changedMeetings, includedParts } from "../rules/blockers"
 import { PlanPair } from "../rules/compare"
@@ -47,8 +48,13 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
 /**
  * Writes what follows from the changes that are not held back, and puts the next version together. Previewing, submitting and
  * publishing all begin here. The transaction is a `ledgerTransaction` that has locked the event for somebody who runs it.
+ * `isTrial`: it will be rolled back.
  */
-export async function prepareVersion(writing: Writing, choices: ReviewChoices): Promise<Outcome<Prepared>> {
+export async function prepareVersion(
+  writing: Writing,
+  choices: ReviewChoices,
+  isTrial = false,
+): Promise<Outcome<Prepared>> {
   const { tx, actor, now } = writing
   const published = await latestPublished(tx, writing.event.id)
   if (!published) return prepareFirst(writing)
@@ -59,19 +65,22 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
   if (heldKeys.size > 0 && parts.length === 0) return refuse({ code: "all_held_back" })
   // What follows is undone as a whole, by its record.
   keepNoSteps(tx)
-  const followed = await followUp(writing, pending, parts, choices)
+  const followed = await followUp(writing, pending, parts, choices, isTrial)
   if (!followed.ok) return followed
   const { followUps, marks, hasWritten } = followed.value
   const event = (hasWritten && (await eventFor(actor, writing.event.id, tx))?.event) || writing.event
-  const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, undefined, pending.presence)) : null
-  const snapshot = withoutHeld(
-    draft ? new PlanPair(published.snapshot, draft) : pending.pair,
-    heldKeys,
-    pending.presence,
-  )
+  // Absences change only seats and roles. The list is not read again, and costs or meals do not hold up a successor.
+  const isOfAbsences = parts.length > 0 && parts.every(({ kind }) => kind === "absence")
+  const read = { ...(await readPlan(event, tx)), ...(isOfAbsences && pending.read && { roster: pending.read.roster }) }
+  const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, read, pending.presence)) : null
+  const whole = draft ? new PlanPair(published.snapshot, draft) : pending.pair
+  const snapshot = withoutHeld(whole, heldKeys, pending.presence)
   const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
   const meetingIds = [
-    ...new Set([...changedMeetings(new PlanPair(published.snapshot, snapshot)), ...followed.value.meetingIds]),
+    ...new Set([
+      ...changedMeetings(snapshot === whole.is ? whole : new PlanPair(published.snapshot, snapshot)),
+      ...followed.value.meetingIds,
+    ]),
   ]
   const authorIds = pending.records.flatMap(({ id, authorIds: own }) => (lateChangeIds.includes(id) ? own : []))
   const proposal = {
@@ -85,11 +94,14 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
     coAuthorIds: [...new Set(authorIds)].filter((id) => id !== actorId(actor)),
   }
   const keys = parts.map(({ kind, id }) => keyOf(kind, id))
+  const blockers = isOfAbsences
+    ? readinessOf(await draftFindings(event, tx, read)).blockers
+    : await loadBlockers(writing, event)
   return accept({
     event,
     proposal,
     followUps,
-    blockers: blockersOf(await loadBlockers(writing, event), meetingIds, heldKeys),
+    blockers: blockersOf(blockers, meetingIds, heldKeys),
     mark: fingerprint(JSON.stringify([writing.event.draftRevision, published.number, keys, marks])),
   })
 }

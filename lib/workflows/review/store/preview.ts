@@ -27,7 +27,7 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
   if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], mark: "" })
-  const prepared = await prepareVersion(writing, input)
+  const prepared = await prepareVersion(writing, input, true)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value
   if (trial.blockers.length > 0) return accept({ ...trial, versionId: null })
