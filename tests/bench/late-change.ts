@@ -1,71 +1,14 @@
-import { chmodSync, mkdtempSync } from "node:fs"
-import { tmpdir } from "node:os"
-import path from "node:path"
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { UserActor } from "@/lib/kernel/actor"
-import type { Outcome } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
-import { migrate } from "@/lib/platform/migrate"
-import { startEmbedded } from "@/lib/platform/postgres/embedded"
-import { documentInput } from "@/lib/session/documents/schema"
-import { printDocument } from "@/lib/session/documents/store/print"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
-import { publishUnchecked } from "@/tests/support/large-event"
-import { largeEvent } from "../support/large-event"
-import { makeUser } from "../support/sample-event"
-import { endLater } from "./end-later"
 import type { BenchLine } from "./line"
+import { done, NOW, type Stage, stage, took } from "./staged-session"
 
-/** The evening before the first day. */
-const NOW = new Date("2027-01-11T14:00:00Z")
-/** Fifth in the order of the rostrum. */
-const WHO = "deputy-4"
-
-function done<T>(outcome: Outcome<T>): T {
-  if (!outcome.ok) throw new Error(JSON.stringify(outcome.refusal))
-  return outcome.value
-}
-
-type Stage = { actor: UserActor; checker: UserActor; eventId: string; who: string }
-let staged: Promise<{ large: Stage; small: Stage }> | undefined
-
-async function stage(): Promise<{ large: Stage; small: Stage }> {
-  const data = mkdtempSync(path.join(tmpdir(), "huiwu-bench-"))
-  chmodSync(data, 0o711)
-  const server = await startEmbedded(data)
-  endLater(data, server.place)
-  await migrate(server.url)
-  process.env.DATABASE_URL = server.url
-  const actor = await makeUser("organiser", "ORGANISER")
-  const checker = await makeUser("checker", "CHECKER")
-  return { large: await stageSession(actor, checker, 3000), small: await stageSession(actor, checker, 300) }
-}
-
-/** A published session of 120 meetings, three of them with seats and printed papers. */
-async function stageSession(actor: UserActor, checker: UserActor, people: number): Promise<Stage> {
-  const tag = `${people}-`
-  const { eventId, plenaries } = await largeEvent(actor, { people, seated: 3, tag })
-  await db().eventMember.create({ data: { eventId, userId: checker.id } })
-  await publishUnchecked(actor, eventId, NOW)
-  // A change prints again only what was printed before.
-  for (const meeting of plenaries)
-    for (const paper of [{ kind: "name-cards", part: "stage" }, { kind: "seat-chart" }, { kind: "sign-in" }])
-      done(
-        await printDocument(actor, eventId, documentInput.parse({ ...paper, meeting }), { now: NOW, locale: "zh-CN" }),
-      )
-  return { actor, checker, eventId, who: `${tag}${WHO}` }
-}
-
-const took = async <T>(work: () => Promise<T>): Promise<{ ms: number; value: T }> => {
-  const from = performance.now()
-  const value = await work()
-  return { ms: performance.now() - from, value }
-}
+let staged: ReturnType<typeof stage> | undefined
 
 /** Somebody of the rostrum is away for the whole session: found out, written, published, printed, and taken back. */
 async function timeChange({

@@ -18,6 +18,7 @@ const BENCHES = [
   { name: "suggestions", processes: 1, times: 1 },
   { name: "follow-up", processes: 1, times: 1 },
   { name: "late-change", processes: 1, times: 4 },
+  { name: "review", processes: 1, times: 4 },
   { name: "seating", processes: 2, times: 5 },
   { name: "arrange", processes: 1, times: 1 },
   { name: "rearrange", processes: 1, times: 1 },
