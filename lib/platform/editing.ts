@@ -68,6 +68,9 @@ export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
     lines: [...new Map(alike.flatMap(({ lines }) => lines).map((line) => [JSON.stringify(line), line])).values()],
   }))
 
+/** What a save sends as `agreed` once its user has seen these consequences. */
+export const digestOf = (parts: Consequences["parts"]): string => fingerprint(JSON.stringify(merged(parts)))
+
 /**
  * Holds a save up until its user has agreed to these consequences. They are asked once, when all of the transaction is known.
  * Programs, commands and phones are not asked.
@@ -79,7 +82,7 @@ export function askFirst(tx: Tx, parts: Consequences["parts"], kind: "follows" |
   if ((kinds.get(tx) ?? "remains") === "remains") kinds.set(tx, kind)
   const ask = async (): Promise<Outcome<null>> => {
     const all = merged(toAsk.get(tx) ?? [])
-    const digest = fingerprint(JSON.stringify(all))
+    const digest = digestOf(all)
     if (edit.agreed !== digest) throw new HeldUp({ consequences: { digest, kind: kinds.get(tx) ?? kind, parts: all } })
     return accept(null)
   }

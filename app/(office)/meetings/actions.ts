@@ -15,6 +15,7 @@ import {
   holdInput,
   meetingInput,
   previewInput,
+  reviewCorrectionInput,
 } from "@/lib/workflows/small-meetings/schema"
 import {
   approveMeetingNotice,
@@ -25,6 +26,7 @@ import { callOffMeeting, reinstateMeeting } from "@/lib/workflows/small-meetings
 import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
+import { reviewCorrection } from "@/lib/workflows/small-meetings/store/review-correction"
 
 export const previewMeetingAction = timedAction("smallMeeting.preview", previewInput, async (actor, input, now) =>
   previewMeeting(actor, input, now, await currentLocale()),
@@ -35,6 +37,11 @@ export const holdBookedMeetingAction = timedAction(
   bookingInput,
   editPlan(holdBookedMeeting),
   refresh,
+)
+export const reviewCorrectionAction = timedAction(
+  "smallMeeting.correct",
+  reviewCorrectionInput,
+  async (actor, input, now) => reviewCorrection(actor, input, now, await currentLocale()),
 )
 export const correctMeetingAction = timedAction("smallMeeting.correct", correctInput, editPlan(correctMeeting), refresh)
 export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffInput, editPlan(callOffMeeting), refresh)

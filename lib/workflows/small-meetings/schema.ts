@@ -85,6 +85,8 @@ export const meetingInput = z.object({ meetingId: idInput })
 const seen = { ...meetingInput.shape, revision: z.int32() }
 export const correctInput = meetingForm.extend(seen)
 export type CorrectInput = z.output<typeof correctInput>
+/** `reader`: only the messages to people whose name contains it. */
+export const reviewCorrectionInput = correctInput.extend({ reader: z.string().trim().max(50).default("") })
 export const callOffInput = z.object(seen)
 export const bookingInput = z.object({ bookingId: idInput })
 export const checkerInput = z.object({ checkerId: someId })

@@ -20,6 +20,7 @@ export const smallMeetingInputs: Record<string, Trial> = {
   holdMeetingAction: { input: form, allowedFor: holders, mayRefuse: ["names_unsettled"] },
   holdBookedMeetingAction: { input: { bookingId: ROOMS_WORLD.bookingId }, allowedFor: ["other_organiser"] },
   correctMeetingAction: { input: { ...form, ...ofLargeEvent, revision: 0 }, mayRefuse },
+  reviewCorrectionAction: { input: { ...form, ...ofLargeEvent, revision: 0 }, mayRefuse },
   callOffMeetingAction: { input: { ...ofLargeEvent, revision: 0 }, mayRefuse },
   reinstateMeetingAction: { input: { ...ofLargeEvent, revision: 0 }, mayRefuse },
   sendMeetingNoticeAction: { input: ofLargeEvent, mayRefuse },

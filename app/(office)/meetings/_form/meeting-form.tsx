@@ -7,6 +7,7 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { MoreFields } from "@/components/ui/more-fields"
 import { Callout, Panel } from "@/components/ui/panel"
+import { forgetTypedWork } from "@/components/ui/typed-work"
 import { useAction } from "@/components/ui/use-action"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
@@ -24,9 +25,11 @@ import { useAnnouncedWords } from "../announced-words"
 import { type FieldErrors, GroupError, useFieldErrors } from "./field-errors"
 import { NoticeFields } from "./more-fields"
 import { PeopleField } from "./people-field"
+import { ReviewDialog } from "./review-dialog"
 import { RoomField } from "./room-field"
 import { type ChangeForm, useKeptForm } from "./use-kept-form"
 import { usePreview } from "./use-preview"
+import { useReview } from "./use-review"
 
 const PREVIEWED = [
   "owners",
@@ -127,37 +130,51 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   const [tries, setTries] = useState(0)
   const [isSaved, setSaved] = useState(false)
   const hints = usePreview(previewMeetingAction, { ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
+  const reviewing = useReview({ ...form, showsQuestions: true, meetingId, revision: corrects?.revision ?? 0 })
   const save = async (typed: Values, editing?: Editing): Promise<Outcome<{ meetingId: string; words: string }>> => {
     const values = { ...typed, showsQuestions: true }
     if (corrects) {
-      const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision }, editing)
+      const agreeing = editing && { ...editing, agreed: editing.agreed ?? reviewing.review?.agreed }
+      const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision }, agreeing)
       return corrected.ok ? { ...corrected, value: { meetingId, words: announcedWords(corrected.value) } } : corrected
     }
     const made = await holdMeetingAction({ ...values, after, bookingId })
     return made.ok ? accept({ meetingId: made.value.meetingId, words: t("made") }) : made
   }
-  const { run, busy, refusal, clear } = useAction(save, {
+  const saving = useAction(save, {
     quiet: true,
     done: ({ words }) => words,
     onDone: (saved) => {
       forget()
+      forgetTypedWork(document.getElementById("meeting-form"))
       setSaved(true)
       router.push(`/meetings/${saved.meetingId}`)
     },
   })
+  const refusal = saving.refusal ?? reviewing.refusal
+  const busy = saving.busy || (reviewing.busy && !reviewing.review)
   const errors = useFieldErrors(refusal ?? hints.refusal)
   useEffect(() => {
     if (refusal && !busy)
       document.querySelector<HTMLElement>("#meeting-form [aria-invalid], #meeting-form [data-refused]")?.focus()
   }, [refusal, busy])
   const change: ChangeForm = (changed) => {
-    clear()
+    saving.clear()
+    reviewing.close()
     changeForm(changed)
+  }
+  // What refused the form may be news to the hints, such as a room that was just taken.
+  const renewHints = (): void => setTries((count) => count + 1)
+  const confirm = async (): Promise<void> => {
+    if ((await saving.run(form))?.ok !== false) return
+    reviewing.close()
+    renewHints()
   }
   const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
     event.preventDefault()
-    // What refused the form may be news to the hints, such as a room that was just taken.
-    if ((await run(form))?.ok === false) setTries((count) => count + 1)
+    if (!corrects?.isOut) return confirm()
+    saving.clear()
+    if (!(await reviewing.open())) renewHints()
   }
   const { preview } = hints
   const [unmoved] = corrects ? findUnmovedTimes(start.form, form) : []
@@ -202,11 +219,20 @@ export function MeetingForm({ start, choices, corrects }: Props) {
       <GroupError error={errors.form ?? errors.owners} />
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <Button type="submit" tone="primary" busy={busy || isSaved}>
-          {t(!corrects ? "make" : corrects.isOut ? "saveAndTell" : "save")}
+          {t(!corrects ? "make" : corrects.isOut ? "review" : "save")}
         </Button>
         <LinkButton href={`/meetings${corrects ? `/${meetingId}` : ""}`}>{t("back")}</LinkButton>
         <SaveHint corrects={corrects} changesRoom={form.roomId !== start.form.roomId} />
       </div>
+      {reviewing.review ? (
+        <ReviewDialog
+          review={reviewing.review}
+          busy={saving.busy || isSaved}
+          onReader={reviewing.findReader}
+          onConfirm={confirm}
+          onClose={reviewing.close}
+        />
+      ) : null}
     </form>
   )
 }

@@ -1,9 +1,9 @@
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import { type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
-import { type Around, aroundTransactions } from "@/lib/platform/db"
+import { type Around, aroundTransactions, beforeCommit, type Tx } from "@/lib/platform/db"
 import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
 import { consequencesOf, followLosses, type Losses, lossesOf, NO_LOSSES } from "./consequences"
 import { takeEdited, watchPlans } from "./watch"
@@ -60,3 +60,34 @@ export const editPlan =
       () => store(actor, ...input),
       input.find((argument) => argument instanceof Date),
     )
+
+/**
+ * Makes an edit as `editPlan` does, and rolls it back. `watch` runs before anything is written. The function that it returns runs
+ * after everything, and gives the result.
+ */
+export async function tryEdit<T>(
+  { actor, now }: { readonly actor: Actor; readonly now: Date },
+  write: () => Promise<Outcome<unknown>>,
+  watch: (tx: Tx) => Promise<() => Promise<T>>,
+): Promise<Outcome<T>> {
+  let result: Outcome<T> | undefined
+  const watched: Around = (work, commit) =>
+    withConsequences(actor, now)(work, (whole) =>
+      commit(async (tx) => {
+        const read = await watch(tx)
+        const outcome = await whole(tx)
+        // The edit's own last steps may add further ones, so this one queues twice.
+        beforeCommit(tx, async () => {
+          beforeCommit(tx, async () => {
+            result = accept(await read())
+            return refuse({ code: "changed_meanwhile" })
+          })
+          return accept(null)
+        })
+        return outcome
+      }),
+    )
+  const outcome = await aroundTransactions(watched, write)
+  if (outcome.ok) throw new Error("An edit that was only tried has been committed.")
+  return result ?? outcome
+}

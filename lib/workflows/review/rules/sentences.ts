@@ -15,7 +15,7 @@ import { personVerb } from "./dependencies"
 export type Wording = {
   readonly t: Say<"review">
   readonly locale: Locale
-  readonly recordOf: (id: string) => { readonly what: string; readonly subject: string; readonly isUndone: boolean }
+  readonly recordOf?: (id: string) => { readonly what: string; readonly subject: string; readonly isUndone: boolean }
 }
 
 export function placeIn({ rooms }: PlanSnapshot, { startsAt, endsAt, roomId }: SnapshotMeeting): PlaceOf {
@@ -72,7 +72,7 @@ export function describePart(pair: PlanPair, { kind, id }: Part, wording: Wordin
   const name = (pair.people.is.get(id) ?? pair.people.was.get(id))?.name ?? ""
   switch (kind) {
     case "record": {
-      const { isUndone, ...values } = wording.recordOf(id)
+      const { isUndone, ...values } = wording.recordOf?.(id) ?? { what: "", subject: "", isUndone: false }
       return t(isUndone ? "parts.recordUndone" : "parts.record", values)
     }
     case "event": {

@@ -124,7 +124,15 @@ test("a meeting of 20 from pasted names is sent and printed in at most 8 clicks"
   await tellTheGroup(page)
   await page.getByRole("link", { name: "更正", exact: true }).click()
   await page.getByLabel("结束时间").fill("11:30")
-  await pressButton(page, "保存并通知")
+  await pressButton(page, "核对并通知")
+  await page
+    .getByRole("dialog")
+    .getByText(/改为.*11:30/)
+    .first()
+    .waitFor()
+  await axe(page)
+  await lookAt(page, "meeting-review")
+  await page.getByRole("button", { name: /^保存并通知 \d+ 人/ }).click()
   await seeText(page, /^变更通知/)
   await rows(`insert into "Place" (id, name) values ('a', '机关大院'), ('b', '会议中心')`)
   await rows(
