@@ -1,8 +1,11 @@
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest"
 import { recordReturnAction } from "@/app/(office)/events/[eventId]/notices/actions"
+import { applyChangeAction } from "@/app/(office)/events/[eventId]/seating/change/actions"
 import { absenteesFor } from "@/lib/core/leave/queries/periods"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { lateChangeFor } from "@/lib/seating/queries/change"
+import { lateChange } from "@/lib/seating/schema/change"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
@@ -109,6 +112,19 @@ const step = (steps, kind, way, what) =>
   steps.find((own) => own.kind === kind && own.way === way && (!what || own.what === what)).take
 const leaveAtDesk = (scene) =>
   atDesk(scene, { what: "leave", scope: "event", reason: "住院", approvedBy: "李秋实" }, member(scene))
+const GROUNDS = { reason: "住院", approvedBy: "李秋实" }
+const plenaryOf = (scene) => meetingAmong(scene, "Q1").id
+
+/** Marks a deputy as absent on the plenary's seat map, and takes the recommended way to close the gap. */
+async function absentOnSeatMap(scene) {
+  const { organiser, eventId } = scene
+  const change = lateChange.parse({ absent: [member(scene).id] })
+  const { proposals } = await lateChangeFor(organiser, eventId, plenaryOf(scene), change)
+  const { method, cards } = proposals.find((proposal) => proposal.method === "recommended")
+  const { id: planId } = await db().seatingPlan.findUniqueOrThrow({ where: { meetingId: plenaryOf(scene) } })
+  await press(organiser, applyChangeAction, { eventId, planId, change, method, shown: cards, ...GROUNDS })
+}
+
 const GUEST = { name: "欧阳新10", post: "副主任", email: "new10@example.cn", sex: "MALE" }
 
 /** Somebody's leave is published, and they come after all. */
@@ -132,6 +148,10 @@ const CASES = {
     import: step(ABSENCE_STEPS, "absent", "import"),
     Today: step(ABSENCE_STEPS, "absent", "Today", "a deputy, at the desk"),
     API: step(ABSENCE_STEPS, "absent", "API"),
+  },
+  "a deputy misses one plenary": {
+    desk: (scene) => atDesk(scene, { what: "leave", scope: `meeting:${plenaryOf(scene)}`, ...GROUNDS }, member(scene)),
+    "seat map": absentOnSeatMap,
   },
   "an observer sends a substitute": Object.fromEntries(
     ["form", "phone", "API"].map((way) => [way, step(ABSENCE_STEPS, "replaced", way)]),
