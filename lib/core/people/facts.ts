@@ -20,6 +20,7 @@ const reads = {
     "standsForId",
     "category",
     "duty",
+    "groupRole",
     "rank",
     "presidiumDuty",
     "executiveGroup",

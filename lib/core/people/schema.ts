@@ -18,7 +18,9 @@ export type Category = PersonValues["category"]
 export type Sex = NonNullable<PersonValues["sex"]>
 
 /** A participant as the rules see them (scopes, seating, conflicts, itineraries): the fields marked `planned`. */
-export type Participant = Pick<PersonValues, (typeof PLANNED_FIELDS)[number]> & {
+export type Participant = Pick<PersonValues, Exclude<(typeof PLANNED_FIELDS)[number], "groupRole">> & {
+  /** Plan files and published plans have it only where the duty does not say it. Ask `isHead`. */
+  groupRole?: PersonValues["groupRole"]
   /** The participation id. */
   id: string
   personId: string

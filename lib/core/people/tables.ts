@@ -55,6 +55,7 @@ export const peopleTables = {
       category: code(frozenPersonV1.shape.category),
       groupId: perhaps("Group"),
       duty: prose(),
+      groupRole: code(frozenPersonV1.shape.groupRole.unwrap().default(null)),
       rank: count,
       presidiumDuty: label(),
       executiveGroup: label(),

@@ -2,6 +2,7 @@ import { ROLE_HEADINGS } from "@/lib/core/people/rules/import/columns"
 import { type PeopleList, peopleList } from "@/lib/core/people/rules/import/list"
 
 const OF_EVENTS = [
+  "groupRole",
   "presidiumDuty",
   "executiveGroup",
   "diet",

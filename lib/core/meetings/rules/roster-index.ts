@@ -1,4 +1,5 @@
 import { isTasksOnly } from "@/lib/core/people/rules/entry-kind"
+import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { oncePer } from "@/lib/kernel/recent"
 
@@ -18,7 +19,6 @@ export type RosterIndex = {
 }
 
 const STANDING_CHAIR = "常务主席"
-const HEAD = "团长"
 
 const put = (map: Map<string, number[]>, key: string, value: number): void => {
   if (key === "") return
@@ -51,7 +51,7 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
       if (person.presidiumDuty !== person.duty) put(byDuty, person.presidiumDuty, number)
     }
     if (person.presidiumDuty === STANDING_CHAIR) standingChairs.push(number)
-    if (person.duty === HEAD) heads.push(number)
+    if (isHead(person)) heads.push(number)
   })
   return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, presidium, standingChairs, heads }
 })

@@ -6,6 +6,7 @@ import { CATEGORIES, type FieldName, fieldOf, LISTED_FIELDS } from "../schema/fi
 import { categoryLabel } from "./categories"
 import { fieldLabel, fieldsShown } from "./field-label"
 import { fieldText } from "./field-text"
+import { hasChosenRole } from "./heads"
 
 /** `inUse`: the fields in which somebody in the event has a value, also outside the rows. */
 type Headed = { assembly: Assembly; inUse: readonly string[] }
@@ -18,7 +19,10 @@ export function rosterSheet(
   { assembly, inUse }: Headed,
 ) {
   const used = rows.some(({ accessNeeds }) => accessNeeds) ? [...inUse, "accessNeeds"] : inUse
-  const fields = fieldsShown(LISTED_FIELDS, assembly, used).filter((name) => personal || fieldOf(name).open)
+  const fields = fieldsShown(LISTED_FIELDS, assembly, used)
+    .filter((name) => personal || fieldOf(name).open)
+    // The column of duties says the other roles.
+    .filter((name) => name !== "groupRole" || rows.some(hasChosenRole))
   // A few choices repeat in thousands of rows.
   const known = new Map<string, string>(
     CATEGORIES.map((category) => [`category ${category}`, categoryLabel(category, assembly, t)]),

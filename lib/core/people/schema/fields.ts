@@ -2,6 +2,7 @@ import { z } from "zod"
 
 export const CATEGORIES = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS", "SPEAKER"] as const
 export const SEXES = ["MALE", "FEMALE"] as const
+export const GROUP_ROLES = ["HEAD", "DEPUTY_HEAD", "MEMBER"] as const
 const PRESIDIUM_DUTIES = ["", "常务主席", "成员", "秘书长"] as const
 export const EXECUTIVE_GROUPS = ["", "一", "二", "三", "四", "五", "六"] as const
 export const DIETS = ["", "halal", "vegetarian"] as const
@@ -133,6 +134,17 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 10,
+  },
+  /** Who leads the group. Left empty, the database fills it in from a duty that names a head. */
+  groupRole: {
+    owner: "participation",
+    open: true,
+    planned: true,
+    bulk: true,
+    width: 10,
+    ...coded(GROUP_ROLES),
+    input: z.enum(GROUP_ROLES).nullish(),
+    blank: null,
   },
   /** Position in the office's own list; 0 = none. */
   listNumber: {

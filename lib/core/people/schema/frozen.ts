@@ -26,6 +26,7 @@ export const frozenPersonV1 = z.object({
   wheelchair: z.boolean(),
   nearExit: z.boolean(),
   companions: z.number(),
+  groupRole: z.enum(["HEAD", "DEPUTY_HEAD", "MEMBER"]).nullish(),
   entryKind: z.enum(["placeholder", "tasksOnly", "former"]).optional(),
 })
 

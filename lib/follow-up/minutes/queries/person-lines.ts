@@ -9,7 +9,7 @@ export const rows: PersonLines["rows"] = () => Prisma.sql`
     (SELECT string_agg(b.state, ' ' ORDER BY b.day) FROM "Bulletin" b WHERE b."groupId" = g.id) AS states
   FROM "Group" g LEFT JOIN "BulletinRecorder" r ON r."groupId" = g.id
   WHERE g."eventId" = e.id AND (r."participationId" = place.id
-    OR (g.id = place."groupId" AND place.duty LIKE '%团长' AND EXISTS (SELECT FROM "Bulletin" b WHERE b."groupId" = g.id)))
+    OR (g.id = place."groupId" AND place."groupRole" IN ('HEAD', 'DEPUTY_HEAD') AND EXISTS (SELECT FROM "Bulletin" b WHERE b."groupId" = g.id)))
   ORDER BY g.id`
 
 export const lines: PersonLines["lines"] = async (found, person) => {

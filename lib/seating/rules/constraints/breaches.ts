@@ -39,7 +39,7 @@ export function headsBehind(placed: Sitting, members: readonly Sitter[]): Breach
     const seat = index.seats[at]
     if (seat === undefined || !countsInBlock(person, seat)) continue
     if (seat.rowIndex < first) first = seat.rowIndex
-    if (person.duty !== "" && isHead(person)) heads.push({ id: person.id, seat: at, row: seat.rowIndex })
+    if (isHead(person)) heads.push({ id: person.id, seat: at, row: seat.rowIndex })
   }
   const behind = heads.filter(({ row }) => row > first)
   return behind.length === 0

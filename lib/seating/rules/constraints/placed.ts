@@ -19,7 +19,7 @@ export type PlacedPeople = {
 }
 
 /** The properties of a person that matter for placing. */
-export type Sitter = Pick<Participant, "id" | "category" | "groupId" | "duty" | "wheelchair">
+export type Sitter = Pick<Participant, "id" | "category" | "groupId" | "duty" | "groupRole" | "wheelchair">
 /** A plan by seat indexes, with only these properties of its people. */
 export type Sitting = Omit<PlacedPeople, "company"> & { company: { personOf: ReadonlyMap<string, Sitter> } }
 

@@ -7,6 +7,7 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { SignUp } from "@/lib/core/meetings/rules/sign-ups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { hasChosenRole } from "@/lib/core/people/rules/heads"
 import { openPart } from "@/lib/core/people/rules/open-part"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -50,7 +51,7 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     format: 2,
     event: { id, title, shortTitle, startsOn, endsOn, zone, settings },
     groups: rows.groups,
-    people: rows.people.map(openPart),
+    people: rows.people.map(openPart).map(withChosenRole),
     rooms: rows.rooms.filter((room) => usedRooms.has(room.id)),
     halls,
     meetings: rows.meetings.map((meeting) => ({
@@ -59,6 +60,12 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     })),
     seating: seatingOf(rows.plans, halls, listed),
   }
+}
+
+/** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */
+function withChosenRole(person: Participant): Participant {
+  const { groupRole: _, ...others } = person
+  return hasChosenRole(person) ? person : others
 }
 
 function openOnItsDay(

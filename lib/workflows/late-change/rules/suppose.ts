@@ -164,6 +164,7 @@ function inGroup(person: Participant, group: GroupRow, { participants, presence 
     groupShortName: group.shortName,
     groupPosition: group.position,
     duty: isHead(person) || isDeputyHead(person) ? "" : person.duty,
+    groupRole: null,
   }
   return {
     participants: participants.map((other) => (other === person ? subject : other)),

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { frozenPersonV1 } from "@/lib/core/people/schema/frozen"
 import { BARS } from "@/lib/core/presence/schema"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
@@ -93,7 +94,10 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   /** The event's last day before and after, and the meetings that were cancelled with that. */
   days: z.object({ was: z.string(), is: z.string(), cancelledIds: z.array(z.string()) }).optional(),
   /** The group ("" = none) and the duty in it before they changed. */
-  group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
+  group: z
+    .object({ groupId: z.string(), duty: z.string(), groupRole: frozenPersonV1.shape.groupRole })
+    .nullable()
+    .default(null),
   /** The places that a unit got besides `newcomer`. */
   furtherIds: z.array(z.string()).optional(),
   /** The group to which it has changed. Null also in records that did not keep it. */

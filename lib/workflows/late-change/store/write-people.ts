@@ -80,8 +80,14 @@ export async function writePeople(
     const { who: id, groupId } = happened
     const [was, is] = [participants, after.participants].map((people) => people.find((person) => person.id === id))
     if (!was || !is) return refuse({ code: "nothing_known" })
-    const changed = await patchParticipant(tx, actor, { eventId, id, patch: { groupId, duty: is.duty } })
-    return changed.ok ? accept({ ...NOTHING, group: { groupId: was.groupId ?? "", duty: was.duty } }) : changed
+    const changed = await patchParticipant(tx, actor, {
+      eventId,
+      id,
+      patch: { groupId, duty: is.duty, groupRole: null },
+    })
+    return changed.ok
+      ? accept({ ...NOTHING, group: { groupId: was.groupId ?? "", duty: was.duty, groupRole: was.groupRole } })
+      : changed
   }
   if (happened.what === "details") {
     const { who: id, name, post } = happened

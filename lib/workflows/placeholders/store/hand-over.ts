@@ -131,7 +131,7 @@ export async function vacate(writing: Writing, id: string, { isUndo = false } = 
 }
 
 /** These stay as they were frozen, whatever the draft says by now. */
-const PLACE_FIELDS = ["category", "rank", "listNumber", "duty", "presidiumDuty", "executiveGroup"] as const
+const PLACE_FIELDS = ["category", "rank", "listNumber", "duty", "groupRole", "presidiumDuty", "executiveGroup"] as const
 const GROUP_FIELDS = ["groupId", "groupName", "groupShortName", "groupPosition"] as const
 
 /** Deletes the former holders whom nothing needs, and publishes the new ones without anything else of the draft. */

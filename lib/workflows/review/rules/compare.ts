@@ -21,7 +21,15 @@ export const LISTS = ["attend", "notOpenTo", "chair", "speak", "serve"] as const
 export type ListName = (typeof LISTS)[number]
 
 /** The fields by which a meeting's scope can name a person. */
-const SCOPE_FIELDS = ["groupId", "category", "duty", "presidiumDuty", "executiveGroup", "entryKind"] as const
+const SCOPE_FIELDS = [
+  "groupId",
+  "category",
+  "duty",
+  "groupRole",
+  "presidiumDuty",
+  "executiveGroup",
+  "entryKind",
+] as const
 
 const differsIn = <T>(was: T, is: T, fields: readonly (keyof T)[]): boolean =>
   fields.some((field) => !isSame(was[field], is[field]))

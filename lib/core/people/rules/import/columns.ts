@@ -1,4 +1,4 @@
-import { sex, tick } from "@/lib/core/imports/rules/kinds/choice"
+import { choice, sex, tick } from "@/lib/core/imports/rules/kinds/choice"
 import { count } from "@/lib/core/imports/rules/kinds/numbers"
 import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
@@ -7,7 +7,7 @@ import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
 import { isTitle } from "@/lib/core/names/rules/latin-names"
 import { clauses } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
-import { FIELDS, type FieldName } from "../../schema/fields"
+import { FIELDS, type FieldName, GROUP_ROLES } from "../../schema/fields"
 import { readDiet, readEmail, readExecutiveGroup, readNeed, readPresidiumDuty, readRank } from "./cells"
 import {
   category,
@@ -55,6 +55,9 @@ const posts = perName(
   ),
   true,
 )
+
+/** As an exported list writes them. */
+const ROLE_WORDS = { HEAD: /^(?:正职|head)$/i, DEPUTY_HEAD: /^(?:副职|deputy head)$/i, MEMBER: /^(?:否|no)$/i }
 
 const address = readBy("an e-mail address", readEmail)
 const email: Kind<string> = {
@@ -180,6 +183,12 @@ export const PEOPLE_COLUMNS = {
     headings: "团内职务|组内职务|会内职务|代表团职务|工作组职务|Duty|Duty in the group",
     fallback: "大会职务",
     kind: text(FIELDS.duty.limit),
+  },
+  groupRole: {
+    headings: "团组负责人|Leads the group",
+    kind: choice({ values: GROUP_ROLES, words: "people.groupRole", label: "people.fields.groupRole" }, (written) =>
+      GROUP_ROLES.find((role) => ROLE_WORDS[role].test(written)),
+    ),
   },
   presidiumDuty: {
     headings: "主席团职务|主席团|主席团成员|是否主席团成员|Presidium|Duty in the presidium",

@@ -152,6 +152,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const values: PersonValues = {
     post,
     duty,
+    groupRole: cells.groupRole ?? null,
     presidiumDuty,
     name: named.name,
     sex: cells.sex?.[at] ?? named.sex,
