@@ -5,6 +5,7 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
 import { returnInput, versionInput } from "@/lib/session/itineraries/schema"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { reviewCorrection } from "@/lib/workflows/editing/store/review-correction"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import {
   addRoomInput,
@@ -26,7 +27,6 @@ import { callOffMeeting, reinstateMeeting } from "@/lib/workflows/small-meetings
 import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
-import { reviewCorrection } from "@/lib/workflows/small-meetings/store/review-correction"
 
 export const previewMeetingAction = timedAction("smallMeeting.preview", previewInput, async (actor, input, now) =>
   previewMeeting(actor, input, now, await currentLocale()),

@@ -1,27 +1,21 @@
 "use client"
 
-import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useEffect, useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { MoreFields } from "@/components/ui/more-fields"
 import { Callout, Panel } from "@/components/ui/panel"
-import { forgetTypedWork } from "@/components/ui/typed-work"
-import { useAction } from "@/components/ui/use-action"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import { isEarlierTime } from "@/lib/kernel/clock-change"
-import type { Editing } from "@/lib/kernel/editing"
 import { officeZone } from "@/lib/kernel/office-profile"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { FormStart } from "@/lib/workflows/small-meetings/queries/start"
 import { findUnmovedTimes } from "@/lib/workflows/small-meetings/rules/note-times"
 import type { MeetingForm as Values } from "@/lib/workflows/small-meetings/schema"
-import { correctMeetingAction, holdMeetingAction, previewMeetingAction } from "../actions"
-import { useAnnouncedWords } from "../announced-words"
+import { previewMeetingAction } from "../actions"
 import { type FieldErrors, GroupError, useFieldErrors } from "./field-errors"
 import { NoticeFields } from "./more-fields"
 import { PeopleField } from "./people-field"
@@ -29,7 +23,7 @@ import { ReviewDialog } from "./review-dialog"
 import { RoomField } from "./room-field"
 import { type ChangeForm, useKeptForm } from "./use-kept-form"
 import { usePreview } from "./use-preview"
-import { useReview } from "./use-review"
+import { useSaving } from "./use-saving"
 
 const PREVIEWED = [
   "owners",
@@ -113,8 +107,6 @@ function SaveHint({ corrects, changesRoom }: Pick<Props, "corrects"> & { changes
 /** 开一个会: what, when, where and who, with conflicts and free rooms while typing. */
 export function MeetingForm({ start, choices, corrects }: Props) {
   const t = useTranslations("smallMeetings.form")
-  const router = useRouter()
-  const announcedWords = useAnnouncedWords()
   const { after, bookingId } = start
   const meetingId = corrects?.meetingId ?? ""
   const key = [
@@ -128,53 +120,22 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   ].join(" ")
   const { form, change: changeForm, wasPutBack, forget, startOver } = useKeptForm(key, start.form)
   const [tries, setTries] = useState(0)
-  const [isSaved, setSaved] = useState(false)
   const hints = usePreview(previewMeetingAction, { ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
-  const reviewing = useReview({ ...form, showsQuestions: true, meetingId, revision: corrects?.revision ?? 0 })
-  const save = async (typed: Values, editing?: Editing): Promise<Outcome<{ meetingId: string; words: string }>> => {
-    const values = { ...typed, showsQuestions: true }
-    if (corrects) {
-      const agreeing = editing && { ...editing, agreed: editing.agreed ?? reviewing.review?.agreed }
-      const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision }, agreeing)
-      return corrected.ok ? { ...corrected, value: { meetingId, words: announcedWords(corrected.value) } } : corrected
-    }
-    const made = await holdMeetingAction({ ...values, after, bookingId })
-    return made.ok ? accept({ meetingId: made.value.meetingId, words: t("made") }) : made
-  }
-  const saving = useAction(save, {
-    quiet: true,
-    done: ({ words }) => words,
-    onDone: (saved) => {
-      forget()
-      forgetTypedWork(document.getElementById("meeting-form"))
-      setSaved(true)
-      router.push(`/meetings/${saved.meetingId}`)
-    },
-  })
-  const refusal = saving.refusal ?? reviewing.refusal
-  const busy = saving.busy || (reviewing.busy && !reviewing.review)
+  const renewHints = (): void => setTries((count) => count + 1)
+  const saving = useSaving({ form, start, corrects, onSaved: forget, onRefused: renewHints })
+  const { refusal, busy } = saving
   const errors = useFieldErrors(refusal ?? hints.refusal)
   useEffect(() => {
     if (refusal && !busy)
       document.querySelector<HTMLElement>("#meeting-form [aria-invalid], #meeting-form [data-refused]")?.focus()
   }, [refusal, busy])
   const change: ChangeForm = (changed) => {
-    saving.clear()
-    reviewing.close()
+    saving.reset()
     changeForm(changed)
   }
-  // What refused the form may be news to the hints, such as a room that was just taken.
-  const renewHints = (): void => setTries((count) => count + 1)
-  const confirm = async (): Promise<void> => {
-    if ((await saving.run(form))?.ok !== false) return
-    reviewing.close()
-    renewHints()
-  }
-  const submit = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    if (!corrects?.isOut) return confirm()
-    saving.clear()
-    if (!(await reviewing.open())) renewHints()
+    void saving.submit()
   }
   const { preview } = hints
   const [unmoved] = corrects ? findUnmovedTimes(start.form, form) : []
@@ -218,21 +179,13 @@ export function MeetingForm({ start, choices, corrects }: Props) {
       {unmoved ? <Callout tone="amber">{t("noteUnmoved", { time: unmoved })}</Callout> : null}
       <GroupError error={errors.form ?? errors.owners} />
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <Button type="submit" tone="primary" busy={busy || isSaved}>
+        <Button type="submit" tone="primary" busy={busy}>
           {t(!corrects ? "make" : corrects.isOut ? "review" : "save")}
         </Button>
         <LinkButton href={`/meetings${corrects ? `/${meetingId}` : ""}`}>{t("back")}</LinkButton>
         <SaveHint corrects={corrects} changesRoom={form.roomId !== start.form.roomId} />
       </div>
-      {reviewing.review ? (
-        <ReviewDialog
-          review={reviewing.review}
-          busy={saving.busy || isSaved}
-          onReader={reviewing.findReader}
-          onConfirm={confirm}
-          onClose={reviewing.close}
-        />
-      ) : null}
+      {saving.dialog ? <ReviewDialog {...saving.dialog} /> : null}
     </form>
   )
 }

@@ -6,10 +6,10 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { Callout, Panel } from "@/components/ui/panel"
 import { textIn } from "@/lib/kernel/worded"
-import type { CorrectionReview } from "@/lib/workflows/small-meetings/store/review-correction"
+import type { CorrectionReview } from "@/lib/workflows/editing/store/review-correction"
 import { MessagesPanel } from "../../events/[eventId]/publish/_components/messages-panel"
 
-type Props = {
+export type ReviewDialogProps = {
   review: CorrectionReview
   busy: boolean
   /** Asks for the messages to people of this name. */
@@ -32,7 +32,7 @@ const Lines = ({ title, lines }: { title: string; lines: readonly string[] }): R
   )
 
 /** The review of a single meeting's edit: what changes, what follows, and the words that people will read. */
-export function ReviewDialog({ review, busy, onReader, onConfirm, onClose }: Props): ReactElement {
+export function ReviewDialog({ review, busy, onReader, onConfirm, onClose }: ReviewDialogProps): ReactElement {
   const t = useTranslations("review")
   const own = useTranslations("smallMeetings.review")
   const locale = useLocale()

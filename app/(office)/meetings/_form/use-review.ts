@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from "react"
 import { useAction } from "@/components/ui/use-action"
 import type { Refusal } from "@/lib/kernel/outcome"
-import type { CorrectionReview } from "@/lib/workflows/small-meetings/store/review-correction"
+import type { CorrectionReview } from "@/lib/workflows/editing/store/review-correction"
 import { reviewCorrectionAction } from "../actions"
 
 type Input = Parameters<typeof reviewCorrectionAction>[0]

@@ -57,7 +57,7 @@ function declarationsOf({ file, source, imports }: Module): Declaration[] {
 function otherWriters(sources: ReadonlyMap<string, string>): string[] {
   const all = modulesOf(sources).flatMap(declarationsOf)
   const isExempt = (key: string): boolean => Object.keys(EXEMPT).some((start) => `${key}$`.startsWith(start))
-  const open = all.filter(({ key, text }) => !/\b(editPlan(As)?|tryEdit)\(/.test(text) && !isExempt(key))
+  const open = all.filter(({ key, text }) => !/\beditPlan(As)?\(/.test(text) && !isExempt(key))
   const callers = groupedBy(
     open.flatMap(({ key, uses }) => uses.map((used) => ({ key, used }))),
     ({ used }) => used,
