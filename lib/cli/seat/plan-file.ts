@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { kindFromWords } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES, type Participant, SEXES } from "@/lib/core/people/schema"
+import { GROUP_ROLES } from "@/lib/core/people/schema/fields"
 import { hallDescription } from "@/lib/core/venues/schema"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import type { Locale } from "@/lib/kernel/locale"
@@ -25,6 +26,7 @@ const participant: z.ZodType<Participant> = z.object({
   groupShortName: text,
   groupPosition: z.number().int(),
   duty: text,
+  groupRole: z.enum(GROUP_ROLES).nullish(),
   rank: z.number().int().nullable(),
   presidiumDuty: text,
   executiveGroup: text,

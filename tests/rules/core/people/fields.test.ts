@@ -27,6 +27,7 @@ const person: RosterRow = {
   groupId: "g-1",
   groupName: "城关镇代表团",
   duty: "团长",
+  groupRole: "HEAD",
   listNumber: 7,
   presidiumDuty: "成员",
   rank: 3,
