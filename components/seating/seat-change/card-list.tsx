@@ -38,8 +38,8 @@ export function CardList({
   const text = cards.map((card, index) => `${index + 1}\t${name(card.participationId)}\t${way(card)}`).join("\n")
   return (
     <div className="mt-2 rounded border border-line bg-white">
-      <div className="flex items-center gap-2 border-line-2 border-b px-3 py-1 text-[14px]">
-        <span className="flex-1 text-ink-2">{t("list.title")}</span>
+      <div className="flex flex-wrap items-center gap-x-2 border-line-2 border-b px-3 py-1 text-[14px]">
+        <span className="flex-auto text-ink-2">{t("list.title")}</span>
         <CopyButton size="sm" tone="quiet" label={t("list.copy")} text={text} done={t("list.copied")} />
         <Button size="sm" tone="quiet" onClick={() => setPrinting(true)}>
           {t("list.print")}

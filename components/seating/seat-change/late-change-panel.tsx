@@ -28,6 +28,8 @@ export function LateChangePanel(props: LateChangePanelProps) {
   const { change, nothing, waiting, say, clear } = useChange(view?.change ?? null)
   const [done, setDone] = useState<ChangeProposal | null>(null)
   const [grounds, setGrounds] = useState(NO_GROUNDS)
+  // Whoever has become absent is no longer among the people.
+  const [formerNames, setFormerNames] = useState<ReadonlyMap<string, string>>(new Map())
   const apply = useAction(slot.actions.apply)
   const reopen = useAction(slot.actions.reopen, { done: (value) => t("closed.done", value) })
   const fresh = !nothing && !waiting && view !== null && JSON.stringify(view.change) === JSON.stringify(change)
@@ -40,13 +42,14 @@ export function LateChangePanel(props: LateChangePanelProps) {
     const shown = proposal.cards.map((card) => ({ ...card }))
     const outcome = await apply.run({ eventId, planId, change, method: proposal.method, shown, ...grounds })
     if (outcome?.ok) {
+      setFormerNames(new Map(shown.map(({ participationId }) => [participationId, name(participationId)])))
       setDone(proposal)
       setGrounds(NO_GROUNDS)
       clear()
     } else onChanging(false)
   }
   const mended = (seatId: string) => reopen.run({ eventId, planId, seatIds: [seatId] })
-  const name = (id: string): string => people.get(id)?.shownName ?? ""
+  const name = (id: string): string => people.get(id)?.shownName ?? formerNames.get(id) ?? ""
   const absent = new Set(change.absent)
   const leaving = slot.onLeave.filter((id) => placeOf.has(id) && !absent.has(id))
   return (

@@ -78,7 +78,10 @@ export function SeatEditor(props: SeatEditorProps) {
           open={setDialog}
         />
         <EditorStrips {...{ scene, hand, live }} rehall={actions.rehall} onMove={move} onChanging={steps.expect} />
-        <div className="relative min-h-0" style={{ height: "max(420px, calc(100vh - 290px))" }}>
+        <div
+          className="relative min-h-0"
+          style={{ height: "max(420px, calc(100vh - 290px - var(--review-bar, 0px)))" }}
+        >
           <VerdictNote store={hand.store} />
           <EditorView
             {...{ scene, hand, drag, canvas, view, list, comparison }}
