@@ -1,16 +1,16 @@
 import type { OfficeEntry } from "@/lib/core/contracts/calendar"
-import { knownEvents } from "@/lib/core/events/queries/list"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
-import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { CALENDARS } from "@/lib/workflows/nouns/answers/calendar"
 import { TODAY_PARTS } from "@/lib/workflows/nouns/answers/today"
 import type { CalendarEntry } from "../schema"
+import { loadMeetings } from "./meetings"
 
 /** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
 export async function officeEntries(actor: UserActor, period: Interval, locale?: Locale): Promise<OfficeEntry[]> {
@@ -20,22 +20,8 @@ export async function officeEntries(actor: UserActor, period: Interval, locale?:
 
 /** The meetings of the events that the actor knows of, the confirmed bookings and the office's other entries of a period, by time. */
 export async function calendarOf(actor: UserActor, { from, to }: Interval, locale?: Locale): Promise<CalendarEntry[]> {
-  const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
   const [meetings, bookings, rooms, others] = await Promise.all([
-    db().meeting.findMany({
-      where: { ...touching, cancelledAt: null, event: { archivedAt: null, ...knownEvents(actor) } },
-      select: {
-        id: true,
-        eventId: true,
-        title: true,
-        kind: true,
-        startsAt: true,
-        endsAt: true,
-        roomId: true,
-        parent: { select: { id: true, title: true } },
-      },
-      orderBy: [{ position: "asc" }, { id: "asc" }],
-    }),
+    loadMeetings(actor, { from, to }),
     answersInUse(TODAY_PARTS).then((parts) =>
       Promise.all(parts.map(({ inRooms }) => inRooms?.(actor, { from, to }) ?? [])),
     ),
