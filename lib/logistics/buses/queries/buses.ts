@@ -5,10 +5,10 @@ import { peopleTables } from "@/lib/core/people/tables"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import { toMinutes } from "@/lib/kernel/interval"
 import { bedsOf } from "@/lib/logistics/lodging/queries/lodging"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { atPublishedPlace } from "@/lib/session/itineraries/rules/published-place"
 import { unitTables } from "@/lib/session/unit-receipts/tables"
 import { busFacts } from "../facts"
 import type { BusContext, BusFacts } from "../schema"
@@ -34,12 +34,10 @@ export async function busesOf(event: EventHead, tx: Tx = db(), given?: EventStat
 /** The same with the times and rooms of the published version, by which people go whatever the draft says. */
 export async function publishedBuses(event: EventHead, tx: Tx = db()): Promise<EventBuses> {
   const state = await stateOfEvent(event.id, tx)
-  const published = (await latestPublished(tx, event.id))?.snapshot.meetings
-  const meetings = state.meetings.map((meeting) => {
-    const { startsAt, endsAt, roomId = null, cancelled = false } = published?.find(({ id }) => id === meeting.id) ?? {}
-    return startsAt && endsAt
-      ? { ...meeting, roomId, cancelled, from: toMinutes(new Date(startsAt)), to: toMinutes(new Date(endsAt)) }
-      : meeting
-  })
+  const published = (await latestPublished(tx, event.id))?.snapshot
+  const meetings = state.meetings.map((meeting) => ({
+    ...atPublishedPlace(meeting, published),
+    cancelled: published?.meetings.find(({ id }) => id === meeting.id)?.cancelled ?? meeting.cancelled,
+  }))
   return busesOf(event, tx, { ...state, meetings })
 }

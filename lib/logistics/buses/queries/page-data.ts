@@ -10,14 +10,14 @@ import { mayPlanLogistics, mayReadLogistics, maySeeNeeds } from "../policy"
 import { stillToCome } from "../rules/shuttles"
 import type { NamedWay } from "../rules/travel"
 import { PICK_UP_ORIGIN } from "../schema/arrival"
-import { busesOf } from "./buses"
+import { busesOf, publishedBuses } from "./buses"
 
 /** The buses for a user. Null when they may not see them. Phones and arrivals are shown only with `seesNeeds`. */
-export async function busesFor(actor: Actor, eventId: string, now: Date) {
+export async function busesFor(actor: Actor, eventId: string, now: Date, times: "draft" | "published" = "draft") {
   const access = mayReadLogistics(actor) ? await eventFor(actor, eventId) : null
   if (!access) return null
   const { event, membership } = access
-  const { buses, context } = await busesOf(event)
+  const { buses, context } = await (times === "draft" ? busesOf : publishedBuses)(event)
   const names = displayNames(context.participants)
   return {
     ...buses,

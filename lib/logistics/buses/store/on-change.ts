@@ -3,7 +3,7 @@ import type { AnswerLine, Change, OnChange, Responder } from "@/lib/core/contrac
 import { passingRoles, preferring, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
-import { clauses } from "@/lib/kernel/listed"
+import { clauses, listed } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -99,8 +99,14 @@ const runs: Responder = {
           words: say((t) => t("onChange.needless", { meeting, venue })),
         }),
       )
+    const driven = [...new Set(touched.flatMap((shuttle) => shuttle.runs.map(({ bus }) => bus.name)))]
+    const drivers: AnswerLine = {
+      key: "drivers",
+      tone: "warning",
+      words: say((t, locale) => t("onChange.callDrivers", { buses: listed(driven, locale) })),
+    }
     return {
-      lines: [...lines, ...needless],
+      lines: [...lines, ...needless, ...(driven.length > 0 ? [drivers] : [])],
       async apply(applying) {
         const holds = await holdBuses(applying, busIds)
         return holds.ok ? accept(null) : holds

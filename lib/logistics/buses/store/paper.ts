@@ -200,13 +200,13 @@ async function pickUps({ desk, t, zone, locale, phoneOf }: Printing): Promise<Pa
   }
 }
 
-/** Phones are printed for those who may see them. Refusals: no_such_event, not_allowed, nothing_to_print. */
+/** Papers have the published times. Phones are printed for those who may see them. Refusals: no_such_event, not_allowed, nothing_to_print. */
 export async function printBuses(
   actor: UserActor,
   { eventId, paper, meetingId, format }: z.output<typeof busPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await busesFor(actor, eventId, when.now)
+  const desk = await busesFor(actor, eventId, when.now, "published")
   if (!desk) return refuse({ code: "no_such_event" })
   if (paper === "pickUps" && !desk.seesNeeds) return refuse({ code: "not_allowed" })
   const phones = new Map((desk.seesNeeds ? await listedPeople(eventId) : []).map(({ id, phone }) => [id, phone]))

@@ -220,6 +220,7 @@ test("a late change seats a newcomer, frees an absent person's seat, replaces a 
   const moved = asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
   expect(saidBy((await preview(moved)).lines, "buses.runs")).toEqual([
     expect.stringContaining("1号车、2号车 去程 08:20，返程 11:10"),
+    expect.stringContaining("请电话告知1号车、2号车的司机"),
   ])
   await undo(accepted(await confirm(moved)).changeId)
   await db().venue.updateMany({
@@ -326,4 +327,13 @@ test("a sign names a delegation whole only if all of it rides that bus", async (
   const move = { eventId, participationIds: [idOf("赵四")], meetingId: opening, to: busIds[0] }
   accepted(await seatRiders(organiser, move, now))
   expect(await signs(opening)).toBe(2)
+})
+
+test("the printed timetable has the published time while a move is only in the draft", async () => {
+  const { eventId, organiser, opening } = await withBuses()
+  const moved = { startsAt: at("2027-01-13", "19:00"), endsAt: at("2027-01-13", "21:00") }
+  await db().meeting.update({ where: { id: opening }, data: moved })
+  const input = busPaperInput.parse({ eventId, paper: "lists", format: "pdf" })
+  const { bytes } = accepted(await printBuses(organiser, input, { now, locale: "zh-CN" }))
+  expect((await textInFile(Buffer.from(bytes))).match(/\d\d:\d0/g)).toEqual(expect.arrayContaining(["07:50", "10:40"]))
 })
