@@ -14,6 +14,7 @@ import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { seatsLines } from "../queries/seats-lines"
 import { stateOf } from "../queries/work-out"
 import { NO_SEATS } from "../rules/suppose"
+import { dismissStandIns } from "./chairs-back"
 import { writeSeats } from "./write-seats"
 
 const say = wordsOf("lateChange")
@@ -79,6 +80,7 @@ export async function seatReturned(
       lines.push(say((t, locale) => t("returned.othersMove", { title, names: listed(movedNames, locale) })))
   }
   if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("regrouped.seatsTitle")), lines }])
+  const resumed = await dismissStandIns({ tx, actor, event, now }, { ...state, meetings }, participationId)
   const passedOn = meetings
     .filter(
       ({ id, cancelled }) =>
@@ -86,5 +88,6 @@ export async function seatReturned(
     )
     .filter(({ scopes }) => !resolveScope(scopes, state.participants, ["CHAIR"]).has(participationId))
     .map(({ title }) => say((t) => t("returned.chairStays", { title })))
-  if (passedOn.length > 0) askFirst(tx, [{ title: wordsOf("meetings")((t) => t("onChange.title")), lines: passedOn }])
+  const chairs = [...resumed, ...passedOn]
+  if (chairs.length > 0) askFirst(tx, [{ title: wordsOf("meetings")((t) => t("onChange.title")), lines: chairs }])
 }
