@@ -11,12 +11,14 @@ import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import type { ChangeInput } from "../schema"
 import type { ChangeLines, ToldLine } from "../schema/lines"
 import { type ChangeRecord, recordFormat } from "../schema/record"
 import { checkersOf } from "./checkers"
+import { loadKnownPlaces } from "./known-places"
 import { type LeaveRequest, needsOtherApprover } from "./requests"
 import { toldLine } from "./told"
 import { unpublishedRecords } from "./unpublished"
@@ -136,11 +138,14 @@ async function changePlaces(eventId: string, now: Date): Promise<ChangePlaces> {
   const nameOf = ({ name, venue }: { name: string; venue: { name: string } }): string =>
     roomTitle({ name, venueName: venue.name })
   const rooms = new Map(rows.flatMap(({ room }) => (room ? [[room.id, { id: room.id, name: nameOf(room) }]] : [])))
-  const slots = findGroupSlots(await meetingPlansOf(eventId, db()))
+  const drafted = await meetingPlansOf(eventId, db())
+  const slots = findGroupSlots(drafted)
+  const starts = new Map(drafted.map(await loadKnownPlaces(db(), eventId)).map(({ id, from }) => [id, from]))
   return {
-    meetings: foldSlots(rows, slots).flatMap(({ meeting: { id, title, startsAt }, slot }) => {
+    meetings: foldSlots(rows, slots).flatMap(({ meeting: { id, title }, slot }) => {
+      const from = starts.get(id)
       const groups = slot?.members.map(({ meeting, group }) => ({ id: meeting.id, name: group })) ?? []
-      return startsAt ? { id, title: slot?.title ?? title, startsAt: startsAt.toISOString(), groups } : []
+      return from ? { id, title: slot?.title ?? title, startsAt: fromMinutes(from).toISOString(), groups } : []
     }),
     rooms: [...rooms.values()],
     allRooms: (await plainRooms()).map((room) => ({ id: room.id, name: roomTitle(room) })),

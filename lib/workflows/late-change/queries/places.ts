@@ -14,11 +14,13 @@ import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
 import { withFollowers } from "../rules/followers"
+import { placeText } from "../rules/place-text"
 import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
 import type { MeetingTouched, PlaceLine, PlacesLines } from "../schema/lines"
 import { hallLines } from "./hall-lines"
+import { loadKnownPlaces } from "./known-places"
 import { supposeLastDay } from "./last-day"
 
 const search = runAside("lib/schedule/arrangement/queries/without-room", { rearrangedWithoutRoom })
@@ -30,7 +32,7 @@ type Found = {
   readonly cancelled: readonly MeetingPlan[]
   /** The meetings that are offered to move along. */
   readonly offers: readonly AnswerLine[]
-  /** The meetings that go to a room without a hall. */
+  /** The meetings whose unpublished move is replaced, or that go to a room without a hall. */
   readonly undrawn: readonly AnswerLine[]
 }
 type Moved = {
@@ -57,7 +59,8 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
   const { meetings: plans } = before
   const rooms = await plainRooms(tx)
   const subject = subjectOf(input.happened, before, rooms)
-  const moved = subject && (await movedBy(before, input, now))
+  const known = await loadKnownPlaces(tx, before.event.id)
+  const moved = subject && (await movedBy(before, input, now, known))
   if (!subject || !moved) return null
   const roomOf = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
@@ -65,13 +68,27 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     const old = plans.find(({ id }) => id === meeting.id)
     if (!old) return []
     const why = moved.why.get(meeting.id) ?? []
-    return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(old), is: placeOf(meeting), why }]
+    return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(known(old)), is: placeOf(meeting), why }]
   })
   const wanted = (key: string): boolean => input.answers[`${FOLLOWERS.noun}:${key}`] !== ""
   const { halls, undrawn } = await hallLines(before, moved.meetings, { rooms, wanted }, tx)
+  const replaced = plans
+    .filter((old) => known(old) !== old && moved.meetings.some(({ id }) => id === old.id))
+    .map(
+      (old): AnswerLine => ({
+        key: `draft ${old.id}`,
+        tone: "warning",
+        words: say((t, locale) =>
+          t("place.replacesDraft", {
+            title: old.title,
+            place: placeText(placeOf(old), before.event.zone, locale, t("place.noTime")),
+          }),
+        ),
+      }),
+    )
   return {
     lines: { places, nowhere: moved.nowhere, halls },
-    undrawn,
+    undrawn: [...replaced, ...undrawn],
     offers: moved.offers ?? [],
     subject,
     meetings: moved.meetings,
@@ -93,7 +110,12 @@ function subjectOf(
   return room ? { id: room.id, name: roomTitle(room) } : null
 }
 
-async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<Moved | null> {
+async function movedBy(
+  before: Before,
+  input: ChangeInput,
+  now: Date,
+  known: (meeting: MeetingPlan) => MeetingPlan,
+): Promise<Moved | null> {
   const { event, meetings: plans } = before
   const { happened, places, prefer } = input
   if (happened.what === "time") {
@@ -101,8 +123,9 @@ async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<M
     const start = resolveLocalTime(happened.day, happened.from, event.zone)
     if (!meeting || !start.ok || meeting.from === null || meeting.to === null) return null
     const from = start.value
-    const roomId = happened.roomId || meeting.roomId
-    const to = from + (happened.minutes ?? meeting.to - meeting.from)
+    const was = known(meeting)
+    const roomId = happened.roomId || was.roomId
+    const to = from + (happened.minutes ?? (was.to ?? meeting.to) - (was.from ?? meeting.from))
     const move = { meetingId: meeting.id, from, to, roomId, family: !happened.alone }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
     const { moved, offered } = withFollowers(before, { ...move, slot: move.family && wanted(WHOLE_SLOT) }, wanted)

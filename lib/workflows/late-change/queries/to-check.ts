@@ -26,7 +26,7 @@ export type ToCheck = {
   changes: { id: string; record: ChangeRecord; byName: string; at: Date; undone: boolean }[]
   /** How many people are told. */
   told: number
-  /** Those of them whom these changes do not explain: other edits of the same seats or lists go out with them. */
+  /** Those of them whom these changes do not explain: other edits of the same seats or lists go out with them. Nobody without `changes`. */
   besides: Several
   /** Why it was published already, to be checked afterwards; null while it waits. */
   ahead: string | null
@@ -90,6 +90,7 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   )
   const besides = plan.people.filter(
     ({ id }) =>
+      records.length > 0 &&
       toldIds.has(id) &&
       !named.has(id) &&
       differences

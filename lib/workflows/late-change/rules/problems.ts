@@ -14,3 +14,7 @@ export function arisen<F extends Finding>(before: readonly FindingPlace[], after
   const known = groupedBy(before, placeOfFinding)
   return [...groupedBy(after, placeOfFinding)].flatMap(([place, found]) => found.slice(known.get(place)?.length ?? 0))
 }
+
+/** Whether a finding depends on the time or room of its meetings, so that it does not hold while these are only in the draft. */
+export const comesOfPlace = ({ noun, code }: Pick<Finding, "noun" | "code">): boolean =>
+  noun === "occupancy" || code === "other_hall"

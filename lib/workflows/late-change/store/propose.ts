@@ -13,6 +13,7 @@ import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome
 import type { Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { isAsPublished } from "@/lib/session/itineraries/rules/published-place"
 import { loadUnpublishedReturns } from "@/lib/workflows/publishing/queries/missed-on-leave"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
@@ -21,7 +22,7 @@ import { draftFindings, scheduleFindings } from "@/lib/workflows/readiness/queri
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { passProposal } from "@/lib/workflows/small-meetings/store/announce"
 import { unpublishedRecords } from "../queries/unpublished"
-import { arisen, type FindingPlace } from "../rules/problems"
+import { arisen, comesOfPlace, type FindingPlace } from "../rules/problems"
 import { touchedBy } from "../rules/record"
 import type { ChangeRecord } from "../schema/record"
 
@@ -115,11 +116,19 @@ export async function proposeChanges(
   const stored = await readPlan(event, tx)
   const read = hasSameRoster ? { ...stored, roster: before.read.roster } : stored
   const findings = await draftFindings(event, tx, read)
-  const own = findings.filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id)))
+  const staysInDraft = (id: string): boolean =>
+    !touched.movedIds.has(id) &&
+    read.meetings.some((meeting) => meeting.id === id && !isAsPublished(meeting, published.snapshot))
+  const own = findings
+    .filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id)))
+    .filter((finding) => !(comesOfPlace(finding) && finding.meetingIds.some(staysInDraft)))
   const excused = before.blockers.filter(({ meetingIds }) => !meetingIds.some((id) => unsent.meetingIds.has(id)))
   const made = arisen(excused, readinessOf(own).blockers)
   if (made.length > 0) {
-    const causes = made.slice(0, NAMED).map(findingWords(locale, event.zone).finding)
+    const causes = made
+      .slice(0, NAMED)
+      .map(findingWords(locale, event.zone).finding)
+      .map((text) => text.replace(/[。.]$/u, ""))
     return refuse({ code: "change_not_ready", causes, more: Math.max(0, made.length - NAMED) })
   }
   const carried = waiting?.urgent ? waiting : null

@@ -112,9 +112,10 @@ export function withLateChanges(published: PlanSnapshot, wholeDraft: PlanSnapsho
   const seating = meetings.flatMap(({ id, roomId, away = [] }) => {
     const seatsIn = (plan: PlanSnapshot) => plan.seating.filter(({ meetingId }) => meetingId === id)
     if (roomId === drafted.get(id)?.roomId) return seatsIn(draft)
-    // The draft's seats are in a room that has not been published.
+    // The draft has a room that has not been published. Its seats hold only while they are still in the old hall.
     const absent = new Set(away.map(({ participationId }) => participationId))
-    return seatsIn(published).map((old) => ({
+    const leftBehind = seatsIn(draft).filter(({ hallId }) => hallId === seatsIn(published)[0]?.hallId)
+    return (leftBehind.length > 0 ? leftBehind : seatsIn(published)).map((old) => ({
       ...old,
       seats: old.seats.filter((seat) => !absent.has(seat.participationId)),
     }))

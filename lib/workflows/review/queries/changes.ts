@@ -29,7 +29,7 @@ export type ListedChange = {
   readonly meetingIds: readonly string[]
   /** Those who come back with it. */
   readonly returningIds: readonly string[]
-  /** An earlier review has held it back. */
+  /** An earlier review has held it back. Answers count already, so they are offered again. */
   readonly wasHeld: boolean
   /** The version that waits for its check has some of it. */
   readonly isSubmitted: boolean
@@ -42,6 +42,8 @@ export type ListedChange = {
   /** Its late change, if it has one. */
   readonly changeId: string | null
 }
+
+const isAnswer = ({ kind }: Part): boolean => kind === "absence" || kind === "return"
 
 const NAMED = 6
 const OPEN = ["PROPOSED" as const, "CHECKED" as const]
@@ -124,9 +126,9 @@ export async function listChanges(
       more: Math.max(0, parts.length - NAMED),
       meetingIds: meetingIdsOf(parts),
       returningIds: parts.flatMap(({ kind, id }) => (kind === "return" ? id : [])),
-      wasHeld: parts.some(({ kind, id }) => heldKeys.includes(keyOf(kind, id))),
+      wasHeld: parts.some((part) => !isAnswer(part) && heldKeys.includes(keyOf(part.kind, part.id))),
       isSubmitted: parts.some(({ kind, id }) => submittedKeys?.has(keyOf(kind, id)) ?? true),
-      isAnswer: parts.some(({ kind }) => kind === "absence" || kind === "return"),
+      isAnswer: parts.some(isAnswer),
       byNames: [...new Set(own.map(({ byName }) => byName))],
       stepId: only && !another && parts.every(only.touches) ? String(only.id) : null,
       changeId: parts.find(({ kind }) => kind === "record")?.id ?? null,

@@ -99,7 +99,7 @@ export async function loadPending(
     ...realParts(pair, !submitted && published.draftRevision === event.draftRevision),
   ]
   const ties = [
-    ...records.map(({ id, record }) => tieOfRecord(id, record)),
+    ...records.map(({ id, record }) => tieOfRecord(pair, id, record)),
     ...absences.map((answer) => tieOfAnswer(pair, presence, "absence", answer)),
     ...returns.map((answer) => tieOfAnswer(pair, presence, "return", answer)),
   ]

@@ -1,7 +1,8 @@
+import { comesOfPlace } from "@/lib/workflows/late-change/rules/problems"
 import { keyOf, type Part, type PendingChange } from "../schema"
 import { changedPeople, type PlanPair, partsOfMeeting } from "./compare"
 
-type Blocker = { readonly noun: string; readonly meetingIds: readonly string[] }
+type Blocker = { readonly noun: string; readonly code: string; readonly meetingIds: readonly string[] }
 
 const OF_MEETING: readonly Part["kind"][] = ["place", "words", "roles", "audience", "seats"]
 
@@ -20,7 +21,7 @@ export function changedMeetings(pair: PlanPair): string[] {
 }
 
 /**
- * The problems of the draft that stop a later version: those of the meetings that it changes, except conflicts with a time or room
+ * The problems of the draft that stop a later version: those of the meetings that it changes, except those of a time, room or chart
  * that stays in the draft. Problems of the whole event stop only a version that publishes all of the draft.
  */
 export function blockersOf<B extends Blocker>(
@@ -28,10 +29,12 @@ export function blockersOf<B extends Blocker>(
   meetingIds: readonly string[],
   heldKeys: ReadonlySet<string>,
 ): B[] {
-  return all.filter(({ noun, meetingIds: own }) => {
+  return all.filter((blocker) => {
+    const { noun, meetingIds: own } = blocker
     if (own.length === 0) return heldKeys.size === 0
-    const isOfHeldPlace = noun === "occupancy" && own.some((id) => heldKeys.has(keyOf("place", id)))
-    return own.some((id) => meetingIds.includes(id)) && !isOfHeldPlace
+    const isOfHeldPlace = comesOfPlace(blocker) && own.some((id) => heldKeys.has(keyOf("place", id)))
+    const isOfHeldChart = noun === "seating" && own.every((id) => heldKeys.has(keyOf("seats", id)))
+    return own.some((id) => meetingIds.includes(id)) && !isOfHeldPlace && !isOfHeldChart
   })
 }
 

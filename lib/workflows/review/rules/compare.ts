@@ -114,7 +114,8 @@ const ownFields = (person: Person | undefined): object | undefined =>
 /** The ids of those who are added, removed or edited. */
 export const changedPeople = oncePer(({ people }: PlanPair): readonly string[] =>
   [...new Set([...people.is.keys(), ...people.was.keys()])].filter((id) => {
-    const [was, is] = [people.was.get(id), people.is.get(id)]
+    const was = people.was.get(id)
+    const is = people.is.get(id)
     return !isSame(was, is) && !isSame(ownFields(was), ownFields(is))
   }),
 )

@@ -38,6 +38,11 @@ function isOutside({ event }: PlanSnapshot, meeting?: SnapshotMeeting): boolean 
 const removedFrom = ({ people }: PlanPair, meeting?: SnapshotMeeting): string[] =>
   meeting ? peopleAt(meeting).filter((id) => !people.is.has(id)) : []
 
+/** Whether the draft's chart belongs to a room that is not published. One that was left behind in the old hall does not. */
+const movesChart = ({ meetings, charts }: PlanPair, id: string): boolean =>
+  meetings.was.get(id)?.roomId !== meetings.is.get(id)?.roomId &&
+  charts.was.get(id)?.hallId !== charts.is.get(id)?.hallId
+
 /** A meeting goes with its parent, with the event's days, with those that move alike, and with one whose place it takes. */
 function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
   const { was, is } = pair.meetings
@@ -49,7 +54,7 @@ function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
     ...ids.flatMap((id): Tie[] => [
       [place(id), place(was.get(id)?.parentId), place(is.get(id)?.parentId)],
       is.has(id) ? [] : [place(id), ...removedFrom(pair, was.get(id)).map((who) => keyOf("person", who))],
-      was.get(id)?.roomId === is.get(id)?.roomId ? [] : [place(id), keyOf("seats", id)],
+      movesChart(pair, id) ? [place(id), keyOf("seats", id)] : [],
       isOutside(pair.was, is.get(id)) || isOutside(pair.is, was.get(id)) ? [place(id), keyOf("event")] : [],
       ...ids
         .filter((other) => clash(is.get(id), was.get(other)) && !clash(was.get(id), was.get(other)))
@@ -113,7 +118,7 @@ function tiesOfPeople(pair: PlanPair, ids: readonly string[]): Tie[] {
   return [reranked.map((id) => keyOf("person", id)), ...ofMeetings]
 }
 
-/** An answer goes with the seats and roles that it will change, and with a new meeting or time that has caused it. */
+/** An answer goes with the seats and roles that it will change, and with a new meeting or time that has caused it, but never with a move to another room. */
 export const tieOfAnswer = (
   pair: PlanPair,
   presence: Presence,
@@ -128,20 +133,22 @@ export const tieOfAnswer = (
     const isByMove = !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
     const hasRole = is?.chair.includes(id) || is?.speak.includes(id)
     return [
-      keyOf("seats", meetingId),
+      ...(movesChart(pair, meetingId) ? [] : [keyOf("seats", meetingId)]),
       ...(hasRole ? [keyOf("roles", meetingId)] : []),
       ...(isByMove ? [keyOf("place", meetingId)] : []),
     ]
   }),
 ]
 
-export function tieOfRecord(id: string, record: ChangeRecord): Tie {
+export function tieOfRecord(pair: PlanPair, id: string, record: ChangeRecord): Tie {
   const { movedIds, cancelledIds, recastIds, personIds, changesDays } = touchedBy([record])
   return [
     keyOf("record", id),
     ...[...movedIds, ...cancelledIds].map((meetingId) => keyOf("place", meetingId)),
     ...[...recastIds].map((meetingId) => keyOf("roles", meetingId)),
-    ...[...record.seats, ...record.halls].map(({ meetingId }) => keyOf("seats", meetingId)),
+    ...[...record.seats.filter(({ meetingId }) => !movesChart(pair, meetingId)), ...record.halls].map(({ meetingId }) =>
+      keyOf("seats", meetingId),
+    ),
     ...[...personIds].flatMap((who) => [keyOf("person", who), keyOf("absence", who), keyOf("return", who)]),
     ...(changesDays ? [keyOf("event")] : []),
   ]
@@ -163,8 +170,10 @@ function joined(groups: readonly (readonly Part[])[], ties: readonly Tie[]): Par
   return [...new Set(groupOf.values())]
 }
 
-export const personVerb = ({ people }: PlanPair, id: string): "added" | "removed" | "changed" =>
-  people.was.has(id) ? (people.is.has(id) ? "changed" : "removed") : "added"
+export function personVerb({ people }: PlanPair, id: string): "added" | "removed" | "changed" {
+  const [was, is] = [people.was, people.is].map((listed) => listed.has(id) && listed.get(id)?.entryKind !== "former")
+  return was === is ? (people.was.has(id) ? "changed" : "added") : is ? "added" : "removed"
+}
 
 const byKind = (a: Part, b: Part): number => PART_KINDS.indexOf(a.kind) - PART_KINDS.indexOf(b.kind)
 

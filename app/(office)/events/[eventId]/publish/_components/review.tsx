@@ -38,7 +38,7 @@ const heldAtFirst = (changes: readonly ListedChange[], only?: string): string[] 
   changes
     .filter(({ isSubmitted }) => !isSubmitted)
     .filter(({ meetingIds, returningIds, wasHeld }) =>
-      only ? ![...meetingIds, ...returningIds].includes(only) : wasHeld,
+      only ? !meetingIds.includes(only) && (wasHeld || !returningIds.includes(only)) : wasHeld,
     )
     .map(({ key }) => key)
 

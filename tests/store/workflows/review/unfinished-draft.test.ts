@@ -1,0 +1,143 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { withdrawLeave } from "@/lib/core/leave/store/request"
+import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { toMinutes } from "@/lib/kernel/interval"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { listChanges } from "@/lib/workflows/review/queries/changes"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
+import { publishDraft } from "@/lib/workflows/review/store/submit"
+import { calendarOf } from "@/lib/workflows/today/queries/calendar"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+import { type LateDesk, lateDesk, later, saidBy } from "../late-change/desk"
+import { accepted, NOW } from "../publishing/flow"
+import { at } from "../publishing/session"
+
+// Somebody has moved a meeting in the draft, and nobody is to know yet.
+
+freshDatabase({ forEachTest: true })
+
+let late: LateDesk
+beforeEach(async () => {
+  vi.spyOn(clock, "now").mockReturnValue(later(5))
+  late = await lateDesk()
+  await db().event.update({ where: { id: late.session.eventId }, data: { settings: { secondCheck: false } } })
+})
+afterEach(() => void vi.restoreAllMocks())
+
+const minute = (time) => toMinutes(at("2027-01-13", time))
+const head = async () => (await eventFor(late.session.organiser, late.session.eventId)).event
+const plan = async () => (await latestPublished(db(), late.session.eventId)).snapshot
+const publishedAs = async (id) => (await plan()).meetings.find((meeting) => meeting.id === id)
+
+async function draftMove(meetingId, from, to, room?) {
+  const { eventId, organiser } = late.session
+  const { revision, roomId } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  const moves = [{ meetingId, revision, roomId: room ?? roomId, from: minute(from), to: minute(to) }]
+  accepted(await editPlan(moveMeetings)(organiser, { eventId, moves }))
+}
+
+async function publish(held: string[] = []) {
+  const { eventId, organiser } = late.session
+  const choices = previewInput.parse({ eventId, held })
+  const { shown, blockers } = accepted(await previewReview(organiser, choices, later(6), "zh-CN"))
+  expect(blockers).toEqual([])
+  const number = (await latestPublished(db(), eventId)).number + 1
+  const input = { eventId, draftRevision: (await head()).draftRevision, number, answerBy: null }
+  accepted(await publishDraft(organiser, { ...input, review: { ...choices, shown } }, later(6)))
+}
+
+const giveLeave = async (name, answers = {}) =>
+  accepted(
+    await late.confirm(
+      late.asked(
+        { what: "leave", who: late.idOf(name), scope: "event", reason: "住院", approvedBy: "主任" },
+        { answers },
+      ),
+    ),
+  )
+
+async function comeBack(name) {
+  const participationId = late.idOf(name)
+  const { id } = await db().presence.findFirstOrThrow({ where: { participationId, decision: "APPROVED" } })
+  const delegate = { kind: "delegate", eventId: late.session.eventId, participationId, name } as const
+  accepted(await editPlan(withdrawLeave)(delegate, id, later(6)))
+}
+
+async function newRoom() {
+  const { venueId } = await db().room.findFirstOrThrow()
+  return (await db().room.create({ data: { venueId, name: "贵宾室", layouts: [{ name: "回形", capacity: 80 }] } })).id
+}
+
+test("a late change of the room starts from the published time, and says that it replaces the draft's", async () => {
+  const { debate, eventId, organiser } = late.session
+  const { startsAt, endsAt } = await publishedAs(debate)
+  await draftMove(debate, "19:00", "19:45")
+  const { places } = await changePageData(organiser, eventId, null, null, NOW)
+  expect(places.meetings.find(({ id }) => id === debate).startsAt).toBe(startsAt)
+  const roomId = await newRoom()
+  const from = new Date(startsAt).toLocaleTimeString("en-GB", { timeZone: "Asia/Shanghai", timeStyle: "short" })
+  const input = late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from, roomId })
+  const { lines } = await late.desk(input)
+  expect(lines.places[0].was.from).toBe(toMinutes(new Date(startsAt)))
+  expect(saidBy(lines, "late-change.problems").join()).toMatch(/19:00.*尚未发布/)
+  accepted(await late.confirm(input))
+  expect(await publishedAs(debate)).toMatchObject({ startsAt, endsAt, roomId })
+})
+
+test("a conflict with a time that is only in the draft does not stop a successor", async () => {
+  const { opening, debate } = late.session
+  const guest = { meetingId: debate, role: "ATTEND", kind: "PERSON", participationId: late.idOf("张三"), position: 9 }
+  await db().meetingScope.deleteMany({ where: { meetingId: debate } })
+  await db().meetingScope.createMany({
+    data: [guest, { ...guest, role: "CHAIR", participationId: late.idOf("王伟"), position: 10 }],
+  })
+  await publish()
+  await draftMove(debate, "09:00", "10:00")
+  await giveLeave("王伟", { [`meetings:CHAIR ${debate}`]: late.idOf("张三") })
+  expect((await publishedAs(debate)).chair).toEqual([late.idOf("张三")])
+  expect((await publishedAs(opening)).away).toHaveLength(1)
+})
+
+test("a return is published with its seat, without the new room of its meeting", async () => {
+  const { opening } = late.session
+  const { roomId } = await publishedAs(opening)
+  const seatOf = async () => (await plan()).seating[0].seats.find((seat) => seat.participationId === late.idOf("赵四"))
+  const seat = await seatOf()
+  await giveLeave("赵四")
+  await draftMove(opening, "08:30", "11:00", await newRoom())
+  await comeBack("赵四")
+  const keys = (await listChanges(await head(), later(6), "en")).map(({ key }) => key)
+  expect(keys).toEqual([`place:${opening}`, `return:${late.idOf("赵四")}`])
+  await publish([`place:${opening}`])
+  expect([(await publishedAs(opening)).roomId, await seatOf()]).toEqual([roomId, seat])
+})
+
+test("a head who comes back chairs alone again", async () => {
+  const { debate } = late.session
+  await db().participation.update({ where: { id: late.idOf("王伟") }, data: { duty: "团长" } })
+  await db().meetingScope.create({ data: { meetingId: debate, role: "CHAIR", kind: "HEADS", position: 1 } })
+  await publish()
+  await giveLeave("王伟", { [`meetings:CHAIR ${debate}`]: late.idOf("李龚") })
+  expect((await publishedAs(debate)).chair).toContain(late.idOf("李龚"))
+  await comeBack("王伟")
+  await publish()
+  expect((await publishedAs(debate)).chair).toEqual([late.idOf("王伟")])
+})
+
+test("door staff see the published time on their first page, and planners the draft", async () => {
+  const { debate, eventId, organiser } = late.session
+  const door = await makeUser("门岗", "DOOR")
+  await db().eventMember.create({ data: { eventId, userId: door.id } })
+  const { startsAt } = await publishedAs(debate)
+  await draftMove(debate, "19:00", "19:45")
+  const startFor = async (actor) =>
+    (await calendarOf(actor, { from: minute("00:00"), to: minute("23:59") })).find(({ id }) => id === debate).from
+  expect([await startFor(door), await startFor(organiser)]).toEqual([toMinutes(new Date(startsAt)), minute("19:00")])
+})
