@@ -6,6 +6,7 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
+import { peopleAt } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import { dayWindow, lanesOf, ofDay } from "./board-geometry"
 import { BoardRow, type Row, type Sheet } from "./board-row"
@@ -78,9 +79,14 @@ export function DayBoard({ scene }: { scene: Scene }) {
     for (const finding of findings)
       for (const id of meetingsIn(finding)) troubled.set(id, [...(troubled.get(id) ?? []), finding])
     const open = new Set(plan.meetings.filter((meeting) => isOpenIn(plan, meeting)).map(({ id }) => id))
+    const { prepared } = words
+    const countComing = (id: string): number => {
+      const meeting = prepared.meetings.get(id)
+      return meeting ? peopleAt(meeting, prepared.roster, prepared.presence, prepared.peopleOf(id)).people.length : 0
+    }
     return (id: string): Marks => ({
       findings: troubled.get(id) ?? NONE,
-      people: open.has(id) ? null : words.prepared.peopleOf(id).length,
+      people: open.has(id) ? null : countComing(id),
       fresh: fresh.has(id),
     })
   }, [findings, words, fresh, plan])
