@@ -97,7 +97,7 @@ async function announceMoves(page, overview) {
   expect([words.includes("Opening session"), words.includes("Business meeting")]).toEqual([true, false])
   await lookAt(page, "lone-review")
   await publish.press("Enter")
-  await seeText(page, "The change is held back.")
+  await seeText(page, "One change is still held back.")
   const [{ meetings }] = await rows(`select snapshot->'meetings' as meetings from "PlanVersion" where number = 2`)
   expect(meetings.map(({ startsAt }) => startsAt).sort()).toEqual([
     "2027-03-13T14:30:00.000Z",

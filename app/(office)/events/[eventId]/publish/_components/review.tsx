@@ -86,6 +86,7 @@ export function Review({
       draft={{ ...draft, answerBy }}
       review={isCurrent && preview && messages ? { ...choices, shown: preview.shown } : null}
       people={messages?.people ?? 0}
+      reached={messages ? messages.people - messages.byHand : 0}
       onOutdated={() => {
         router.refresh()
         setTries(tries + 1)

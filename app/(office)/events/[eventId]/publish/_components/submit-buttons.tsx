@@ -23,6 +23,8 @@ type Props = Route & {
   /** Null while there is no current preview that can be published. */
   review: Reviewed | null
   people: number
+  /** How many of them a channel reaches. Mail that is queued without a mail server reaches nobody. */
+  reached: number
   /** The plan has changed since the preview. */
   onOutdated: () => void
 }
@@ -31,6 +33,7 @@ export function SubmitButtons({
   draft,
   review,
   people,
+  reached,
   isDirect,
   mayGoAhead,
   checkers,
@@ -43,7 +46,7 @@ export function SubmitButtons({
   const close = (): void => setDialog(null)
   const propose = useAction(proposeAction, { done: t("proposed"), onDone: close })
   const publish = useAction(publishDraftAction, {
-    done: ({ number, affected, mails }) => t("published", { number, affected, mails }),
+    done: ({ number, affected, mails }) => t("published", { number, affected, mails: Math.min(mails, reached) }),
     onDone: close,
   })
   const afterwards = (outcome: Outcome<unknown> | null): void => {
