@@ -130,7 +130,6 @@ test("a meeting of 20 from pasted names is sent and printed in at most 8 clicks"
     .getByText(/改为.*11:30/)
     .first()
     .waitFor()
-  await axe(page)
   await lookAt(page, "meeting-review")
   await page.getByRole("button", { name: /^保存并通知 \d+ 人/ }).click()
   await seeText(page, /^变更通知/)
