@@ -1,5 +1,6 @@
 "use client"
 
+import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { type ReactElement, useState } from "react"
 import { SendToCheckDialog } from "@/components/session/itinerary/send-to-check-dialog"
@@ -44,7 +45,15 @@ export function SubmitButtons({
   const ahead = useTranslations("lateChange.ahead")
   const [dialog, setDialog] = useState<"propose" | "ahead" | null>(null)
   const close = (): void => setDialog(null)
-  const propose = useAction(proposeAction, { done: t("proposed"), onDone: close })
+  const router = useRouter()
+  const propose = useAction(proposeAction, {
+    done: t("proposed"),
+    onDone: () => {
+      close()
+      // An address that names a change would go on showing the draft, and not the submitted version.
+      router.replace(`/events/${draft.eventId}/publish`)
+    },
+  })
   const publish = useAction(publishDraftAction, {
     done: ({ number, affected, mails }) => t("published", { number, affected, mails: Math.min(mails, reached) }),
     onDone: close,
