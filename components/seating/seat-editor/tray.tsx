@@ -45,7 +45,12 @@ export function Tray({ people, why, carriedIds, mayEdit, onPick, onPickMany, onG
   const nameOf = (key: string, [first]: SeatingPerson[]): string =>
     first && first.category !== "DEPUTY" ? t(`category.${first.category}`) : key
   return (
-    <div className={classNames("z-30 lg:static", people.length > 0 && "max-lg:fixed max-lg:inset-x-0 max-lg:bottom-0")}>
+    <div
+      className={classNames(
+        "max-lg:z-30 lg:static",
+        people.length > 0 && "max-lg:fixed max-lg:inset-x-0 max-lg:bottom-0",
+      )}
+    >
       {people.length > 0 ? (
         <button
           type="button"
