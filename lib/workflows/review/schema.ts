@@ -27,8 +27,8 @@ export type PartKind = (typeof PART_KINDS)[number]
 export type Part = { readonly kind: PartKind; readonly id: string }
 export const keyOf = (kind: PartKind, id: string = ""): string => `${kind}:${id}`
 
-/** Parts that can only be published together. */
-export type PendingChange = { readonly key: string; readonly parts: readonly Part[] }
+/** Parts that can only be published together. `needs`: the keys of the changes without which it cannot be published. */
+export type PendingChange = { readonly key: string; readonly parts: readonly Part[]; readonly needs: readonly string[] }
 
 const key = z.string().max(100)
 const decisions = changeInput.pick({ seats: true, answers: true })

@@ -23,6 +23,8 @@ import { loadPending, type Published } from "./pending"
 
 export type ListedChange = {
   readonly key: string
+  /** The keys of the changes without which it cannot be published. */
+  readonly needs: readonly string[]
   /** Its first parts in words, and the number of the others. */
   readonly sentences: readonly string[]
   readonly more: number
@@ -117,11 +119,12 @@ export async function listChanges(
       return { what, subject: record?.subject.name ?? "", isUndone: authorIds?.length === 0 }
     },
   }
-  return changes.map(({ key, parts }) => {
+  return changes.map(({ key, parts, needs }) => {
     const own = steps.filter(({ touches }) => parts.some(touches))
     const [only, another] = own
     return {
       key,
+      needs,
       sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
       more: Math.max(0, parts.length - NAMED),
       meetingIds: meetingIdsOf(parts),

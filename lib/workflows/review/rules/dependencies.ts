@@ -8,6 +8,7 @@ import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { keyOf, PART_KINDS, type Part, type PendingChange } from "../schema"
 import type { OpenAnswer } from "./answers"
 import { LISTS, type PlanPair } from "./compare"
+import { holdingBack } from "./needs"
 
 /** The keys of parts that have to be published together. Keys of parts that do not differ are ignored. */
 export type Tie = readonly string[]
@@ -30,6 +31,23 @@ function clash(a?: SnapshotMeeting, b?: SnapshotMeeting): boolean {
   return peopleAt(b).some((id) => people.has(id))
 }
 
+const takesPlaceOf = ({ meetings: { was, is } }: PlanPair, id: string, other: string): boolean =>
+  id !== other && clash(is.get(id), was.get(other)) && !clash(was.get(id), was.get(other))
+
+/** A meeting that takes the place of another needs that one to move. The other can move alone. */
+function withNeeds(pair: PlanPair, changes: readonly Omit<PendingChange, "needs">[]): PendingChange[] {
+  const moves = changes.flatMap(({ key, parts }) =>
+    parts.flatMap(({ kind, id }) => (kind === "place" ? { key, id } : [])),
+  )
+  return changes.map((change) => {
+    const own = moves.filter(({ key }) => key === change.key)
+    const needed = own.flatMap(({ id }) =>
+      moves.filter((other) => other.key !== change.key && takesPlaceOf(pair, id, other.id)),
+    )
+    return { ...change, needs: [...new Set(needed.map(({ key }) => key))] }
+  })
+}
+
 function isOutside({ event }: PlanSnapshot, meeting?: SnapshotMeeting): boolean {
   const day = meeting?.startsAt && !meeting.cancelled ? dayOf(new Date(meeting.startsAt), event.zone) : null
   return day !== null && (day < event.startsOn || day > event.endsOn)
@@ -43,7 +61,7 @@ const movesChart = ({ meetings, charts }: PlanPair, id: string): boolean =>
   meetings.was.get(id)?.roomId !== meetings.is.get(id)?.roomId &&
   charts.was.get(id)?.hallId !== charts.is.get(id)?.hallId
 
-/** A meeting goes with its parent, with the event's days, with those that move alike, and with one whose place it takes. */
+/** A meeting goes with its parent, with the event's days, with those that move alike, and with one with which it swaps places. */
 function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
   const { was, is } = pair.meetings
   const place = (id?: string | null): string => keyOf("place", id ?? "")
@@ -57,7 +75,7 @@ function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
       movesChart(pair, id) ? [place(id), keyOf("seats", id)] : [],
       isOutside(pair.was, is.get(id)) || isOutside(pair.is, was.get(id)) ? [place(id), keyOf("event")] : [],
       ...ids
-        .filter((other) => clash(is.get(id), was.get(other)) && !clash(was.get(id), was.get(other)))
+        .filter((other) => takesPlaceOf(pair, id, other) && takesPlaceOf(pair, other, id))
         .map((other) => [place(id), place(other)]),
     ]),
   ]
@@ -177,7 +195,7 @@ export function personVerb({ people }: PlanPair, id: string): "added" | "removed
 
 const byKind = (a: Part, b: Part): number => PART_KINDS.indexOf(a.kind) - PART_KINDS.indexOf(b.kind)
 
-/** Gathers the parts into changes, each of which can be published without the others. */
+/** Gathers the parts into changes, each of which can be published without the others, except for those that it needs. */
 export function groupParts(pair: PlanPair, parts: readonly Part[], known: readonly Tie[]): PendingChange[] {
   const idsOf = (wanted: Part["kind"]): string[] => parts.filter(({ kind }) => kind === wanted).map(({ id }) => id)
   const tied = joined(
@@ -195,22 +213,21 @@ export function groupParts(pair: PlanPair, parts: readonly Part[], known: readon
   )
   const position = new Map(parts.map((part, at) => [part, at]))
   const inOrder = (a: Part, b: Part): number => byKind(a, b) || (position.get(a) ?? 0) - (position.get(b) ?? 0)
-  return joined(
+  const changes = joined(
     tied,
     crowds.map((ids) => ids.map((id) => keyOf("person", id))),
   )
     .map((own) => own.sort(inOrder) as [Part, ...Part[]])
     .sort(([a], [b]) => inOrder(a, b))
     .map((own) => ({ key: keyOf(own[0].kind, own[0].id), parts: own }))
+  return withNeeds(pair, changes)
 }
 
-/** The keys of all parts of the changes that contain one of these keys. */
+/** The keys of all parts of the changes that contain one of these keys, or need such a change. */
 export function heldParts(changes: readonly PendingChange[], keys: readonly string[]): Set<string> {
   const wanted = new Set(keys)
-  return new Set(
-    changes
-      .map(({ parts }) => parts.map(({ kind, id }) => keyOf(kind, id)))
-      .filter((own) => own.some((key) => wanted.has(key)))
-      .flat(),
-  )
+  const keysOf = ({ parts }: PendingChange): string[] => parts.map(({ kind, id }) => keyOf(kind, id))
+  const named = changes.filter((change) => keysOf(change).some((key) => wanted.has(key))).map(({ key }) => key)
+  const held = new Set(holdingBack(changes, named))
+  return new Set(changes.filter(({ key }) => held.has(key)).flatMap(keysOf))
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest"
 import { findParts, PlanPair } from "@/lib/workflows/review/rules/compare"
 import { groupParts, heldParts } from "@/lib/workflows/review/rules/dependencies"
 import { withoutHeld } from "@/lib/workflows/review/rules/hold-back"
+import { holdingBack, releasing } from "@/lib/workflows/review/rules/needs"
 import { pickerOf, randomOf } from "@/tests/support/random"
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed + 1)
@@ -154,8 +155,13 @@ function scene(seed) {
       ),
       new Map(),
     )
-  const held = changes.filter(() => random(2) === 0)
-  return { draft, changes, held, holding, next: holding(held) }
+  const chosen = changes.filter(() => random(2) === 0)
+  const heldKeys = holdingBack(
+    changes,
+    chosen.map(({ key }) => key),
+  )
+  const held = changes.filter(({ key }) => heldKeys.includes(key))
+  return { draft, changes, held, holding, next: holding(chosen) }
 }
 
 describe("holding changes back", () => {
@@ -215,4 +221,16 @@ test("two meetings that swap their times go together, and a note goes alone", ()
     ["place:closing", "place:opening"],
     ["words:opening"],
   ])
+})
+
+test("a meeting that takes the place of another is held back with it, and the other can go out alone", () => {
+  const [opening, first, second, closing] = PUBLISHED.meetings
+  const moved = [
+    { ...opening, startsAt: hour(8), endsAt: hour(9) },
+    { ...closing, startsAt: opening.startsAt, endsAt: opening.endsAt },
+  ]
+  const changes = changesOf(PUBLISHED, { ...PUBLISHED, meetings: [moved[0], first, second, moved[1]] })
+  expect([...heldParts(changes, ["place:closing"])]).toEqual(["place:closing"])
+  expect([...heldParts(changes, ["place:opening"])].sort()).toEqual(["place:closing", "place:opening"])
+  expect(releasing(changes, ["place:opening", "place:closing"], ["place:closing"])).toEqual([])
 })

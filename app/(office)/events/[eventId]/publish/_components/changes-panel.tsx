@@ -8,6 +8,7 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import type { ListedChange } from "@/lib/workflows/review/queries/changes"
+import { holdingBack, releasing } from "@/lib/workflows/review/rules/needs"
 import { undoOrRedoAction } from "../../history/actions"
 
 /** Up to so many changes are quickly held back one by one. */
@@ -29,6 +30,9 @@ function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { ch
   const isHeld = held.includes(key)
   const notes = [
     isHeld ? t("heldBack") : "",
+    ...changes.flatMap((other) =>
+      change.needs.includes(other.key) ? t("needs", { change: other.sentences[0] ?? "" }) : [],
+    ),
     isAnswer ? t("countsAlready") : "",
     byNames.length > 0 ? t("changedBy", { names: list(byNames) }) : "",
   ].filter(Boolean)
@@ -41,7 +45,9 @@ function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { ch
               type="checkbox"
               className="mt-1 h-4 w-4 shrink-0 accent-seal"
               checked={!isHeld}
-              onChange={(event) => onHold(event.target.checked ? held.filter((own) => own !== key) : [...held, key])}
+              onChange={(event) =>
+                onHold(event.target.checked ? releasing(changes, held, [key]) : holdingBack(changes, [...held, key]))
+              }
             />
             {heading}
           </label>
@@ -72,7 +78,15 @@ function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { ch
           tone="quiet"
           size="sm"
           aria-label={`${t("only")} · ${heading}`}
-          onClick={() => onHold(changes.flatMap((other) => (other === change ? [] : other.key)))}
+          onClick={() =>
+            onHold(
+              releasing(
+                changes,
+                changes.map((other) => other.key),
+                [key],
+              ),
+            )
+          }
         >
           {t("only")}
         </Button>

@@ -9,6 +9,7 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
 import { instantOfField } from "@/lib/kernel/zoned"
 import type { ListedChange } from "@/lib/workflows/review/queries/changes"
+import { holdingBack, releasing } from "@/lib/workflows/review/rules/needs"
 import type { ReviewChoices } from "@/lib/workflows/review/schema"
 import { ChangesPanel } from "./changes-panel"
 import { DecisionsPanel, WorkPanel } from "./follow-up-panels"
@@ -34,13 +35,15 @@ type Props = {
 
 const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
 
-const heldAtFirst = (changes: readonly ListedChange[], only?: string): string[] =>
-  changes
-    .filter(({ isSubmitted }) => !isSubmitted)
-    .filter(({ meetingIds, returningIds, wasHeld }) =>
-      only ? !meetingIds.includes(only) && (wasHeld || !returningIds.includes(only)) : wasHeld,
-    )
-    .map(({ key }) => key)
+function heldAtFirst(changes: readonly ListedChange[], only?: string): string[] {
+  const isHeld = ({ isSubmitted, meetingIds, returningIds, wasHeld }: ListedChange): boolean =>
+    !isSubmitted && (only ? !meetingIds.includes(only) && (wasHeld || !returningIds.includes(only)) : wasHeld)
+  const keysOf = (some: readonly ListedChange[]): string[] => some.map(({ key }) => key)
+  const held = keysOf(changes.filter(isHeld))
+  return only
+    ? releasing(changes, held, keysOf(changes.filter((change) => !isHeld(change))))
+    : holdingBack(changes, held)
+}
 
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
 export function Review({
