@@ -9,7 +9,9 @@ import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { listed } from "@/lib/kernel/listed"
 import { momentLabel, periodLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
+import { loadNoticeChanges } from "@/lib/session/itineraries/queries/notice-changes"
 import type { OwnPart } from "@/lib/session/itineraries/queries/own"
+import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { ownLetter } from "@/lib/session/letters/queries"
 import { scanOf } from "@/lib/session/letters/queries/scans"
@@ -50,6 +52,8 @@ export default async function NoticePage({ params }: Props) {
   if (!item || !part) notFound()
   const { t } = words
   const { zone } = part.event
+  const isOfVersion = item.kind === "PUBLISHED" && !isSmallMeeting(part.event)
+  const changes = isOfVersion ? await loadNoticeChanges(delegate, recipientId) : []
   const letter = await ownLetter(delegate, recipientId)
   const contact = await contactFor(delegate.participationId, null)
   const scan = letter && (await scanOf(letterVersion(letter)))
@@ -69,7 +73,17 @@ export default async function NoticePage({ params }: Props) {
           <h1 className="m-0 font-bold font-serif text-[1.3em] leading-snug">{item.title}</h1>
           <p className="mt-1 mb-2 text-[0.85em] text-ink-2">{momentLabel(item.createdAt, zone, words.locale)}</p>
           <div className="whitespace-pre-wrap break-words">{item.body}</div>
-          {item.kind === "PUBLISHED" && !isSmallMeeting(part.event) ? <WhenAndWhere words={words} part={part} /> : null}
+          {changes.length > 0 ? (
+            <ul className="mt-2 mb-0 pl-5">
+              {[...new Set(changes.map((change) => changeWords(change, words.changes, zone, words.locale)))].map(
+                (line) => (
+                  <li key={line}>{line}</li>
+                ),
+              )}
+            </ul>
+          ) : isOfVersion ? (
+            <WhenAndWhere words={words} part={part} />
+          ) : null}
           {contact ? (
             <a href={`tel:${contact.phone.replace(/[^\d+]/g, "")}`} className="flex min-h-11 items-center text-blue">
               {t("ring", contact)}
