@@ -33,12 +33,22 @@ export type CorrectionReview = {
   readonly waitsForRoom: boolean
 }
 
-/** The event only carries the meeting, so its title and days are not named twice. */
+/** The event only carries the meeting, so its title and days are not named twice. Nor are those whose place in the order shifts. */
 function describeChanges(was: PlanSnapshot, is: PlanSnapshot, locale: Locale): string[] {
   const pair = new PlanPair(was, is)
-  const wording = { t: wordsFor(locale, "review"), locale }
-  const parts = findParts(pair).filter(({ kind }) => kind !== "event")
-  return [...new Set(parts.map((part) => describePart(pair, part, wording)))]
+  const t = wordsFor(locale, "review")
+  const [before, after] = [was, is].map(
+    ({ meetings }) => new Set(meetings.flatMap(({ attend, chair }) => [...attend, ...chair])),
+  )
+  const sentences = findParts(pair).flatMap((part) => {
+    const { kind, id } = part
+    if (kind !== "person") return kind === "event" ? [] : describePart(pair, part, { t, locale })
+    const name = (pair.people.is.get(id) ?? pair.people.was.get(id))?.name ?? ""
+    if (before?.has(id) !== after?.has(id))
+      return t(after?.has(id) ? "parts.person.added" : "parts.person.removed", { name })
+    return pair.changesScope(id) ? describePart(pair, part, { t, locale }) : []
+  })
+  return [...new Set(sentences)]
 }
 
 /** What saving the edit form would change, do and send, also once a checker has approved it. Saves nothing. Refusals: those of saving. */

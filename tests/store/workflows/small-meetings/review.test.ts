@@ -36,7 +36,7 @@ test.each([
   ["a later start", () => ({ from: "15:00", to: "16:00" }), /改为 15:00/, 4],
   ["another room", () => ({ roomId: sent.hallId }), /大会议室/, 4],
   ["somebody more", () => ({ personIds: sent.personIds }), /林芳/, 1],
-  ["somebody less", () => ({ without: [sent.personIds[3]] }), /沈军/, 1],
+  ["somebody less", () => ({ without: [sent.personIds[3]] }), /沈军移出名单/, 1],
 ])("the review of %s saves nothing, and shows the mails that saving writes", async (_, change, sentence, least) => {
   const before = [await counts(), await sent.form()]
   const { changes, messages, agreed } = accepted(await review(change()))
