@@ -45,9 +45,9 @@ export type InEvent = { readonly id: string; readonly eventId: string }
 
 /** What an edit has changed besides meetings, whichever store wrote it. */
 export type PlanChanges = {
-  /** Ids of Presence rows. `isReturn`: the leave had begun, and stays as history. */
+  /** Ids of Presence rows. */
   readonly leavesBegun: readonly string[]
-  readonly leavesEnded: readonly { readonly id: string; readonly isReturn: boolean }[]
+  readonly leavesEnded: readonly string[]
   readonly returns: readonly string[]
   readonly removed: readonly InEvent[]
   readonly listed: readonly InEvent[]
@@ -89,7 +89,7 @@ export function findChanges(noted: readonly RowChange[], singleMeetings: Readonl
   const inEvent = ({ id, eventId }: Place): InEvent => ({ id, eventId })
   return {
     leavesBegun: answers.flatMap(({ was, is }) => (is && stands(is) && !stands(was) ? is.id : [])),
-    leavesEnded: ended.map(({ id, is }) => ({ id, isReturn: Boolean(is?.returnedAt) })),
+    leavesEnded: ended.map(({ id }) => id),
     returns: answers.flatMap(({ was, is }) => (is?.returnedAt && isLeave(is) && !was?.endedAt ? is.id : [])),
     removed: places.flatMap(({ was, is }) =>
       was && isListed(was) && !isListed(is) && !(was.standsForId && relieved.has(was.id)) ? inEvent(was) : [],

@@ -35,7 +35,7 @@ const byEvent = (rows: readonly InEvent[]): Places[] =>
 
 export const lossesOf = ({ leavesEnded, awayEnded, removed, plans }: Edited): Losses => ({
   awayEnded: leavesEnded.length > 0 ? awayEnded : [],
-  leavesEnded: leavesEnded.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+  leavesEnded: leavesEnded.toSorted(),
   people: byEvent(removed),
   meetings: byEvent(plans.flatMap(({ event, deleted }) => deleted.map((id) => ({ id, eventId: event.id })))),
 })
@@ -49,7 +49,7 @@ export async function followLosses(reporting: Reporting, losses: Losses): Promis
   // An undo names everybody whom it tells.
   if (leavesEnded.length + people.length > 0) collectAddressees(reporting.tx)
   await supposePresent(reporting.tx, awayEnded, async () => {
-    for (const { id, isReturn } of leavesEnded) rest.push(await leaveEnds(reporting, id, isReturn))
+    for (const id of leavesEnded) rest.push(await leaveEnds(reporting, id))
   })
   for (const places of people) await peopleGo(reporting, places)
   for (const { eventId, ids } of meetings) {

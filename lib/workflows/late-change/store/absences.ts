@@ -122,12 +122,11 @@ export async function takeBack(
   reporting: Reporting,
   eventId: string,
   places: readonly KeptPlace[],
-  leave?: PresenceRow & { readonly isReturn: boolean },
+  leave?: PresenceRow,
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
-  if (leave && (leave.isReturn || reporting.actor.kind !== "user"))
-    await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
+  if (leave) await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
   const differences = await watchArrangements(writing, { absentee, state })
@@ -140,14 +139,13 @@ export async function takeBack(
 }
 
 /**
- * Gives back what leave has freed, while it and its substitute still stand. `isReturn`: it has begun, and the person comes back.
+ * Gives back what leave has freed, while it and its substitute still stand.
  * Call the result once it has ended.
  */
-export async function leaveEnds(reporting: Reporting, id: string, isReturn: boolean): Promise<() => Promise<void>> {
+export async function leaveEnds(reporting: Reporting, id: string): Promise<() => Promise<void>> {
   const row = await leaveRow(reporting, id)
   const stands = row?.decision === "APPROVED" && row.endedAt === null
-  const wasKept =
-    stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], { ...row, isReturn }))
+  const wasKept = stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], row))
   return async () => (wasKept ? followOtherLeave(reporting, row.participationId) : undefined)
 }
 

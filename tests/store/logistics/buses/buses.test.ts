@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest"
+import { recordReturn } from "@/lib/core/leave/store/periods"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { sheetWithContext } from "@/lib/day/run-sheet/queries/sheets"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -23,6 +24,7 @@ import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
@@ -336,4 +338,18 @@ test("the printed timetable has the published time while a move is only in the d
   const input = busPaperInput.parse({ eventId, paper: "lists", format: "pdf" })
   const { bytes } = accepted(await printBuses(organiser, input, { now, locale: "zh-CN" }))
   expect((await textInFile(Buffer.from(bytes))).match(/\d\d:\d0/g)).toEqual(expect.arrayContaining(["07:50", "10:40"]))
+})
+
+test("a return that the office enters before the leave begins gives the seat on the bus back", async () => {
+  const { eventId, organiser, idOf, asked, confirm, riders } = await withBuses()
+  const before = await riders()
+  accepted(
+    await confirm(asked({ what: "leave", who: idOf("王伟"), scope: "event", reason: "住院", approvedBy: "主任" })),
+  )
+  expect(await riders()).not.toEqual(before)
+  const { id } = await db().presence.findFirstOrThrow({
+    where: { participationId: idOf("王伟"), decision: "APPROVED" },
+  })
+  accepted(await editPlan(recordReturn)(organiser, { eventId, id }, later(6)))
+  expect(await riders()).toEqual(before)
 })
