@@ -29,7 +29,10 @@ export function blockersOf<B extends Blocker>(
   meetingIds: readonly string[],
   heldKeys: ReadonlySet<string>,
 ): B[] {
+  // Whoever's absence is held back keeps their seat for now.
+  const keepsAbsentSeated = [...heldKeys].some((key) => key.startsWith(keyOf("absence")))
   return all.filter((blocker) => {
+    if (keepsAbsentSeated && blocker.code === "not_attending") return false
     const { noun, meetingIds: own } = blocker
     if (own.length === 0) return heldKeys.size === 0
     const isOfHeldPlace = comesOfPlace(blocker) && own.some((id) => heldKeys.has(keyOf("place", id)))

@@ -1,17 +1,21 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { withdrawLeave } from "@/lib/core/leave/store/request"
+import { decidePresence } from "@/lib/core/leave/store/decide"
+import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { leaveFields } from "@/lib/core/presence/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { loadNoticeChanges } from "@/lib/session/itineraries/queries/notice-changes"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
-import { publishDraft } from "@/lib/workflows/review/store/submit"
+import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { calendarOf } from "@/lib/workflows/today/queries/calendar"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
@@ -131,6 +135,32 @@ test("a head who comes back chairs alone again", async () => {
   expect((await publishedAs(debate)).chair).toEqual([late.idOf("王伟")])
 })
 
+test("a late change that replaces a submitted return takes all of it along", async () => {
+  const { eventId, organiser, checker, opening, debate } = late.session
+  await db().participation.update({ where: { id: late.idOf("王伟") }, data: { duty: "团长" } })
+  await db().meetingScope.create({ data: { meetingId: debate, role: "CHAIR", kind: "HEADS", position: 1 } })
+  await publish()
+  await giveLeave("王伟", { [`meetings:CHAIR ${debate}`]: late.idOf("李龚") })
+  await db().event.update({ where: { id: eventId }, data: { settings: { secondCheck: true } } })
+  await comeBack("王伟")
+  accepted(await proposeVersion(organiser, eventId, "", later(6)))
+  const moved = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
+  accepted(await confirmUrgent(checker, accepted(await late.confirm(moved)).versionId, later(7)))
+  expect((await publishedAs(debate)).chair).toEqual([late.idOf("王伟")])
+})
+
+test("a return is published while another absence is held back", async () => {
+  const { eventId, organiser } = late.session
+  await giveLeave("赵四")
+  const other = { kind: "delegate", eventId, participationId: late.idOf("张三"), name: "张三" } as const
+  accepted(await askLeave(other, leaveFields.parse({ scope: "event", reason: "因病" }), 2, later(6)))
+  const { id } = await db().presence.findFirstOrThrow({ where: { decision: "PENDING" } })
+  accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, later(6)))
+  await comeBack("赵四")
+  await publish([`absence:${late.idOf("张三")}`])
+  expect((await plan()).seating[0].seats.map(({ participationId }) => participationId)).toContain(late.idOf("赵四"))
+})
+
 test("door staff see the published time on their first page, and planners the draft", async () => {
   const { debate, eventId, organiser } = late.session
   const door = await makeUser("门岗", "DOOR")
@@ -140,4 +170,15 @@ test("door staff see the published time on their first page, and planners the dr
   const startFor = async (actor) =>
     (await calendarOf(actor, { from: minute("00:00"), to: minute("23:59") })).find(({ id }) => id === debate).from
   expect([await startFor(door), await startFor(organiser)]).toEqual([toMinutes(new Date(startsAt)), minute("19:00")])
+})
+
+test("a notice of changes lists those of its own version, for its receiver only", async () => {
+  await draftMove(late.session.debate, "15:00", "17:30")
+  await publish()
+  await draftMove(late.session.debate, "19:00", "19:45")
+  const participationId = late.idOf("王伟")
+  const [first, second] = await db().noticeRecipient.findMany({ where: { participationId }, orderBy: { id: "asc" } })
+  expect(await loadNoticeChanges({ participationId }, first.id)).toEqual([])
+  expect(await loadNoticeChanges({ participationId }, second.id)).toMatchObject([{ code: "time_changed" }])
+  expect(await loadNoticeChanges({ participationId: late.idOf("李龚") }, second.id)).toEqual([])
 })
