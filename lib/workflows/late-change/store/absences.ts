@@ -122,11 +122,11 @@ export async function takeBack(
   reporting: Reporting,
   eventId: string,
   places: readonly KeptPlace[],
-  leave?: PresenceRow,
+  leave?: PresenceRow & { readonly isUndone: boolean },
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
-  if (leave) await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
+  if (leave && !leave.isUndone) await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
   const differences = await watchArrangements(writing, { absentee, state })
@@ -140,12 +140,13 @@ export async function takeBack(
 
 /**
  * Gives back what leave has freed, while it and its substitute still stand.
- * Call the result once it has ended.
+ * `isUndone`: its late change has given back its own part already. Call the result once it has ended.
  */
-export async function leaveEnds(reporting: Reporting, id: string): Promise<() => Promise<void>> {
+export async function leaveEnds(reporting: Reporting, id: string, isUndone = false): Promise<() => Promise<void>> {
   const row = await leaveRow(reporting, id)
   const stands = row?.decision === "APPROVED" && row.endedAt === null
-  const wasKept = stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], row))
+  const wasKept =
+    stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], { ...row, isUndone }))
   return async () => (wasKept ? followOtherLeave(reporting, row.participationId) : undefined)
 }
 

@@ -65,7 +65,7 @@ export async function undoChange(
     undo.value.answers.unshift(...days.value)
     if (record.presenceId) {
       // Its leave may have been refused and approved again on another page, which has freed more.
-      const finish = await leaveEnds(writing, record.presenceId, false)
+      const finish = await leaveEnds(writing, record.presenceId, true)
       beforeCommit(tx, async () => {
         await finish()
         return accept(null)
