@@ -228,6 +228,6 @@ export function heldParts(changes: readonly PendingChange[], keys: readonly stri
   const wanted = new Set(keys)
   const keysOf = ({ parts }: PendingChange): string[] => parts.map(({ kind, id }) => keyOf(kind, id))
   const named = changes.filter((change) => keysOf(change).some((key) => wanted.has(key))).map(({ key }) => key)
-  const held = new Set(holdingBack(changes, named))
-  return new Set(changes.filter(({ key }) => held.has(key)).flatMap(keysOf))
+  const heldKeys = new Set(holdingBack(changes, named))
+  return new Set(changes.filter(({ key }) => heldKeys.has(key)).flatMap(keysOf))
 }

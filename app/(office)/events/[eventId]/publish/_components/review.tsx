@@ -39,10 +39,10 @@ function heldAtFirst(changes: readonly ListedChange[], only?: string): string[] 
   const isHeld = ({ isSubmitted, meetingIds, returningIds, wasHeld }: ListedChange): boolean =>
     !isSubmitted && (only ? !meetingIds.includes(only) && (wasHeld || !returningIds.includes(only)) : wasHeld)
   const keysOf = (some: readonly ListedChange[]): string[] => some.map(({ key }) => key)
-  const held = keysOf(changes.filter(isHeld))
+  const heldKeys = keysOf(changes.filter(isHeld))
   return only
-    ? releasing(changes, held, keysOf(changes.filter((change) => !isHeld(change))))
-    : holdingBack(changes, held)
+    ? releasing(changes, heldKeys, keysOf(changes.filter((change) => !isHeld(change))))
+    : holdingBack(changes, heldKeys)
 }
 
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
