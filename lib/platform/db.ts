@@ -108,6 +108,14 @@ export function beforeCommit(tx: Tx, check: () => Promise<Outcome<null>>): void 
   lastChecks.set(tx, checks)
 }
 
+/** `beforeCommit` at the end of the line, after the checks that are registered later. */
+export function lastBeforeCommit(tx: Tx, check: () => Promise<Outcome<null>>): void {
+  beforeCommit(tx, async () => {
+    beforeCommit(tx, check)
+    return { ok: true, value: null }
+  })
+}
+
 /** How often work is begun when the database ends it in the middle. */
 const TRIES = 3
 

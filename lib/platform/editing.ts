@@ -4,7 +4,7 @@ import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { NotSaved } from "@/lib/kernel/saving"
-import { beforeCommit, type Tx } from "./db"
+import { lastBeforeCommit, type Tx } from "./db"
 
 type Edit = Editing & { wrote?: [number, number] }
 const edits = new AsyncLocalStorage<Edit>()
@@ -87,10 +87,6 @@ export function askFirst(tx: Tx, parts: Consequences["parts"], kind: "follows" |
     return accept(null)
   }
   // It goes to the end of the line, because what else runs before the commit may have consequences too.
-  if (!toAsk.has(tx))
-    beforeCommit(tx, async () => {
-      beforeCommit(tx, ask)
-      return accept(null)
-    })
+  if (!toAsk.has(tx)) lastBeforeCommit(tx, ask)
   toAsk.set(tx, [...(toAsk.get(tx) ?? []), ...parts])
 }

@@ -3,7 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { clock } from "@/lib/platform/clock"
-import { type Around, aroundTransactions, beforeCommit, type Tx } from "@/lib/platform/db"
+import { type Around, aroundTransactions, lastBeforeCommit, type Tx } from "@/lib/platform/db"
 import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
 import { consequencesOf, followLosses, type Losses, lossesOf, NO_LOSSES } from "./consequences"
 import { takeEdited, watchPlans } from "./watch"
@@ -76,13 +76,9 @@ export async function tryEdit<T>(
       commit(async (tx) => {
         const read = await watch(tx)
         const outcome = await whole(tx)
-        // The edit's own last steps may add further ones, so this one queues twice.
-        beforeCommit(tx, async () => {
-          beforeCommit(tx, async () => {
-            result = accept(await read())
-            return refuse({ code: "changed_meanwhile" })
-          })
-          return accept(null)
+        lastBeforeCommit(tx, async () => {
+          result = accept(await read())
+          return refuse({ code: "changed_meanwhile" })
         })
         return outcome
       }),
