@@ -14,8 +14,8 @@ import type { Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { isAsPublished } from "@/lib/session/itineraries/rules/published-place"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { loadUnpublishedReturns } from "@/lib/workflows/publishing/queries/missed-on-leave"
+import { absencesOnlyIn } from "@/lib/workflows/publishing/rules/leave"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
@@ -67,14 +67,6 @@ export async function blockersAt(
     .map(({ code, meetingIds }) => ({ code, meetingIds: [...meetingIds] }))
 }
 
-/** The meetings to which the submitted plan brings somebody back. A late change replaces that version, and takes them all along. */
-const meetingsWithReturns = (published: PlanSnapshot, submitted: PlanSnapshot): { meetingId: string }[] =>
-  submitted.meetings.flatMap(({ id: meetingId, away = [] }) => {
-    const before = published.meetings.find(({ id }) => id === meetingId)?.away ?? []
-    const isBack = (id: string): boolean => away.every(({ participationId }) => participationId !== id)
-    return before.some(({ participationId }) => isBack(participationId)) ? { meetingId } : []
-  })
-
 /** As many causes as a refusal names. */
 const NAMED = 3
 
@@ -117,10 +109,14 @@ export async function proposeChanges(
   if (!published || !access) return accept(null)
   const { event } = access
   const returns = await loadUnpublishedReturns({ tx, event, now }, published.snapshot)
+  // This version replaces the submitted one, so it takes all of its returns along.
   const submitted = waiting && (await frozenPlan(tx, eventId, waiting.id))
+  const submittedReturns = (submitted ? absencesOnlyIn(published.snapshot, submitted) : []).filter(({ meetingId }) =>
+    submitted?.meetings.some(({ id }) => id === meetingId),
+  )
   const touched = touchedBy(
     changes.map(({ record }) => record),
-    [...returns, ...(submitted ? meetingsWithReturns(published.snapshot, submitted) : [])],
+    [...returns, ...submittedReturns],
   )
   const unsent = touchedBy(changes.flatMap(({ id, record }) => (id === changeId || sent.includes(id) ? [] : record)))
   const stored = await readPlan(event, tx)

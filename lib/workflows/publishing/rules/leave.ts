@@ -1,15 +1,17 @@
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
-/** The people whom `plan` excuses from a meeting and `other` does not. */
-export function awayOnlyIn(plan: PlanSnapshot, other: PlanSnapshot): Set<string> {
-  const ids = plan.meetings.flatMap(({ id, away = [] }) => {
+/** Each meeting from which `plan` excuses somebody and `other` does not, with that person. */
+export const absencesOnlyIn = (plan: PlanSnapshot, other: PlanSnapshot): { id: string; meetingId: string }[] =>
+  plan.meetings.flatMap(({ id: meetingId, away = [] }) => {
     const inBoth = new Set(
-      other.meetings.find((meeting) => meeting.id === id)?.away?.map(({ participationId }) => participationId),
+      other.meetings.find(({ id }) => id === meetingId)?.away?.map(({ participationId }) => participationId),
     )
-    return away.map(({ participationId }) => participationId).filter((personId) => !inBoth.has(personId))
+    return away.flatMap(({ participationId: id }) => (inBoth.has(id) ? [] : { id, meetingId }))
   })
-  return new Set(ids)
-}
+
+/** The people whom `plan` excuses from a meeting and `other` does not. */
+export const awayOnlyIn = (plan: PlanSnapshot, other: PlanSnapshot): Set<string> =>
+  new Set(absencesOnlyIn(plan, other).map(({ id }) => id))
 
 /** The `HeardFact` part that lists the versions of a fact which somebody may have believed when version `number` excused them. */
 export const beforeLeavePart = (number: number): string => `before leave ${number}`
