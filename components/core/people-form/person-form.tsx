@@ -24,7 +24,7 @@ type Props = {
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
   save: (id: string | null, input: ParticipantInput, editing?: Editing) => Promise<Outcome<object>>
-  /** Once the event is published: shows what adding the person brings, before anything is saved. */
+  /** Once the event is published: saves the person as a late change, and opens its review. */
   onPreview?: ((input: ParticipantInput) => void) | undefined
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
   children?: ReactNode

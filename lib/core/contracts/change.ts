@@ -32,8 +32,6 @@ export type Absence = {
   readonly substitute: Participant | null
   /** It is no leave: the person may not attend. */
   readonly bar?: Bar
-  /** The person has asked for it, and the change approves that. */
-  readonly isRequested?: boolean
   /** It is no leave: the person is taken off the list, or has died. */
   readonly goes?: boolean
   /** The ids of all who go with the same edit, this person included. */
@@ -56,7 +54,7 @@ export type CardsToMove = {
   readonly moves: readonly { participationId: string; from: string | null; to: string | null }[]
 }
 
-/** 临时变动 as the nouns see it. Nothing of it has been written yet. */
+/** A change as the nouns see it. Its own rows are written, and nothing that follows from it. */
 export type Change = {
   readonly what:
     | "leave"
@@ -80,7 +78,6 @@ export type Change = {
   /** The person, seat, meeting or room that it is about. */
   readonly subject: Named
   readonly before: EventState
-  /** Somebody who is put on the list with the change has a provisional id here: see `Applying.idOf`. */
   readonly after: EventState
   /** The meetings to come that it touches, as they will be. */
   readonly meetings: readonly MeetingPlan[]
@@ -143,11 +140,6 @@ export type Writing<Who extends Actor = Actor> = {
 /** The same before an event is locked. */
 export type Reporting = Omit<Writing, "event">
 
-export type Applying = Writing & {
-  /** The stored id of a person in `Change.after`. */
-  readonly idOf: (id: string) => string
-}
-
 type Undoing = Writing & {
   readonly subject: Named
   /** From the new name to the old one. */
@@ -171,7 +163,7 @@ export type Answer = Said & {
    * Does what the lines say, and tells nobody. The value is kept as JSON for `undo` and `progress`, which have to read it in
    * every later version.
    */
-  readonly apply?: (applying: Applying) => Promise<Outcome<unknown>>
+  readonly apply?: (writing: Writing) => Promise<Outcome<unknown>>
 }
 
 /** Work that a change has left for somebody. */

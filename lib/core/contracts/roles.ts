@@ -241,12 +241,11 @@ export const passingRoles = (roles: Roles): Responder => ({
       affectedIds: passings.flatMap(({ from, to }) => (to ? [from.id, to.id] : [from.id])),
       recast: recast?.(change, passings),
       async apply(applying) {
-        const stored = passings.map(({ to, ...rest }) => ({ ...rest, to: to && { ...to, id: applying.idOf(to.id) } }))
-        for (const passing of stored) {
+        for (const passing of passings) {
           const passed = await pass(applying, passing)
           if (!passed.ok) return passed
         }
-        return accept(keptPassings.parse(stored))
+        return accept(keptPassings.parse(passings))
       },
     }
   },

@@ -11,7 +11,15 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
-type Seated = { eventId: string; who: string; name: string; meetingId: string; title: string; startsAt: Date }
+type Seated = {
+  eventId: string
+  who: string
+  name: string
+  meetingId: string
+  title: string
+  startsAt: Date
+  isPublished: boolean
+}
 
 /** The part of the event as the desk of late changes reads it from its address. */
 function scopeParameter({ meetingId, from, to }: PresenceScope, zone: string, otherwise: string): string {
@@ -26,7 +34,8 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
   const eventIds = idsWhere(events, (e) => goesOn(e, now) && mayRunEvent(actor, e.membership))
   if (eventIds.length === 0) return []
   const seated = await db().$queryRaw<Seated[]>`
-    SELECT m."eventId", place.id AS who, person.name, m.id AS "meetingId", m.title, m."startsAt"
+    SELECT m."eventId", place.id AS who, person.name, m.id AS "meetingId", m.title, m."startsAt",
+      EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = m."eventId" AND status = 'PUBLISHED') AS "isPublished"
     FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
       JOIN "SeatAssignment" seat ON seat."participationId" = place.id
       JOIN "SeatingPlan" plan ON plan.id = seat."planId" JOIN "Meeting" m ON m.id = plan."meetingId"
@@ -45,10 +54,11 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
     const missed = seats.flatMap((seat) => absentOf([who], presence, seat).map((away) => ({ ...seat, away })))
     const [first] = missed
     if (!first) return []
-    const { eventId, name, startsAt, away } = first
+    const { eventId, name, startsAt, away, isPublished } = first
     const what = away.standing === "substituted" ? "substitute" : "leave"
     const scope = scopeParameter(away.scope, eventIn(events, eventId).zone, first.meetingId)
     const request = substituted.find((row) => row.participationId === who && isSame(scopeOf(row), away.scope))
+    const form = new URLSearchParams({ what, who, scope, ...(request && { requestId: request.id }) })
     return [
       {
         code: "seat_to_clear",
@@ -60,7 +70,7 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
           missed.map(({ title }) => title),
           locale,
         ),
-        href: `/events/${eventId}/change?${new URLSearchParams({ what, who, scope, ...(request && { requestId: request.id }) })}`,
+        href: `/events/${eventId}/${isPublished ? `publish?only=${who}` : `change?${form}`}`,
         button: t("waiting.buttons.seat_to_clear"),
         marks: "seating",
         eventId,

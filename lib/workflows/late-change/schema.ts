@@ -88,9 +88,14 @@ const whatHappened = z.discriminatedUnion("what", [
 export type WhatHappened = z.output<typeof whatHappened>
 
 type OfPlace = Extract<WhatHappened["what"], "seat" | "time" | "hall" | "days">
+export const isOfTimeOrRoom = (what: WhatHappened["what"]): what is Exclude<OfPlace, "seat"> =>
+  what === "time" || what === "hall" || what === "days"
 /** It is about a seat, a meeting, a room or the event's days, and not about a person. */
-export const isOfPlace = (what: WhatHappened["what"]): what is OfPlace =>
-  what === "seat" || what === "time" || what === "hall" || what === "days"
+export const isOfPlace = (what: WhatHappened["what"]): what is OfPlace => what === "seat" || isOfTimeOrRoom(what)
+
+/** What happens to a person, and not to a room, a seat or a meeting. */
+export type ToPerson = Exclude<WhatHappened, { what: OfPlace }>
+export const isToPerson = (happened: WhatHappened): happened is ToPerson => !isOfPlace(happened.what)
 
 /** What is done at each meeting, by its id. A meeting that is missing gets the recommended solution. */
 const choices = {
@@ -105,15 +110,8 @@ const choices = {
 }
 export const changeInput = z.object({ eventId: idInput, happened: whatHappened, ...choices })
 export type ChangeInput = z.output<typeof changeInput>
+export type Decisions = Pick<ChangeInput, "seats" | "answers">
 
-/** `shown`: identifies what the user saw. If it would be something else by now, nothing is done. */
-export const confirmChangeInput = changeInput.extend({
-  shown: z.string().max(64),
-  publish: z.boolean().default(true),
-  /** Why it has to be published before somebody else has checked it; "" = it waits. */
-  ahead: line(500),
-})
-export type ConfirmChange = z.output<typeof confirmChangeInput>
 export const undoChangeInput = z.object({ eventId: idInput, changeId: idInput })
 /** `wrong` "": everything is correct. */
 export const checkAfterInput = z.object({ versionId: idInput, wrong: line(500) })

@@ -3,7 +3,7 @@ import { idInput } from "@/lib/core/events/schema"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import type { Consequences } from "@/lib/kernel/editing"
 import { proposeInput, publishDraftInput } from "@/lib/session/itineraries/schema"
-import { changeInput } from "@/lib/workflows/late-change/schema"
+import { changeInput, type WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines } from "@/lib/workflows/late-change/schema/lines"
 
 /** What can differ between the published plan and the draft. The earliest kind in a change gives it its heading. */
@@ -32,7 +32,6 @@ export type PendingChange = { readonly key: string; readonly parts: readonly Par
 
 const key = z.string().max(100)
 const decisions = changeInput.pick({ seats: true, answers: true })
-export type Decisions = z.output<typeof decisions>
 
 export const reviewChoices = z.object({
   /** The keys of the changes that stay in the draft. */
@@ -63,10 +62,11 @@ export const submitInput = proposeInput.extend({ review })
 export const publishNowInput = publishDraftInput.extend({ review, ahead: z.string().trim().max(500).optional() })
 export type PublishNowInput = z.output<typeof publishNowInput>
 
-/** What one absence, the newcomers or the moved meetings mean for seats, roles and work. */
+/** What one late change, one absence, the newcomers or the moved meetings mean for seats, roles and work. */
 export type FollowUp = Pick<ChangeLines, "answers" | "seats" | "halls" | "places"> & {
   readonly key: string
-  /** The absent person; "" for the others. */
+  readonly what: WhatHappened["what"]
+  /** Whom or what it is about. */
   readonly name: string
 }
 

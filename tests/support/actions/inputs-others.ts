@@ -48,10 +48,10 @@ export const otherInputs: Record<string, Trial> = {
   withdrawAction: { input: { versionId } },
   publishAction: { input: { versionId, answerBy: null }, mayRefuse: ["not_yet_checked"] },
 
-  // Nothing is as it was shown, so nothing is done; others are refused before.
-  confirmChangeAction: {
-    input: { eventId, happened: { what: "leave", who: personId, scope: "event" }, shown: "" },
-    mayRefuse: ["change_looks_different"],
+  // The list has no such person, so nothing is done; others are refused before.
+  reportChangeAction: {
+    input: { eventId, happened: { what: "leave", who: versionId, scope: "event" } },
+    mayRefuse: ["nothing_known"],
   },
   checkAfterAction: { input: { versionId, wrong: "" }, allowedFor: ["checker"], mayRefuse: ["not_urgent"] },
   undoOrRedoAction: { input: { eventId, stepId: "1" }, mayRefuse: ["no_such_step"] },

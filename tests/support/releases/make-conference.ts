@@ -15,7 +15,6 @@ import { clock } from "@/lib/platform/clock"
 import { db, transaction } from "@/lib/platform/db"
 import { productVersion } from "@/lib/platform/health"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { setUpOffice } from "@/lib/workflows/start/store/office"
 import { NEW_YORK } from "../office-profile"
@@ -120,8 +119,7 @@ export async function makeConference(release: string, url: string, access: Omit<
     eventId,
     happened: { what: "time", meetingId: panelId, day: "2027-02-12", from: "13:00" },
   })
-  const { shown } = must("late change", (await workOut(await readEvent(), change, RECORDED_AT)) ?? undefined)
-  const { changeId } = await act("confirmChange", { ...change, shown, publish: false })
+  const { changeId } = await act("reportChange", change)
   // A sign-up that was imported but not applied.
   const again = PEOPLE.replace("Rare Coins,Yes,,,,S", "Old Maps,Yes,,,,S").replace(/\nLantern.*/, "")
   must("people", await importRosterFile(organiser, eventId, Buffer.from(again), "people.csv"))

@@ -10,8 +10,6 @@ import { db } from "@/lib/platform/db"
 import { letterVersion } from "@/lib/session/letters/schema/scan"
 import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
-import { changeInput } from "@/lib/workflows/late-change/schema"
 import { pressSteps } from "@/lib/workflows/proceedings/store"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -90,8 +88,7 @@ export async function makePreparations(session: SmallSession): Promise<void> {
     eventId,
     happened: { what: "leave", who: idOf("魏雅瑶"), scope: "event", reason: "出差", approvedBy: "秘书长" },
   }
-  const worked = await workOut(await eventOf(session), changeInput.parse(change), clock.now())
-  await act("confirmChange", { ...change, shown: worked?.shown, publish: false })
+  await act("reportChange", change)
 
   const file = new File([readFileSync(path.join(INPUTS, "attendance.csv"))], "考勤.csv")
   const sent = { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }

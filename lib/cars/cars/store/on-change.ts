@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import type { Absence, AnswerLine, Applying, Change, OnChange, Responder, Writing } from "@/lib/core/contracts/change"
+import type { Absence, AnswerLine, Change, OnChange, Responder, Writing } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -37,7 +37,7 @@ type Step = {
   readonly request: CarRequest
   readonly line: AnswerLine
   /** Null: the request stays as it is. */
-  readonly run: ((writing: Applying) => Promise<Outcome<{ toCall: string[] }>>) | null
+  readonly run: ((writing: Writing) => Promise<Outcome<{ toCall: string[] }>>) | null
 }
 
 function driven(request: CarRequest): Step {
@@ -126,8 +126,8 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
     const values = { who: person.name, when: dayAndTime(fromMinutes(request.at), change.event.zone, locale) }
     return substitute ? t("change.passes", { ...values, other: substitute.name }) : t("change.leaves", values)
   })
-  const run: Step["run"] = async ({ tx, actor, now, idOf }) => {
-    const other = substitute && (await tx.participation.findUnique({ where: { id: idOf(substitute.id) } }))
+  const run: Step["run"] = async ({ tx, actor, now }) => {
+    const other = substitute && (await tx.participation.findUnique({ where: { id: substitute.id } }))
     const left = await withoutRider(
       tx,
       actor,
@@ -142,7 +142,7 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
 
 /** Changes each request, and returns them as they were. */
 async function runSteps(
-  applying: Applying,
+  applying: Writing,
   change: Change,
   changing: readonly { id: string; run: NonNullable<Step["run"]> }[],
 ): Promise<Outcome<{ kept: z.input<typeof keptRequests> }>> {

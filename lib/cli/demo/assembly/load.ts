@@ -13,9 +13,9 @@ import { db, transaction } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { reportChange } from "@/lib/workflows/late-change/store/report"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { setUpOffice } from "@/lib/workflows/start/store/office"
 import { type DemoAccess, demoPassword, demoUser } from "../../demo-data"
@@ -68,8 +68,12 @@ async function sendSubstitute(organiser: UserActor, event: EventHead): Promise<v
   const happened = { what: "substitute", who, scope: "event", reason: "Working abroad", ...colleague }
   const change = changeInput.parse({ eventId: event.id, happened })
   const now = clock.now()
-  const { shown } = must("late change", (await workOut(event, change, now)) ?? undefined)
-  must("late change", await confirmChange(organiser, { ...change, shown, publish: true, ahead: "" }, now))
+  must("late change", await editPlan(reportChange)(organiser, change, now))
+  const { draftRevision } = await db().event.findUniqueOrThrow({ where: { id: event.id } })
+  must(
+    "late change",
+    await publishDraft(organiser, { eventId: event.id, draftRevision, number: 2, answerBy: null }, now),
+  )
 }
 
 /** Plans and publishes the assembly, then adds a committee in a room that is taken, so that there is a conflict to resolve. */

@@ -1,12 +1,12 @@
-import { eventFor } from "@/lib/core/events/queries/access"
 import { incidentEntryInput, reportIncidentInput } from "@/lib/day/incidents/schema"
 import { addIncidentEntry, reportIncident } from "@/lib/day/incidents/store/log"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { reportChange } from "@/lib/workflows/late-change/store/report"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { minutesAfter } from "../days"
 import { must } from "../must"
 import type { DemoOffice, Listed } from "../office"
@@ -41,11 +41,9 @@ export async function lateLeave(
   who: Listed,
   now: Date,
 ): Promise<void> {
-  const { event } = must("event", (await eventFor(organiser, eventId)) ?? undefined)
   const happened = { what: "leave", who: who.id, scope: "event", reason: "突发疾病", approvedBy: "大会秘书长" }
   const change = changeInput.parse({ eventId, happened })
-  const { shown } = must("late change", (await workOut(event, change, now)) ?? undefined)
-  must("late change", await confirmChange(organiser, { ...change, shown, publish: true, ahead: "" }, now))
-  const version = await db().planVersion.findFirstOrThrow({ where: { eventId, status: "PROPOSED" } })
-  must("late change", await confirmUrgent(checker, version.id, minutesAfter(now, 10)))
+  must("late change", await editPlan(reportChange)(organiser, change, now))
+  const { versionId } = must("late change", await proposeVersion(organiser, eventId, "", now))
+  must("late change", await confirmUrgent(checker, versionId, minutesAfter(now, 10)))
 }

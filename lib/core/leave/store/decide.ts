@@ -36,8 +36,6 @@ export type DecideRefusal =
 
 /** `decidedBy`: somebody else, whose decision the actor enters. */
 type Decided = DecisionFields & { readonly decidedBy?: string }
-/** `isToldLater`: a version carries the decision, so it has no message of its own. */
-type Telling = { readonly isToldLater?: boolean }
 
 /** A step holds only the request. Its substitute is put on the list anew, under another id. */
 export const LEAVE_STEPS: StepRules = {
@@ -77,7 +75,7 @@ export async function decidePresenceIn(
   tx: Tx,
   actor: Actor,
   presenceId: string,
-  { decision, note, decidedBy = "", isToldLater }: Decided & Telling,
+  { decision, note, decidedBy = "" }: Decided,
   now: Date,
 ): Promise<Outcome<{ eventId: string }, DecideRefusal>> {
   const seen = await requestRow(tx, presenceId)
@@ -94,7 +92,7 @@ export async function decidePresenceIn(
   const own = await checkDecision(tx, actor, event, row, { decision, note, decidedBy })
   if (!own.ok) return own
   if (isRepeated(actor, row, { decision, note, decidedBy })) return accept({ eventId: event.id })
-  return writeDecision(tx, actor, event, row, { decision, note, decidedBy, isToldLater, ...own.value }, now)
+  return writeDecision(tx, actor, event, row, { decision, note, decidedBy, ...own.value }, now)
 }
 
 const isEnteredBy = (actor: Actor, decidedBy: string): boolean => decidedBy !== "" && decidedBy !== actor.name
@@ -132,25 +130,15 @@ export async function writeDecision(
   actor: Actor,
   event: EventHead,
   row: Request,
-  {
-    decision,
-    note,
-    decidedBy,
-    selfApproved = false,
-    isToldLater,
-  }: Decided & Telling & { readonly selfApproved?: boolean },
+  { decision, note, decidedBy, selfApproved = false }: Decided & { readonly selfApproved?: boolean },
   now: Date,
 ): Promise<Outcome<{ eventId: string }, ValueRefusal>> {
   await keepStep(tx, actor, LEAVE_STEPS, event.id)
   const decidedByName = decidedBy || actor.name
   const enteredByName = decidedByName === actor.name ? "" : actor.name
   const by = { decidedById: actorId(actor), decidedByName, enteredByName, selfApproved, decidedAt: now }
-  const applied = await applyDecision<never>(
-    { tx, actor, event, now },
-    row,
-    { decision, note, isToldLater },
-    async () =>
-      accept(await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, ...by } })),
+  const applied = await applyDecision<never>({ tx, actor, event, now }, row, { decision, note }, async () =>
+    accept(await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, ...by } })),
   )
   if (!applied.ok) return applied
   await writeAudit(tx, actor, {
@@ -174,7 +162,7 @@ export async function writeDecision(
 export async function applyDecision<R extends Refusal>(
   writing: Writing,
   row: Request,
-  { decision, note, isToldLater }: Telling & { readonly decision: Decision; readonly note: string },
+  { decision, note }: { readonly decision: Decision; readonly note: string },
   write: () => Promise<Outcome<unknown, R>>,
 ): Promise<Outcome<null, R | ValueRefusal>> {
   const { tx, actor, event, now } = writing
@@ -192,7 +180,7 @@ export async function applyDecision<R extends Refusal>(
   await withdrawRounds(tx, [`leave:${row.id}`])
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }
-  if (!isToldLater) await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)
+  await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)
   const data = { eventId: event.id, personId: participation.personId, receiptId: row.id }
   await recordWebhooks(tx, [{ kind: "leave.decided", data }], now)
   return accept(null)

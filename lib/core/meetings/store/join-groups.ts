@@ -1,5 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import type { AnswerLine, Applying, Change, Responder } from "@/lib/core/contracts/change"
+import type { AnswerLine, Change, Responder, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
@@ -27,14 +27,14 @@ const namesAttendees = ({ scopes }: MeetingPlan): boolean =>
   scopes.some(({ role, kind }) => role === "ATTEND" && kind === "PERSON")
 
 async function addAttendees(
-  { tx, actor, event, idOf }: Applying,
+  { tx, actor, event }: Writing,
   groups: readonly MeetingPlan[],
   ids: readonly string[],
 ): Promise<Outcome<null>> {
   const opened = await openMeetings(tx, actor, event.id)
   if (!opened.ok) return opened
   for (const before of groups) {
-    const create = ids.map((id, index) => ({ ...attendee(idOf(id)), position: before.scopes.length + index }))
+    const create = ids.map((id, index) => ({ ...attendee(id), position: before.scopes.length + index }))
     const row = await tx.meeting.update({
       where: { id: before.id },
       data: { revision: { increment: 1 }, scopes: { create } },
@@ -53,7 +53,7 @@ async function addAttendees(
 
 /** Notes the days on which newcomers join no session for everybody, because an empty ticket admits to all days. */
 async function noteDaysAway(
-  { tx, event, idOf }: Applying,
+  { tx, event }: Writing,
   { after }: Change,
   joined: readonly MeetingPlan[],
   ids: readonly string[],
@@ -67,7 +67,7 @@ async function noteDaysAway(
   })
   if (away.length > 0)
     await tx.participation.updateMany({
-      where: { id: { in: ids.map(idOf) } },
+      where: { id: { in: [...ids] } },
       data: { keptColumns: away.map(declineDay) },
     })
 }

@@ -58,10 +58,7 @@ export function collectAddressees(tx: Tx): Addressees {
 }
 
 /** Puts each of these people among those who get a message, or among those who have to be called. */
-export function addAddressees(
-  addressees: Addressees,
-  { open, people }: Awaited<ReturnType<typeof routedPeople>>,
-): void {
+function addAddressees(addressees: Addressees, { open, people }: Awaited<ReturnType<typeof routedPeople>>): void {
   for (const { personId, name, route } of people)
     addressees[hasOpenChannel(open, route) ? "sent" : "toCall"].set(personId, name)
 }

@@ -1,6 +1,6 @@
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
 import { shortDay } from "@/lib/kernel/zoned"
@@ -16,7 +16,7 @@ const confirmation: Responder = {
   title: () => say((t) => t("onChange.title")),
   async answer({ absence, before, after, event }) {
     if (!absence) return { lines: [] }
-    const { person, substitute, scope, bar, isRequested } = absence
+    const { person, substitute, scope, bar } = absence
     const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title ?? ""
     const leave = partOf(scope)
     const whole = after.presence
@@ -32,8 +32,6 @@ const confirmation: Responder = {
             : t("onChange.whole")
         const values = { name: person.name, part, by: substitute?.name ?? "", assembly: assemblyOf(event) }
         if (bar) return t(`onChange.barred.${key}`, { ...values, bar: t(`bars.${bar}`) })
-        const namesSubstitute = substitute && !eventTraits(event).followsCongressRules
-        if (isRequested && key === "told" && !namesSubstitute) return t("onChange.approved", values)
         return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
       })
     const lapse = { meetingId: scope.meetingId ?? undefined, until: scope.to ? toMinutes(scope.to) : undefined }

@@ -112,7 +112,7 @@ const papers: Responder = {
       async apply(applying) {
         const kept = moving.map(({ material, given, freed }) => ({
           materialId: material.id,
-          given: given.map(applying.idOf),
+          given,
           freed,
         }))
         await move(applying, kept)

@@ -195,12 +195,11 @@ export const riders: Responder = {
       lines,
       affectedIds: [...put.map(({ participationId }) => participationId), ...ofLeaders.keys()],
       async apply(applying) {
-        const stored = put.map((seat) => ({ ...seat, participationId: applying.idOf(seat.participationId) }))
-        await writeSeats(applying, stored, drop)
+        await writeSeats(applying, put, drop)
         return accept({
-          put: stored,
+          put,
           replaced: [...new Set([...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))])],
-          waiting: waiting.map(applying.idOf),
+          waiting,
         })
       },
     }

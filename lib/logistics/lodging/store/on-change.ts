@@ -138,12 +138,13 @@ async function answer(change: Change, tx: Tx): Promise<Answer> {
     lines: [],
   }
   const known = new Set(before.participants.map(({ id }) => id))
-  const newcomer = after.participants.find(({ id }) => !known.has(id))
+  const newcomer = change.absence?.substitute ?? after.participants.find(({ id }) => !known.has(id))
   const standing = situationOf(lodging, before.participants, tonightOf(change.now, event.zone))
   for (const lodger of changedLodgers(standing, situationAfter(draft)))
     if (lodger.spare > 0 && lodger.lack !== "nights") release(draft, lodger)
   if (newcomer) askNewcomer(draft, newcomer)
-  for (const { person } of changedLodgers(standing, situationAfter(draft))) lodge(draft, person.id)
+  const changedIds = changedLodgers(standing, situationAfter(draft)).map(({ person }) => person.id)
+  for (const id of new Set(newcomer ? [...changedIds, newcomer.id] : changedIds)) lodge(draft, id)
   const renamed = renaming && standing.lodgers.get(renaming.to.id)?.stay
   if (renaming && renamed) {
     const values = { name: renaming.to.name, room: roomNamer(lodging)(renamed.roomId) }
@@ -153,16 +154,10 @@ async function answer(change: Change, tx: Tx): Promise<Answer> {
   return {
     lines: draft.lines,
     affectedIds: [...draft.changes.keys()],
-    async apply({ idOf, ...writing }) {
-      await writeSexes(
-        writing,
-        draft.sexes.map(([id, sex]) => [idOf(id), sex]),
-      )
-      await writeNeeds(
-        writing,
-        draft.entered.map((need) => ({ ...need, participationId: idOf(need.participationId) })),
-      )
-      const changes = new Map([...draft.changes].map(([id, to]) => [idOf(id), to]))
+    async apply(writing) {
+      const { sexes, entered, changes } = draft
+      await writeSexes(writing, sexes)
+      await writeNeeds(writing, entered)
       const written = changes.size > 0 ? await writeStays(await openLodging(writing), changes) : accept([])
       return written.ok ? accept({ back: written.value }) : written
     },

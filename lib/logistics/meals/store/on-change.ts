@@ -96,7 +96,7 @@ const counts: Responder = {
       async apply(applying) {
         const moved = touched.filter(({ was, is }) => is.ordered && was.from !== is.from).map(({ is }) => is.id)
         await applying.tx.sitting.updateMany({ where: { id: { in: moved } }, data: { amended: true } })
-        return accept(await amendOrders(applying, [...ids].map(applying.idOf)))
+        return accept(await amendOrders(applying, [...ids]))
       },
     }
   },

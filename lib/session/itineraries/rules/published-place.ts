@@ -12,6 +12,3 @@ export function atPublishedPlace(meeting: MeetingPlan, plan: PlanSnapshot | unde
     ? meeting
     : { ...meeting, from, to, roomId }
 }
-
-export const isAsPublished = (meeting: MeetingPlan, plan: PlanSnapshot): boolean =>
-  plan.meetings.some(({ id }) => id === meeting.id) && atPublishedPlace(meeting, plan) === meeting

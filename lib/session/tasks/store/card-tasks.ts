@@ -121,29 +121,25 @@ function saidOf(tasks: readonly CardTask[], zone: string): Said {
   }
 }
 
-const listMoves = (cards: readonly CardsToMove[], idOf = (id: string): string => id): TaskCardMove[] =>
+const listMoves = (cards: readonly CardsToMove[]): TaskCardMove[] =>
   cards.flatMap(({ meetingId, moves }) =>
-    moves.map(({ participationId, from, to }) => ({ card: cardKey(meetingId, idOf(participationId)), from, to })),
+    moves.map(({ participationId, from, to }) => ({ card: cardKey(meetingId, participationId), from, to })),
   )
 
 /** Returns the ids of the new tasks. */
-async function raise(
-  { tx, actor, event, now }: Writing,
-  tasks: readonly CardTask[],
-  idOf = (id: string): string => id,
-): Promise<Outcome<string[]>> {
+async function raise({ tx, actor, event, now }: Writing, tasks: readonly CardTask[]): Promise<Outcome<string[]>> {
   const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt, leadMinutes }) => ({
     ...blankTask(newId()),
     meetingId: spansMeetings ? null : meetingId,
     area: "cards" as const,
     title: textIn(title, officeLocale()),
-    ownerId: owner && idOf(owner.id),
+    ownerId: owner?.id ?? null,
     assignedAt: now.toISOString(),
     dueAt: dueAt?.toISOString() ?? null,
     leadMinutes,
     priority: 1,
   }))
-  const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [], idOf)]))
+  const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [])]))
   const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put, cards, isUrgent: true })
   if (!written.ok) return written
   const ids = put.map(({ id }) => id)
@@ -204,7 +200,7 @@ export const cardTasks: Responder = {
     return {
       lines: saidOf(all, change.event.zone).lines.map((line) => ({ ...line, ticked: change.chosen(line.key) !== "" })),
       told: saidOf(wanted, change.event.zone).told,
-      apply: (applying) => raise(applying, wanted, applying.idOf),
+      apply: (applying) => raise(applying, wanted),
     }
   },
   async undo(undoing, kept) {

@@ -14,15 +14,17 @@ export type Absent = {
   readonly before: EventState
   readonly after: EventState
   readonly alsoGoing?: ReadonlySet<string>
+  /** What the user has chosen, by "<noun>:<key of the line>". */
+  readonly answers?: Readonly<Record<string, string>>
 }
 
 /**
- * What the nouns propose for an absence that is entered away from the desk. Answers that only describe the next version are left out.
+ * What the nouns propose for an absence, before any review. Answers that only describe the next version are left out.
  * So is the choice of a chair or speaker, on which seats and that version depend: their lines stay open. `isAsked` picks the responders.
  */
 export async function answersToAbsence(
-  { tx, event, now }: Writing,
-  { person, scope, substituteId, before, after, alsoGoing }: Absent,
+  { tx, event, now }: Omit<Writing, "actor">,
+  { person, scope, substituteId, before, after, alsoGoing, answers: choices = {} }: Absent,
   isAsked: (responder: Responder) => boolean = () => true,
 ): Promise<NamedAnswer[]> {
   const absence = absenceOf(person, scope, substituteId, after)
@@ -49,7 +51,10 @@ export async function answersToAbsence(
   const answers: NamedAnswer[] = []
   for (const [by, responder] of respondersTo(new Set([substituteId ? "replaced" : "absent"]))) {
     if (!isAsked(responder)) continue
-    const answer = await responder.answer({ ...change, chosen: () => (responder.beforeSeats ? "" : undefined) }, tx)
+    const answer = await responder.answer(
+      { ...change, chosen: (key) => (responder.beforeSeats ? "" : choices[`${responder.noun}:${key}`]) },
+      tx,
+    )
     if (answer.apply) answers.push({ ...answer, by, responder })
   }
   return answers

@@ -20,7 +20,12 @@ export async function askNouns(
   const given: GivenAnswer[] = []
   for (const [by, responder] of respondersTo(kindsOf(change))) {
     if ((responder.beforeSeats ?? false) !== beforeSeats || unasked?.includes(by)) continue
-    const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
+    // It has followed the absence at once, and must not find that difference again.
+    const before = change.absence && responder.comparesAll ? change.after : change.before
+    const answer = await responder.answer(
+      { ...change, before, chosen: (key) => chosen[`${responder.noun}:${key}`] },
+      tx,
+    )
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })
   }
   return given

@@ -14,7 +14,7 @@ import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { arrangedSeats } from "@/lib/seating/rules/shared-hall"
 import { engineInput } from "@/lib/seating/rules/situation"
 import { topTableSeats } from "@/lib/seating/rules/top-table"
-import type { Before } from "../rules/suppose"
+import type { Before } from "../rules/before"
 import { touchedOf } from "../rules/touched"
 import type { HallLine } from "../schema/lines"
 

@@ -1,134 +1,136 @@
-import type { AnswerLine, Change, Named } from "@/lib/core/contracts/change"
+import type { AnswerLine, Change, EventState, Writing } from "@/lib/core/contracts/change"
+import type { EventHead } from "@/lib/core/events/schema"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { listingMoment } from "@/lib/core/people/queries/listing"
 import { groupsOf } from "@/lib/core/people/queries/participants"
-import { readRequestedPlaces } from "@/lib/core/people/queries/placeholders"
-import { barsIn } from "@/lib/core/presence/queries/bars"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
-import { scopeOfPart } from "@/lib/core/presence/rules/scope"
-import type { Tx } from "@/lib/platform/db"
+import { scopeOf } from "@/lib/core/presence/rules/scope"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { SeatChange } from "@/lib/seating/schema/change"
-import { type Before, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
-import { absenceOf, meetingsOf, stillToCome, withMeetings } from "../rules/touched"
-import type { ChangeInput, WhatHappened } from "../schema"
-import type { AnswerPart, PlacesLines } from "../schema/lines"
+import { beforeLeave, beforeListEdit, beforeMoves, newcomersOf } from "../rules/before"
+import { leaveIdOf } from "../rules/record"
+import { absenceOf, meetingsOf, NO_SEATS, stillToCome } from "../rules/touched"
+import { type Decisions, isOfTimeOrRoom } from "../schema"
+import type { PlacesLines } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
-import { brokenSeat } from "./broken-seat"
-import { LAST_DAY } from "./last-day"
-import { FOLLOWERS, lostTime, newPlaces } from "./places"
-import { type LeaveRequest, type NamedSubstitute, waitingRequest } from "./requests"
+import { hallLines } from "./hall-lines"
+import { FOLLOWERS } from "./places"
 
-/** What has happened, before any noun has answered. `seats` null: no card is moved within a plan. */
-export type Happening = Pick<Change, "meetings"> &
-  Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom" | "lastDay">> & {
-    readonly days?: ChangeRecord["days"]
-    readonly subject: Named & { readonly group: string }
+/** A change whose own rows are written, as the modules are asked about it. `seats` null: no card is moved within a plan. */
+export type Happening = Pick<Change, "meetings" | "before"> &
+  Partial<Pick<Change, "event" | "after" | "moved" | "absence" | "renaming" | "lostRoom" | "lastDay">> & {
     readonly seats: SeatChange | null
-    readonly request?: LeaveRequest | null
-    readonly approvedId?: string | null
-    readonly substitute?: NamedSubstitute | null
     readonly places?: PlacesLines
-    readonly offers?: AnswerPart
     readonly undrawn?: readonly AnswerLine[]
     /** The responders that are not asked, as "<noun>.<responder>". */
     readonly unasked?: readonly string[]
   }
 
-/** What the office has entered, as it would be. Null when there is no such person, seat, meeting, room or day. */
-export function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
-  const { happened } = input
-  if (happened.what === "time" || happened.what === "hall" || happened.what === "days")
-    return ofPlaces(before, input, now, tx)
-  return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now, tx)
+/** `state`: the draft. */
+export type Reading = Omit<Writing, "actor"> & { readonly state: EventState }
+
+async function ofAbsence({ tx, now, state }: Reading, record: ChangeRecord): Promise<Happening | null> {
+  const { subject, presenceId, wasRequest, bar } = record
+  const row = await tx.presence.findFirst({
+    where: { id: leaveIdOf(record) ?? "", decision: "APPROVED", endedAt: null },
+  })
+  const person = state.participants.find(({ id }) => id === subject.id)
+  if (!row || !person) return null
+  const { id } = person
+  const { substituteId } = row
+  const scope = scopeOf(row)
+  const substitutes = substituteId ? [{ out: id, in: substituteId, takes: "seat" as const }] : []
+  return {
+    before: beforeLeave(state, { ...row, scope }, bar !== null),
+    // They may have said since that they come to one of these meetings.
+    meetings: meetingsOf(id, state.meetings, indexRoster(state.participants), scope, now).filter(
+      (meeting) => absentOf([id], state.presence, heldOf(meeting)).length > 0,
+    ),
+    absence: { ...absenceOf(person, scope, substituteId, state), ...(bar && { bar }) },
+    seats: { ...NO_SEATS, absent: substituteId ? [] : [id], substitutes },
+    // An approval has told them already.
+    unasked: presenceId && !wasRequest ? [] : ["presence.confirmation"],
+  }
 }
 
-async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): Promise<Happening | null> {
-  const regroups = happened.what === "delegation"
-  const requestId = "requestId" in happened ? happened.requestId : undefined
-  const request = requestId && "reason" in happened ? await waitingRequest(requestId, happened, tx) : null
-  const approvedId = request?.substitute?.id ? request.id : null
-  if (requestId && !request) return null
-  const places =
-    happened.what === "joins"
-      ? readRequestedPlaces(before.event, { ...happened, unit: happened.details?.unit ?? "" })
-      : null
-  const listedFrom = happened.what === "joins" ? await listingMoment(tx, before.event.id, now) : null
-  const supposed = suppose(
-    happened,
-    { ...before, listedFrom },
-    regroups ? await groupsOf(before.event.id, tx) : [],
-    now,
-    request,
-    places,
+async function ofListEdit({ tx, event, now, state }: Reading, record: ChangeRecord): Promise<Happening | null> {
+  const { what, subject, details } = record
+  const wanted = what === "joins" ? newcomersOf(record) : [subject.id]
+  const people = state.participants.filter(({ id }) => wanted.includes(id))
+  const [person] = people
+  if (!person) return null
+  const { id, name, rank } = person
+  const before = beforeListEdit(state, record, record.group ? await groupsOf(event.id, tx) : [])
+  const rosters = (record.group ? [state, before] : [state]).map(({ participants }) => indexRoster(participants))
+  const meetings = state.meetings.filter(
+    (meeting) =>
+      stillToCome(meeting, now) &&
+      rosters
+        .map((roster) => resolveScope(meeting.scopes, roster))
+        .some((invited) => wanted.some((own) => invited.has(own))),
   )
-  if (!supposed) return null
-  const { subject, seats, participants, presence } = supposed
-  const { id, name } = subject
-  const after = { participants, presence, meetings: before.meetings }
-  const scope = request?.scope ?? ("scope" in happened ? scopeOfPart(happened.scope, before.event) : null)
-  const bar = scope && happened.what === "leave" ? (await barsIn(before.event.id, [id], tx))(id, scope, now) : null
-  // Since asking, they may have said that they come to one of its meetings.
-  const isMissed = (meeting: MeetingPlan): boolean => !request || absentOf([id], presence, heldOf(meeting)).length > 0
-  const oldName = before.participants.find((person) => person.id === id)?.name ?? name
-  const rosters = regroups ? (seats.regrouped ? [before.participants, participants] : []) : [participants]
-  const own = new Set(rosters.flatMap((people) => meetingsOf(id, before.meetings, indexRoster(people), scope, now)))
-  return {
-    subject: {
-      id,
-      name,
-      group: before.participants.find((person) => person.id === id)?.groupName ?? subject.groupName,
-    },
-    after,
-    meetings: before.meetings.filter((meeting) => own.has(meeting) && isMissed(meeting)),
-    request: bar || approvedId ? null : request,
-    approvedId,
-    substitute: request?.substitute,
-    absence: scope && {
-      ...absenceOf(subject, scope, seats.substitutes[0]?.in ?? null, after),
-      ...(bar && { bar }),
-      ...(request && !approvedId && { isRequested: true }),
-    },
-    renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
-    seats: happened.what === "details" ? null : seats,
-  }
+  if (record.group)
+    return {
+      before,
+      meetings,
+      seats: { ...NO_SEATS, regrouped: [{ participationId: id, from: record.group.groupId || null }] },
+    }
+  if (what === "joins") return { before, meetings, seats: { ...NO_SEATS, added: people.map((own) => own.id) } }
+  // The seating engine shifts the old ranks itself.
+  if (what === "rank")
+    return rank === null
+      ? null
+      : { before, after: before, meetings, seats: { ...NO_SEATS, ranks: [{ participationId: id, rank }] } }
+  const renaming = details && details.name !== name ? { from: { id, name: details.name }, to: { id, name } } : null
+  return { before, meetings, renaming, seats: null }
 }
 
-async function ofSeat(
-  before: Before,
-  happened: Extract<WhatHappened, { what: "seat" }>,
-  now: Date,
-  tx: Tx,
-): Promise<Happening | null> {
-  const seat = await brokenSeat(before.event, happened, tx)
-  if (!seat) return null
-  return {
-    subject: { id: seat.id, name: seat.name, group: "" },
-    meetings: before.meetings.filter((meeting) => seat.meetingIds.has(meeting.id) && stillToCome(meeting, now)),
-    seats: { ...NO_SEATS, broken: [seat.id] },
-  }
-}
+const ofSeat = ({ now, state }: Reading, { subject, meetings }: ChangeRecord): Happening => ({
+  before: state,
+  meetings: state.meetings.filter(
+    (meeting) => stillToCome(meeting, now) && meetings.some(({ meetingId }) => meetingId === meeting.id),
+  ),
+  seats: { ...NO_SEATS, broken: [subject.id] },
+})
 
-async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
-  const found = await newPlaces(before, input, now, tx)
-  if (!found) return null
-  const { subject, cancelled, lines, offers, undrawn } = found
-  const meetings = [...found.meetings, ...cancelled]
-  const lastDay = input.happened.what === "days" ? input.happened.day : undefined
-  const { by, title } = lastDay ? LAST_DAY : { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title }
-  const slot = input.happened.what === "hall" ? lostTime(before, input.happened, now) : null
+async function ofMoves(reading: Reading, record: ChangeRecord, { answers }: Decisions): Promise<Happening> {
+  const { tx, state } = reading
+  const { subject, days, toArrange } = record
+  // A meeting that has moved on since belongs to that later change.
+  const places = record.places.filter(({ meetingId, is }) =>
+    state.meetings.some(
+      ({ id, from, to, roomId }) => id === meetingId && from === is.from && to === is.to && roomId === is.roomId,
+    ),
+  )
+  const cancelled = state.meetings.filter((meeting) => meeting.cancelled && days?.cancelledIds.includes(meeting.id))
+  const moved = state.meetings.filter(({ id }) => places.some(({ meetingId }) => meetingId === id))
+  const before = beforeMoves(state, places, days?.cancelledIds)
+  const event: EventHead = days ? { ...reading.event, endsOn: days.was } : reading.event
+  const wanted = (key: string): boolean => answers[`${FOLLOWERS.noun}:${key}`] !== ""
+  const { halls, undrawn } = await hallLines({ ...before, event }, moved, { rooms: await plainRooms(tx), wanted }, tx)
+  const meetings = [...moved, ...cancelled]
   return {
-    subject: { ...subject, group: "" },
-    after: { ...before, meetings: withMeetings(before.meetings, meetings) },
+    event,
+    before,
     meetings,
     moved: meetings,
-    lostRoom: slot && { roomId: subject.id, slot },
+    lastDay: days?.is,
+    lostRoom: toArrange?.lostRoom ? { roomId: subject.id, slot: toArrange.lostRoom } : null,
     seats: null,
-    places: lines,
+    places: { places: places.map((place) => ({ ...place, why: [] })), halls },
     undrawn,
-    offers: { by, title: title(), lines: offers },
-    lastDay,
-    days: lastDay ? { was: before.event.endsOn, is: lastDay, cancelledIds: cancelled.map(({ id }) => id) } : undefined,
   }
+}
+
+/** What a record says has happened. Null when its person or leave is gone by now. Writes nothing. */
+export async function happeningOf(
+  reading: Reading,
+  record: ChangeRecord,
+  decisions: Decisions,
+): Promise<Happening | null> {
+  const { what } = record
+  if (what === "leave" || what === "substitute") return ofAbsence(reading, record)
+  if (isOfTimeOrRoom(what)) return ofMoves(reading, record, decisions)
+  return what === "seat" ? ofSeat(reading, record) : ofListEdit(reading, record)
 }

@@ -8,8 +8,8 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import { daysWords } from "@/lib/workflows/publishing/queries/event-days"
+import type { Before } from "../rules/before"
 import { type MeetingFate, planLastDay } from "../rules/last-day"
-import type { Before } from "../rules/suppose"
 import type { WhatHappened } from "../schema"
 
 const say = wordsOf("lateChange")

@@ -13,27 +13,29 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
+import { type Before, beforeMoves } from "../rules/before"
 import { withFollowers } from "../rules/followers"
 import { placeText } from "../rules/place-text"
-import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
-import type { MeetingTouched, PlaceLine, PlacesLines } from "../schema/lines"
-import { hallLines } from "./hall-lines"
+import type { AnswerPart, MeetingTouched, PlaceLine } from "../schema/lines"
 import { loadKnownPlaces } from "./known-places"
-import { supposeLastDay } from "./last-day"
+import { LAST_DAY, supposeLastDay } from "./last-day"
+import { loadUnarranged } from "./unpublished"
 
 const search = runAside("lib/schedule/arrangement/queries/without-room", { rearrangedWithoutRoom })
 
-type Found = {
-  readonly lines: PlacesLines
+/** Where meetings are to go. */
+export type NewPlaces = {
   readonly subject: Named
-  readonly meetings: readonly MeetingPlan[]
-  readonly cancelled: readonly MeetingPlan[]
-  /** The meetings that are offered to move along. */
-  readonly offers: readonly AnswerLine[]
-  /** The meetings whose unpublished move is replaced, or that go to a room without a hall. */
-  readonly undrawn: readonly AnswerLine[]
+  readonly places: readonly PlaceLine[]
+  /** Meetings for which no place was found. */
+  readonly nowhere: readonly MeetingTouched[]
+  readonly cancelled: readonly MeetingTouched[]
+  /** The choice of the meetings that move along, or of what a new last day means for each. */
+  readonly offers: AnswerPart
+  /** The unpublished moves that are replaced. */
+  readonly replaced: readonly AnswerLine[]
 }
 type Moved = {
   readonly meetings: readonly MeetingPlan[]
@@ -52,15 +54,23 @@ const say = wordsOf("lateChange")
 export const FOLLOWERS = { noun: "late-change", title: () => say((t) => t("follow.title")) }
 
 /**
- * Where meetings go when one gets another time, a room is lost or the event ends on another day, with their seats.
+ * Where meetings go when one gets another time, a room is lost or the event ends on another day.
  * Null when there is no such meeting, room or day.
  */
-export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Found | null> {
+export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<NewPlaces | null> {
   const { meetings: plans } = before
   const rooms = await plainRooms(tx)
   const subject = subjectOf(input.happened, before, rooms)
   const known = await loadKnownPlaces(tx, before.event.id)
-  const moved = subject && (await movedBy(before, input, now, known))
+  // A time that is corrected before its review starts again from where its meetings were.
+  const corrected = (await loadUnarranged(tx, before.event.id)).filter(
+    ({ record }) => record.what === "time" && record.subject.id === subject?.id,
+  )
+  const start = beforeMoves(
+    before,
+    corrected.flatMap(({ record }) => record.places),
+  )
+  const moved = subject && (await movedBy({ ...before, ...start }, input, now, known))
   if (!subject || !moved) return null
   const roomOf = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
@@ -70,8 +80,6 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     const why = moved.why.get(meeting.id) ?? []
     return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(known(old)), is: placeOf(meeting), why }]
   })
-  const wanted = (key: string): boolean => input.answers[`${FOLLOWERS.noun}:${key}`] !== ""
-  const { halls, undrawn } = await hallLines(before, moved.meetings, { rooms, wanted }, tx)
   const replaced = plans
     .filter((old) => known(old) !== old && moved.meetings.some(({ id }) => id === old.id))
     .map(
@@ -86,21 +94,20 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
         ),
       }),
     )
+  const { by, title } =
+    input.happened.what === "days" ? LAST_DAY : { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title }
+  const offers = { by, title: title(), lines: moved.offers ?? [] }
   return {
-    lines: { places, nowhere: moved.nowhere, halls },
-    undrawn: [...replaced, ...undrawn],
-    offers: moved.offers ?? [],
     subject,
-    meetings: moved.meetings,
-    cancelled: moved.cancelled ?? [],
+    places,
+    nowhere: moved.nowhere,
+    cancelled: (moved.cancelled ?? []).map(touchedOf),
+    offers,
+    replaced,
   }
 }
 
-function subjectOf(
-  happened: WhatHappened,
-  { event, meetings }: Before,
-  rooms: readonly RoomDto[],
-): Found["subject"] | null {
+function subjectOf(happened: WhatHappened, { event, meetings }: Before, rooms: readonly RoomDto[]): Named | null {
   if (happened.what === "days") return { id: event.id, name: event.shortTitle || event.title }
   if (happened.what === "time") {
     const meeting = meetings.find(({ id }) => id === happened.meetingId)

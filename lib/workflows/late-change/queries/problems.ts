@@ -1,17 +1,14 @@
 import type { AnswerLine, Change } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { closedOf } from "@/lib/core/events/queries/closed"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
 import { findAll } from "@/lib/core/findings/rules/find"
 import type { Finding } from "@/lib/core/findings/schema"
 import { meetingChecks } from "@/lib/core/meetings/checks"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
-import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { toMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
 import type { Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { conflictChecks, courseChecks, foldSlotFindings } from "@/lib/schedule/conflicts/checks"
 import { conflictPlan } from "@/lib/schedule/conflicts/queries/plan"
 import { waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
@@ -65,35 +62,11 @@ function lineOf(finding: Finding, at: number, zone: string, excused: boolean): A
   return { key: `${placeOfFinding(finding)} ${at}`, words, tone: blocks ? "open" : "warning" }
 }
 
-async function ofSubstitute({ absence, event: { id } }: Asked, tx: Tx): Promise<AnswerLine[]> {
-  if (!absence?.substitute) return []
-  const event = await tx.event.findUniqueOrThrow({
-    where: { id },
-    select: { kind: true, bodyId: true, settings: true },
-  })
-  if (mayBeRepresented(absence.person.category, event)) return []
-  const words = say((t, locale) =>
-    t("problems.refused", { text: wordsFor(locale, "refusals")("deputies_attend_in_person") }),
-  )
-  return [{ key: "inPerson", words, tone: "open" }]
-}
-
 /** A meeting that keeps its hour when the event ends today may land in the past. */
 const ofPast = ({ lastDay, moved, now }: Asked): AnswerLine[] =>
   moved
     .filter(({ from }) => lastDay && from !== null && from < toMinutes(now))
     .map(({ id, title }) => ({ key: `past ${id}`, tone: "warning", words: say((t) => t("days.past", { title })) }))
-
-async function ofClosed({ event: { id, title } }: Asked, tx: Tx): Promise<AnswerLine[]> {
-  if (!(await closedOf(id, tx)).isAdjourned) return []
-  return [
-    {
-      key: "closed",
-      words: say((_, locale) => wordsFor(locale, "refusals")("meeting_closed", { title })),
-      tone: "open",
-    },
-  ]
-}
 
 /**
  * The problems that a change brings, the gravest first. An open line would have it refused. The preview, the record and the checker's
@@ -111,10 +84,8 @@ export async function problemsOf(
   const found = [...(await ofSchedule(change, read, tx)), ...ofSeats(seats.worse)].sort(byGravity)
   const count = found.length - NAMED
   const lines: AnswerLine[] = [
-    ...(await ofClosed(change, tx)),
     ...first,
     ...ofPast(change),
-    ...(await ofSubstitute(change, tx)),
     ...found.slice(0, NAMED).map((finding, at) => lineOf(finding, at, zone, false)),
     ...(count > 0 ? [{ key: "more", words: say((t) => t("problems.more", { count })), tone: "warning" as const }] : []),
     ...excused.map((finding, at) => lineOf(finding, NAMED + at, zone, true)),

@@ -5,7 +5,10 @@ import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/ru
 import { instantOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 
-type Asked = Pick<Change, "what" | "event" | "now" | "before" | "meetings" | "absence">
+type Asked = Pick<Change, "event" | "now" | "before" | "meetings"> & {
+  readonly participationId: string
+  readonly scope: PresenceScope
+}
 
 /** Whether leave for `leave` includes all that is still to come of `asked`. */
 function includes(leave: PresenceScope, asked: PresenceScope, { event, now, before }: Asked): boolean {
@@ -17,13 +20,11 @@ function includes(leave: PresenceScope, asked: PresenceScope, { event, now, befo
   return from !== null && to !== null && (leave.from <= from || leave.from <= now) && to <= leave.to
 }
 
-/** The id of approved leave that covers the leave which the desk is given. Null when there is none, and for other changes. */
+/** The id of approved leave that covers the leave which the desk is given. Null when there is none. */
 export async function standingLeave(asked: Asked, tx: Tx): Promise<string | null> {
-  const { what, absence, before, meetings, now } = asked
-  if (what !== "leave" || !absence) return null
+  const { participationId, scope, before, meetings, now } = asked
   // Leave from a span that is over corrects its closed meetings, which wider leave may not reach.
-  if (absence.scope.to !== null && absence.scope.to <= now) return null
-  const participationId = absence.person.id
+  if (scope.to !== null && scope.to <= now) return null
   // They may have said since that they come to one of these meetings.
   if (meetings.some((meeting) => absentOf([participationId], before.presence, heldOf(meeting)).length === 0))
     return null
@@ -31,5 +32,5 @@ export async function standingLeave(asked: Asked, tx: Tx): Promise<string | null
     where: { participationId, answer: "LEAVE", decision: "APPROVED", noticeId: null, endedAt: null },
     orderBy: { id: "asc" },
   })
-  return rows.find((row) => includes(scopeOf(row), absence.scope, asked))?.id ?? null
+  return rows.find((row) => includes(scopeOf(row), scope, asked))?.id ?? null
 }

@@ -1,21 +1,22 @@
+import type { Writing } from "@/lib/core/contracts/change"
 import { authorsOf, mayCheckVersion } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { withheldReasons } from "@/lib/core/presence/policy"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
-import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
+import { frozenPlan, latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import { loadToldIds, stepOf } from "@/lib/workflows/publishing/queries/addressees"
 import { toldByLateChanges, withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { AWAITS_LATER_CHECK } from "@/lib/workflows/publishing/queries/waiting"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
-import { peopleNamed, touchedBy } from "../rules/record"
+import { movedBy, peopleNamed } from "../rules/record"
 import { several } from "../rules/several"
 import type { Several } from "../schema/lines"
 import { type ChangeRecord, recordFormat } from "../schema/record"
-import { toldByVersion } from "./told"
 
 export type ToCheck = {
   event: EventHead
@@ -32,6 +33,21 @@ export type ToCheck = {
   ahead: string | null
   /** One of its meetings is running or begins within a day. */
   isUrgent: boolean
+}
+
+/** The ids of those whom a proposed version will tell. Nobody, once it is published. Callers check permissions. */
+async function toldByVersion(reading: Writing, versionId: string): Promise<string[]> {
+  const { tx } = reading
+  const eventId = reading.event.id
+  const version = await tx.planVersion.findFirst({
+    where: { id: versionId, status: "PROPOSED" },
+    select: { lateChangeIds: true, authorId: true },
+  })
+  const plan = version && (await frozenPlan(tx, eventId, versionId))
+  const published = plan && (await latestPublished(tx, eventId))
+  if (!version || !plan || !published) return []
+  const step = await stepOf(reading, { before: published.snapshot, after: plan, changeIds: version.lateChangeIds })
+  return [...(await loadToldIds(reading, step, [version.authorId, actorId(reading.actor)]))]
 }
 
 /**
@@ -76,7 +92,8 @@ export async function changeToCheck(actor: Actor, eventId: string, now: Date = c
   const records = changes.map(({ record }) => record)
   const remarks = withTold(new Map(), await toldByLateChanges(db(), version.lateChangeIds))
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
-  const { movedIds, cancelledIds } = touchedBy(records)
+  const movedIds = movedBy(records)
+  const cancelledIds = new Set(records.flatMap(({ days }) => days?.cancelledIds ?? []))
   const ahead = version.number === null ? null : version.note
   const toldIds = new Set(
     ahead === null

@@ -16,6 +16,7 @@ import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { recordFormat } from "../schema/record"
 import { requestsForDesk } from "./requests"
+import { changesToReview } from "./to-review"
 
 /** An absence that may no longer hold. `changeId`: the late change that has carried it out and still stands. */
 type Lapsed = {
@@ -159,7 +160,7 @@ async function itemsOf(event: CurrentEvent, lapsed: readonly Lapsed[], input: Wa
   return [...undos, ...(await seatsToReturn(event, others, presence, input))]
 }
 
-/** People who come after all, until they have their seats again in a version. */
+/** Late changes until they are reviewed, and people who come after all until they have their seats again in a version. */
 export const waiting: Waiting = async (input) => {
   const { actor, now, events } = input
   const eventIds = idsWhere(
@@ -168,7 +169,11 @@ export const waiting: Waiting = async (input) => {
   )
   if (eventIds.length === 0) return []
   const byEvent = [...groupedBy(await lapsedIn(eventIds), ({ eventId }) => eventId)]
-  return (await Promise.all(byEvent.map(([id, lapsed]) => itemsOf(eventIn(events, id), lapsed, input)))).flat()
+  const items = await Promise.all([
+    ...eventIds.map((id) => changesToReview(eventIn(events, id), input)),
+    ...byEvent.map(([id, lapsed]) => itemsOf(eventIn(events, id), lapsed, input)),
+  ])
+  return items.flat()
 }
 
 /** The lines of `requests`. The button of one that is approved at the desk leads there in place of being pressed. */

@@ -1,33 +1,27 @@
 import { createHash } from "node:crypto"
-import type { Change, EventState, Named, Writing } from "@/lib/core/contracts/change"
+import type { Change, EventState } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import { withoutBars } from "@/lib/core/presence/rules/bars"
-import { db, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import { PROBLEMS } from "../rules/problems"
-import { NO_SEATS } from "../rules/suppose"
-import { cardsToMove, newChairs, touchedOf, withMeetings } from "../rules/touched"
-import type { ChangeInput } from "../schema"
+import { cardsToMove, NO_SEATS, newChairs, touchedOf, withMeetings } from "../rules/touched"
+import type { Decisions } from "../schema"
 import type { ChangeLines } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { askNouns, type GivenAnswer } from "./answers"
-import { type Happening, happeningOf } from "./happening"
+import { happeningOf, type Reading } from "./happening"
 import { problemsOf } from "./problems"
-import type { LeaveRequest, NamedSubstitute } from "./requests"
 import { reprintLines, seatsLines } from "./seats-lines"
-import { standingLeave } from "./standing-leave"
 
 export type WorkedOut = {
   readonly lines: ChangeLines
-  /** Whom or what it is about; `group` tells people of one name apart. */
-  readonly subject: Named & { readonly group: string }
-  /** Identifies all lines; the same plan and the same ask give the same. */
+  /** Identifies all lines; the same plan and the same decisions give the same. */
   readonly shown: string
-  /** The change as the seating plans see it; a newcomer is NEWCOMER. */
+  /** The change as the seating plans see it. */
   readonly change: SeatChange
   /** How the seats change, by the id of the plan. */
   readonly solved?: ReadonlyMap<string, SolvedPlan>
@@ -35,19 +29,10 @@ export type WorkedOut = {
   readonly beforeSeats: readonly GivenAnswer[]
   readonly afterSeats: readonly GivenAnswer[]
   readonly recastIds: string[]
-  readonly days?: ChangeRecord["days"]
-  /** Approved leave, or an approved substitute, that covers the absence already, so that none is entered. */
-  readonly standingLeaveId: string | null
-  /** The waiting request that the change approves. */
-  readonly request: LeaveRequest | null
-  /** The substitute whom a request has named. */
-  readonly substitute: NamedSubstitute | null
   readonly absence: Change["absence"]
   /** The findings of the seats that the change waives. */
   readonly excused: readonly Finding[]
   readonly read: KnownPlan
-  readonly before: EventState
-  readonly after: EventState
 }
 
 const UNSOLVED = { solved: undefined, problems: { worse: [], excused: [] } }
@@ -63,71 +48,55 @@ export async function stateOf(
   return { read, state: { participants, meetings: read.meetings, presence: await presenceOf(event.id, tx) } }
 }
 
+/** `compared`: the meeting for which all ways to reseat people are worked out. `unasked`: responders, as "<noun>.<responder>". */
+export type Asking = Decisions & { readonly compared: string | null; readonly unasked: readonly string[] }
+
 /**
- * What a change touches, worked out as if it had happened: first who chairs and speaks, then the seats, then all that the other
- * nouns answer. Writes nothing. Null when there is no such person, seat, meeting, room or day. `compared`: the meeting for which
- * all solutions are compared. `known`: the plan, if it has been read already. Callers check permissions.
+ * What follows from a change whose own rows are written: first who chairs and speaks, then the seats, then all that the other nouns
+ * answer. Writes nothing. Null when its person or leave is gone. Callers check permissions.
  */
-export async function workOut(
-  event: EventHead,
-  input: ChangeInput,
-  now: Date,
-  compared: string | null = null,
-  tx: Tx = db(),
-  known?: KnownPlan,
-): Promise<WorkedOut | null> {
-  const { read, state } = await stateOf(event, tx, known)
-  const leaving = input.happened.what === "leave" ? [input.happened.who] : []
-  const before = { ...state, presence: withoutBars(state.presence, leaving) }
-  const found = await happeningOf({ ...before, event }, input, now, tx)
-  const asking = { what: input.happened.what, seats: input.seats, answers: input.answers, compared }
-  return found && findConsequences({ tx, event, now, read, before }, found, asking)
-}
-
-type Ground = Omit<Writing, "actor"> & { readonly read: KnownPlan; readonly before: EventState }
-type Asking = Pick<ChangeInput, "seats" | "answers"> & {
-  readonly what: Change["what"]
-  readonly compared: string | null
-}
-
-/** What follows from something that has happened, or is about to. Writes nothing. Callers check permissions. */
 export async function findConsequences(
-  { tx, event, now, read, before }: Ground,
-  found: Happening,
-  { what, compared, ...input }: Asking,
-): Promise<WorkedOut> {
-  const {
-    unasked,
-    seats: seatChange,
-    places,
-    offers,
-    days,
-    undrawn = [],
-    request = null,
-    approvedId,
-    substitute = null,
-    ...happening
-  } = found
-  const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
-  const asked = { what, event, now, before, ...usual, ...happening }
-  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: input.answers, unasked }, tx)
+  reading: Reading & { readonly read: KnownPlan },
+  record: ChangeRecord,
+  { compared, ...asking }: Asking,
+): Promise<WorkedOut | null> {
+  const { tx, now, read, state } = reading
+  const { what, subject } = record
+  const found = await happeningOf(reading, record, asking)
+  if (!found) return null
+  const { unasked = [], seats: seatChange, places, undrawn = [], ...happening } = found
+  const usual = {
+    event: reading.event,
+    after: state,
+    moved: [],
+    absence: null,
+    renaming: null,
+    lostRoom: null,
+    cards: [],
+  }
+  const asked = { what, subject, now, ...usual, ...happening }
+  const { event, absence } = asked
+  const choices = {
+    chosen: { ...record.toArrange?.answers, ...asking.answers },
+    unasked: [...unasked, ...asking.unasked],
+  }
+  const beforeSeats = await askNouns(asked, { ...choices, beforeSeats: true }, tx)
   const recast = beforeSeats.flatMap((answer) => answer.recast ?? [])
   const after = { ...asked.after, meetings: withMeetings(asked.after.meetings, recast) }
   const touched = new Set([...found.meetings, ...recast].map(({ id }) => id))
   const context = { ...after, meetings: after.meetings.filter(({ id }) => touched.has(id)) }
-  const change = { ...(seatChange ?? NO_SEATS), chairs: newChairs(recast, before) }
+  const change = { ...(seatChange ?? NO_SEATS), chairs: newChairs(recast, asked.before, absence?.substitute?.id) }
   const { seats, solved, problems } = seatChange
-    ? await seatsLines(event, context, change, { chosen: input.seats, compared }, tx)
-    : { seats: what === "details" ? await reprintLines(event, context, found.subject.id, tx) : [], ...UNSOLVED }
+    ? await seatsLines(event, context, change, { chosen: asking.seats, compared }, tx)
+    : { seats: what === "details" ? await reprintLines(event, context, subject.id, tx) : [], ...UNSOLVED }
   const seated = { ...asked, after, meetings: context.meetings, cards: cardsToMove(seats) }
-  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: input.answers, unasked }, tx)
+  const afterSeats = await askNouns(seated, { ...choices, beforeSeats: false }, tx)
   const { part, excused } = await problemsOf(seated, { read, seats: problems, first: undrawn }, tx)
-  const own = [...(part.lines.length > 0 ? [part] : []), ...(offers ? [offers] : [])]
   const lines: ChangeLines = {
-    ...(places ?? { places: [], halls: [], nowhere: [] }),
+    ...(places ?? { places: [], halls: [] }),
     meetings: context.meetings.map(touchedOf),
     seats,
-    answers: [...own, ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
+    answers: [...(part.lines.length > 0 ? [part] : []), ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
       by,
       title,
       lines,
@@ -135,30 +104,10 @@ export async function findConsequences(
   }
   // A newcomer only attends, so the draft's chair and agenda are not published with them.
   const recastIds = what === "joins" ? [] : recast.map(({ id }) => id)
-  const standingLeaveId = approvedId ?? (await standingLeave(asked, tx))
-  return {
-    lines,
-    standingLeaveId,
-    request,
-    substitute,
-    absence: asked.absence,
-    subject: found.subject,
-    shown: digest(lines, [standingLeaveId, asked.absence?.bar, days]),
-    change,
-    solved,
-    beforeSeats,
-    afterSeats,
-    recastIds,
-    days,
-    excused,
-    read,
-    before,
-    after,
-  }
+  return { lines, absence, shown: digest(lines), change, solved, beforeSeats, afterSeats, recastIds, excused, read }
 }
 
-/** Leaves out all words: names and reasons are typed after the change has been worked out. */
-function digest({ seats, answers, meetings, places }: ChangeLines, ground: readonly unknown[]): string {
+function digest({ seats, answers, meetings, places }: ChangeLines): string {
   const cards = seats.map(({ meetingId, method, cards }) => [
     meetingId,
     method,
@@ -176,6 +125,6 @@ function digest({ seats, answers, meetings, places }: ChangeLines, ground: reado
     to,
     roomId,
   ])
-  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves, ground]
+  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves]
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex")
 }

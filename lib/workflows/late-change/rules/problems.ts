@@ -15,6 +15,15 @@ export function arisen<F extends Finding>(before: readonly FindingPlace[], after
   return [...groupedBy(after, placeOfFinding)].flatMap(([place, found]) => found.slice(known.get(place)?.length ?? 0))
 }
 
+/** Those of these findings that concern any of the meetings, as a record keeps them. */
+export const blockersAt = (
+  findings: readonly FindingPlace[],
+  meetings: readonly { readonly meetingId: string }[],
+): { code: string; meetingIds: string[] }[] =>
+  findings
+    .filter(({ meetingIds }) => meetings.some(({ meetingId }) => meetingIds.includes(meetingId)))
+    .map(({ code, meetingIds }) => ({ code, meetingIds: [...meetingIds] }))
+
 /** Whether a finding depends on the time or room of its meetings, so that it does not hold while these are only in the draft. */
 export const comesOfPlace = ({ noun, code }: Pick<Finding, "noun" | "code">): boolean =>
   noun === "occupancy" || code === "other_hall"

@@ -10,8 +10,10 @@ import { isHere } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import type { SeatChange } from "@/lib/seating/schema/change"
 import type { MeetingTouched, SeatsLine } from "../schema/lines"
-import { NEWCOMER } from "./suppose"
+
+export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
 
 export const touchedOf = ({ id: meetingId, title, from }: MeetingPlan): MeetingTouched => ({
   meetingId,
@@ -63,11 +65,15 @@ export function absenceOf(
 }
 
 /** Who newly chairs each of these meetings, by its id. A substitute has the seat of the person they stand for. */
-export const newChairs = (recast: readonly MeetingPlan[], before: EventState): Record<string, string> =>
+export const newChairs = (
+  recast: readonly MeetingPlan[],
+  before: EventState,
+  substituteId?: string,
+): Record<string, string> =>
   Object.fromEntries(
     recast.flatMap((meeting) => {
       const old = before.meetings.find(({ id }) => id === meeting.id) ?? meeting
-      const isNew = (id: string): boolean => id !== NEWCOMER && !namedFor(old, "CHAIR").includes(id)
+      const isNew = (id: string): boolean => id !== substituteId && !namedFor(old, "CHAIR").includes(id)
       return namedFor(meeting, "CHAIR")
         .filter(isNew)
         .map((id) => [meeting.id, id])

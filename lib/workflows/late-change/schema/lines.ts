@@ -63,12 +63,7 @@ export type HallLine = MeetingTouched & {
 }
 
 /** What moving meetings brings: where they go, and their seats. */
-export type PlacesLines = {
-  readonly places: readonly PlaceLine[]
-  readonly halls: readonly HallLine[]
-  /** Meetings for which no place was found. */
-  readonly nowhere: readonly MeetingTouched[]
-}
+export type PlacesLines = { readonly places: readonly PlaceLine[]; readonly halls: readonly HallLine[] }
 
 /** The lines of one responder. `by`: "<noun>.<responder>". */
 export type AnswerPart = {
@@ -85,14 +80,4 @@ export type ChangeLines = PlacesLines & {
   readonly meetings: readonly MeetingTouched[]
   readonly seats: readonly SeatsLine[]
   readonly answers: readonly AnswerPart[]
-}
-
-/**
- * Who is told when the change is published. All see it on their page, and `mailed` of them also get a mail. `mailsNewcomer`: one
- * more does once the newcomer's address is entered. `reseatedIds`: who changes seats for a return from leave that is published with it.
- */
-export type ToldLine = Several & {
-  readonly mailed: number
-  readonly mailsNewcomer: boolean
-  readonly reseatedIds?: readonly string[]
 }

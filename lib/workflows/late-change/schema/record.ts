@@ -82,6 +82,8 @@ const answered = z.object({
       title: worded,
       lines: z.array(z.object({ key: z.string(), words: worded, tone: z.enum(["warning", "open"]).optional() })),
       kept: z.json(),
+      /** It followed an absence at once, and is taken back when that ends, so an undo of the record skips it. */
+      atOnce: z.literal(true).optional(),
     }),
   ),
   told: storedLines,
@@ -108,13 +110,20 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   wasRequest: z.boolean().default(false),
   /** Why the person might not attend, where the absence was no leave. */
   bar: z.enum(BARS).nullable().default(null),
-  /** The blocking findings that the change has mended with another hall, or after such leave. An undo may bring them back. */
+  /** The blocking findings that its meetings had before it. They hold up neither the change nor its undo. */
   hadBlockers: z.array(z.object({ code: z.string(), meetingIds: z.array(z.string()) })).default([]),
   ...answered.shape,
   /** The meetings with another chair or speaker. */
   recastIds: z.array(z.string()),
   /** Fingerprints of the plans that went to another hall, as the change left them, by the id of the plan. */
   planMarks: z.record(z.string(), z.string()),
+  /** Present until a review has arranged the seats, roles and work that follow. `lostRoom`: in UTC minutes. `answers`: the form's choices. */
+  toArrange: z
+    .object({
+      lostRoom: z.object({ from: z.number(), to: z.number() }).optional(),
+      answers: z.record(z.string(), z.string()).optional(),
+    })
+    .optional(),
   /** The answers to its undo. */
   undo: answered.nullable(),
 })

@@ -1,18 +1,18 @@
 import type { EventState, Reporting, Responder, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { OFFICE_ID } from "@/lib/core/events/schema"
+import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ensureOffice } from "@/lib/core/events/store/office"
 import type { TimeAway } from "@/lib/core/holds/schema"
-import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { indexRoster, listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
-import type { Said } from "@/lib/core/presence/rules/at-meeting"
-import { type PresenceScope, scopeOf } from "@/lib/core/presence/rules/scope"
+import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
-import { isSame } from "@/lib/kernel/same"
+import { pick } from "@/lib/kernel/pick"
 import { dayOf } from "@/lib/kernel/zoned"
 import { askFirst } from "@/lib/platform/editing"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
@@ -20,9 +20,14 @@ import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishin
 import { tellLines } from "@/lib/workflows/publishing/store/tell-lines"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
 import { type Absent, answersToAbsence } from "../queries/absent"
+import { loadUnarranged, type StoredChange } from "../queries/unpublished"
 import { stateOf } from "../queries/work-out"
-import { NEWCOMER, newcomer } from "../rules/suppose"
-import { releaseReturningAnswers } from "./answers"
+import { beforeLeave, withLeave } from "../rules/before"
+import { leaveIdOf, recordOf } from "../rules/record"
+import { meetingsOf, touchedOf } from "../rules/touched"
+import { type Answered, recordFormat } from "../schema/record"
+import { releaseReturningAnswers, storedAnswer } from "./answers"
+import { dropRecords, writeRecord } from "./records"
 import { seatReturned } from "./returned"
 
 const say = wordsOf("lateChange")
@@ -55,29 +60,29 @@ export async function followAbsence(
   absent: Absent,
   place: KeptPlace,
   isAsked?: (responder: Responder) => boolean,
-): Promise<Done> {
+): Promise<Done & Pick<Answered, "answers">> {
   const answers = await answersToAbsence(writing, absent, isAsked)
-  if (answers.length === 0) return { parts: [], told: [] }
+  if (answers.length === 0) return { parts: [], told: [], answers: [] }
   const absentee = absent.alsoGoing ? undefined : { id: absent.person.id, isLeaving: true }
   const differences = await watchArrangements(writing, { answers, absentee, state: absent.before })
   const { result: done, touched } = await notedApart(writing.tx, () => carryOut(writing, answers))
   await keepAnswers(writing, place, absent.person, done.kept, touched)
-  return { parts: done.parts, told: [...done.told, ...(await differences(absent.after))] }
+  return {
+    parts: done.parts,
+    told: [...done.told, ...(await differences(absent.after))],
+    answers: answers
+      .filter(({ by }) => by in done.kept)
+      .map(({ by, responder, lines }) => ({
+        by,
+        title: responder.title(),
+        atOnce: true,
+        ...storedAnswer([...lines, ...callLines(responder.toCall?.(done.kept[by]) ?? [])], done.kept[by]),
+      })),
+  }
 }
 
-const withLeave = (state: EventState, participationId: string, scope: PresenceScope, now: Date): EventState => {
-  const blank = { reason: "", substituteName: "", substitutePost: "", substituteId: null }
-  const leave: Said = { ...blank, participationId, scope, answer: "LEAVE", decision: "APPROVED", saidAt: now }
-  const own = state.presence.get(participationId) ?? []
-  return { ...state, presence: new Map(state.presence).set(participationId, [...own, leave]) }
-}
-
-function withoutLeave(state: EventState, row: PresenceRow): EventState {
-  const others = (state.presence.get(row.participationId) ?? []).filter(
-    ({ scope, exclusion, onlyAt }) => exclusion || onlyAt || !isSame(scope, scopeOf(row)),
-  )
-  return { ...state, presence: new Map(state.presence).set(row.participationId, others) }
-}
+const withoutLeave = (state: EventState, row: PresenceRow, isBarred = false): EventState =>
+  beforeLeave(state, { ...row, scope: scopeOf(row) }, isBarred)
 
 const leaveRow = ({ tx }: Reporting, id: string) =>
   tx.presence.findFirst({ where: { id, noticeId: null }, include: { participation: { select: { eventId: true } } } })
@@ -88,21 +93,51 @@ const placeOfLeave = ({ participationId, meetingId, from, to }: PresenceRow): Ke
   key: JSON.stringify([participationId, meetingId, from, to]),
 })
 
-/** Follows leave whose approval has been written. */
+const loadUnarrangedLeave = async ({ tx }: Reporting, eventId: string, leaveId: string): Promise<StoredChange[]> =>
+  (await loadUnarranged(tx, eventId)).filter(({ record }) => leaveIdOf(record) === leaveId)
+
+/** The review finds chairs, speakers and seats in the plan. Other roles need a record to make it ask for their successors. */
+async function recordOpenRoles(writing: Writing, absent: Absent, standingLeaveId: string): Promise<boolean> {
+  const isOtherRole = ({ passesRoles, beforeSeats }: Responder): boolean => Boolean(passesRoles && !beforeSeats)
+  if ((await answersToAbsence(writing, absent, isOtherRole)).every(({ lines }) => lines.length === 0)) return false
+  const what = absent.substituteId ? "substitute" : "leave"
+  const { person, scope, after } = absent
+  const meetings = meetingsOf(person.id, after.meetings, indexRoster(after.participants), scope, writing.now).map(
+    touchedOf,
+  )
+  await writeRecord(writing, recordOf({ what, subject: pick(person, ["id", "name"]), standingLeaveId, meetings }))
+  return true
+}
+
+/** Follows leave whose approval has been written. Where a review follows, the person's roles wait for it. */
 export async function leaveBegan(reporting: Reporting, presenceId: string): Promise<void> {
   const row = await leaveRow(reporting, presenceId)
   const writing = row && (await writingIn(reporting, row.participation.eventId))
   if (!row || !writing) return
-  const { state: after } = await stateOf(writing.event, writing.tx)
+  const { tx, event } = writing
+  const { state: after } = await stateOf(event, tx)
   const person = listedAs(after.participants, row.participationId)
   if (!person) return
-  const scope = scopeOf(row)
-  const { presence } = withoutLeave(after, row)
-  const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
-  const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
-  const done = await followAbsence(writing, absent, placeOfLeave(row))
+  const [change] = await loadUnarrangedLeave(reporting, event.id, presenceId)
+  const before = withoutLeave(after, row, Boolean(change?.record.bar))
+  const absent = {
+    person,
+    scope: scopeOf(row),
+    substituteId: row.substituteId,
+    before,
+    after,
+    answers: change?.record.toArrange?.answers,
+  }
+  const isPublished = (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) > 0
+  const rolesWait = change !== undefined || (isPublished && !isSmallMeeting(event))
+  const done = await followAbsence(writing, absent, placeOfLeave(row), ({ passesRoles }) => !(rolesWait && passesRoles))
+  if (change) {
+    const record = recordFormat.freeze({ ...change.record, answers: [...change.record.answers, ...done.answers] })
+    await tx.lateChange.update({ where: { id: change.id }, data: { record }, select: { id: true } })
+  }
+  const hasRoles = rolesWait && !change && (await recordOpenRoles(writing, absent, presenceId))
   // Leave that touches nothing else is approved with one press, and Today then offers the seats.
-  if (done.parts.length > 0)
+  if (done.parts.length > 0 || hasRoles)
     done.parts.push({ title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.seatsLater"))] })
   await announce(reporting, writing, done)
 }
@@ -122,11 +157,11 @@ export async function takeBack(
   reporting: Reporting,
   eventId: string,
   places: readonly KeptPlace[],
-  leave?: PresenceRow & { readonly isUndone: boolean },
+  leave?: PresenceRow,
 ): Promise<boolean> {
   const writing = await writingIn(reporting, eventId)
   if (!writing) return false
-  if (leave && !leave.isUndone) await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
+  if (leave) await releaseReturningAnswers(writing, leave.id, placeOfLeave(leave))
   const state = leave && (await stateOfEvent(eventId, writing.tx))
   const absentee = leave && { id: leave.participationId, isLeaving: false }
   const differences = await watchArrangements(writing, { absentee, state })
@@ -138,16 +173,20 @@ export async function takeBack(
   return done !== null
 }
 
-/**
- * Gives back what leave has freed, while it and its substitute still stand.
- * `isUndone`: its late change has given back its own part already. Call the result once it has ended.
- */
-export async function leaveEnds(reporting: Reporting, id: string, isUndone = false): Promise<() => Promise<void>> {
+/** Gives back what leave has freed, while it and its substitute still stand. Call the result once it has ended. */
+export async function leaveEnds(reporting: Reporting, id: string): Promise<() => Promise<void>> {
   const row = await leaveRow(reporting, id)
   const stands = row?.decision === "APPROVED" && row.endedAt === null
-  const wasKept =
-    stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], { ...row, isUndone }))
-  return async () => (wasKept ? followOtherLeave(reporting, row.participationId) : undefined)
+  const wasKept = stands && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)], row))
+  return async () => {
+    if (!row) return
+    const unarranged = await loadUnarrangedLeave(reporting, row.participation.eventId, id)
+    await dropRecords(
+      reporting,
+      unarranged.map((change) => change.id),
+    )
+    if (wasKept) await followOtherLeave(reporting, row.participationId)
+  }
 }
 
 /** Seats somebody who has come back from this leave. */
@@ -167,7 +206,8 @@ export async function timeAwayBegan(reporting: Reporting, { id, personId, from, 
   const writing = { ...office, event: { ...office.event, startsOn: dayOf(from, zone), endsOn: dayOf(to, zone) } }
   const { state: before } = await stateOf(office.event, tx)
   const { name, post } = await tx.person.findUniqueOrThrow({ where: { id: personId } })
-  const unlisted = { ...newcomer(NEWCOMER, { name, post, category: "INVITED" }, undefined), personId }
+  const noGroup = { groupId: null, groupName: "", groupShortName: "", groupPosition: 0 }
+  const unlisted = { ...BLANK_PERSON, ...noGroup, id: personId, personId, name, post, category: "INVITED" as const }
   const person = before.participants.find((listed) => listed.personId === personId) ?? unlisted
   const scope = { meetingId: null, from, to }
   const absent = { person, scope, substituteId: null, before, after: withLeave(before, person.id, scope, office.now) }

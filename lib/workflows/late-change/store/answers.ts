@@ -1,5 +1,5 @@
 import { z } from "zod"
-import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
+import type { AnswerLine, Writing } from "@/lib/core/contracts/change"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { callLines } from "@/lib/workflows/publishing/store/carry-out"
@@ -13,7 +13,7 @@ import type { Answered, ChangeRecord } from "../schema/record"
 import { recordFormat } from "../schema/record"
 
 /** What a record keeps of an answer: the lines that were acted on, without their choices. */
-const stored = (lines: readonly AnswerLine[], kept: unknown) => ({
+export const storedAnswer = (lines: readonly AnswerLine[], kept: unknown) => ({
   lines: lines
     .filter(({ ticked }) => ticked !== false)
     .map(({ key, words, tone }) => ({ key, words, ...(tone && { tone }) })),
@@ -27,21 +27,21 @@ export const storedOwnParts = (shown: readonly AnswerPart[]): Answered["answers"
     .map(({ by, title, lines }) => ({
       by,
       title,
-      ...stored(
+      ...storedAnswer(
         lines.map((line) => ({ ...line, tone: by === PROBLEMS ? "warning" : line.tone })),
         null,
       ),
     }))
 
 /** Lets each noun do what it has answered. */
-export async function applyAnswers(applying: Applying, given: readonly GivenAnswer[]): Promise<Outcome<Answered>> {
+export async function applyAnswers(writing: Writing, given: readonly GivenAnswer[]): Promise<Outcome<Answered>> {
   const done: Answered = { answers: [], told: [] }
   for (const { by, title, lines, told = [], apply } of given) {
-    const applied = apply ? await apply(applying) : accept(null)
+    const applied = apply ? await apply(writing) : accept(null)
     if (!applied.ok) return applied
     const calls = callLines(RESPONDERS.get(by)?.toCall?.(applied.value) ?? [])
-    done.answers.push({ by, title, ...stored([...lines, ...calls], applied.value) })
-    done.told.push(...told.map((line) => ({ ...line, id: applying.idOf(line.id) })))
+    done.answers.push({ by, title, ...storedAnswer([...lines, ...calls], applied.value) })
+    done.told.push(...told)
   }
   return accept(done)
 }
@@ -61,11 +61,11 @@ export async function undoAnswers(writing: Writing, record: ChangeRecord): Promi
   }))
   const undoing = { ...writing, subject, renaming, leaveStands, reopens, cards }
   const done: Answered = { answers: [], told: [] }
-  for (const { by, title, kept } of [...record.answers].reverse()) {
+  for (const { by, title, kept } of record.answers.filter(({ atOnce }) => !atOnce).reverse()) {
     const undone = await RESPONDERS.get(by)?.undo?.(undoing, kept)
     if (!undone) continue
     if (!undone.ok) return undone
-    done.answers.unshift({ by, title, ...stored(undone.value.lines, undone.value.kept) })
+    done.answers.unshift({ by, title, ...storedAnswer(undone.value.lines, undone.value.kept) })
     done.told.unshift(...(undone.value.told ?? []))
   }
   return accept(done)
@@ -78,7 +78,7 @@ export async function releaseReturningAnswers(writing: Writing, presenceId: stri
   const change = await tx.lateChange.findFirst({ where })
   const record = change && recordFormat.open(change.record)
   if (!change || record?.what !== "leave") return
-  const returning = record.answers.filter(({ by }) => RESPONDERS.get(by)?.returnsWithPerson)
+  const returning = record.answers.filter(({ by, atOnce }) => !atOnce && RESPONDERS.get(by)?.returnsWithPerson)
   await keepAnswers(writing, place, record.subject, Object.fromEntries(returning.map(({ by, kept }) => [by, kept])))
   const answers = record.answers.map((answer) => (returning.includes(answer) ? { ...answer, kept: null } : answer))
   await tx.lateChange.update({

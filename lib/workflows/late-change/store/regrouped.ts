@@ -17,9 +17,10 @@ import { regroupingKey } from "@/lib/workflows/publishing/rules/regrouped"
 import { attempt, type CarriedOut, leftUndone } from "@/lib/workflows/publishing/store/carry-out"
 import { type KeptPlace, keepAnswers, takeKept } from "@/lib/workflows/publishing/store/kept-answers"
 import { seatsLines } from "../queries/seats-lines"
+import { loadUnarranged } from "../queries/unpublished"
 import { stateOf } from "../queries/work-out"
-import { NO_SEATS } from "../rules/suppose"
-import { meetingsOf } from "../rules/touched"
+import { meetingsOf, NO_SEATS } from "../rules/touched"
+import { recordFormat } from "../schema/record"
 import { writingIn } from "./absences"
 import { writeSeats } from "./write-seats"
 
@@ -88,7 +89,7 @@ async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: E
     .filter(({ findings }) => findings.some(({ code }) => code === "delegation_split"))
     .map(({ title }) => say((t) => t("regrouped.apart", { title })))
   if (moving.length === 0) return apart
-  const written = await attempt(tx, () => writeSeats(tx, actor, event.id, { lines: { seats }, change, solved }, null))
+  const written = await attempt(tx, () => writeSeats(tx, actor, event.id, { lines: { seats }, change, solved }))
   if (!written.ok) return [...lines, leftUndone()]
   const kept = (await plansOf(writing)).map(({ id: planId }) => ({
     planId,
@@ -120,6 +121,18 @@ async function followsLater(
   return (await whatWillFollow(writing, await regroupedIn(tx, event, compared, now), ids)).parts
 }
 
+/** Whether these are late changes, whose review seats their people, or undos of those, which have put the seats back. */
+async function isLateChange({ tx, event, now }: Writing, moves: readonly Regrouping[]): Promise<boolean> {
+  const undone = await tx.lateChange.findMany({ where: { eventId: event.id, undoneAt: now }, select: { record: true } })
+  const targets = new Set([
+    ...(await loadUnarranged(tx, event.id)).map(({ record }) => `${record.subject.id} ${record.newGroupId}`),
+    ...undone
+      .map(({ record }) => recordFormat.open(record))
+      .map(({ subject, group }) => `${subject.id} ${group?.groupId}`),
+  ])
+  return moves.every(({ id, to }) => targets.has(`${id} ${to ?? ""}`))
+}
+
 /** `withDuty`: the ids of those whose duty has changed too. */
 export type Regrouped = {
   readonly eventId: string
@@ -136,6 +149,7 @@ export async function peopleRegrouped(reporting: Reporting, { eventId, moves, wi
   const isPublished = (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0
   const writing = isPublished ? await writingIn(reporting, eventId) : null
   if (!writing || isSmallMeeting(writing.event)) return
+  if (await isLateChange(writing, moves)) return
   const { state } = await stateOf(writing.event, tx)
   const seats = (await seatAsBefore(writing, moves)) ?? (await seatAnew(writing, moves, state))
   if (!editUnderWay()) return

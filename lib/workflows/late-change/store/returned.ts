@@ -13,7 +13,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { seatsLines } from "../queries/seats-lines"
 import { stateOf } from "../queries/work-out"
-import { NO_SEATS } from "../rules/suppose"
+import { NO_SEATS } from "../rules/touched"
 import { dismissStandIns } from "./chairs-back"
 import { writeSeats } from "./write-seats"
 
@@ -66,9 +66,7 @@ export async function seatReturned(
       const change = { ...NO_SEATS, added: [participationId] }
       const ground = { ...state, meetings: [meeting] }
       const { seats, solved } = await seatsLines(event, ground, change, { chosen: {}, compared: null }, tx)
-      const written = await attempt(tx, () =>
-        writeSeats(tx, actor, eventId, { lines: { seats }, change, solved }, null),
-      )
+      const written = await attempt(tx, () => writeSeats(tx, actor, eventId, { lines: { seats }, change, solved }))
       const others = seats.flatMap(({ cards }) => cards).filter((card) => card.participationId !== participationId)
       if (written.ok) movedNames.push(...others.map(({ name }) => name))
     }

@@ -1,87 +1,83 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { routedPeople } from "@/lib/core/channels/queries"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { closedOf } from "@/lib/core/events/queries/closed"
+import { openDraft } from "@/lib/core/events/store/draft"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { reopenRequest } from "@/lib/core/leave/store/reopen"
 import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
-import { type Addressees, addAddressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
+import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
+import { ABOUT_RETURN } from "@/lib/core/presence/rules/remarks"
 import { endPresence, forgetReturnedLeave, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
-import { officeLocale } from "@/lib/kernel/office-profile"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { askAs, askFirst } from "@/lib/platform/editing"
 import { moveSeats } from "@/lib/seating/store/move"
+import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
-import { toldByVersion } from "../queries/told"
+import { newcomersOf } from "../rules/before"
 import { type ChangeRecord, recordFormat } from "../schema/record"
-import { leaveEnds } from "./absences"
 import { undoAnswers } from "./answers"
-import { changeTransaction, proposeChanges } from "./propose"
-import { peopleGo } from "./removals"
 import { movePlacesBack } from "./undo-places"
 import { restoreDays } from "./write-days"
 
 const say = wordsOf("lateChange")
 
-type Undone = { eventId: string; versionId: string | null }
+/** `needsReview`: its correction, or another change that was submitted with it, is still to be published. */
+type Undone = { eventId: string; needsReview: boolean }
 
 /**
- * Takes a late change back: everybody sits and comes as before, and each noun takes back its answer.
- * Refuses when somebody has been seated elsewhere
- * since, so that nobody's later work is lost. What was published already is proposed anew without the change.
- * The user is asked first, and sees who is told.
+ * Takes a late change back: everybody sits and comes as before, and each noun takes back its answer. Refuses when somebody has been
+ * seated elsewhere since, so that nobody's later work is lost. A submitted version that has the change is withdrawn.
+ * The user is asked first, and sees who is told. Only inside `editPlan`.
  */
-export async function undoChange(
+export const undoChange = (
   actor: UserActor,
   { eventId, changeId }: { eventId: string; changeId: string },
   now: Date,
-  locale: Locale = officeLocale(),
-): Promise<Outcome<Undone>> {
-  return changeTransaction<Undone>(actor, eventId, async (tx, opened) => {
+): Promise<Outcome<Undone>> =>
+  ledgerTransaction<Undone, Refusal>(async (tx) => {
+    const opened = await openDraft(tx, actor, eventId, "run")
+    if (!opened.ok) return opened
+    const { event } = opened.value
+    keepNoSteps(tx)
     const change = await tx.lateChange.findFirst({ where: { id: changeId, eventId } })
     if (!change) return refuse({ code: "no_such_change" })
     if (change.undoneAt) return refuse({ code: "undone_already" })
-    const atOnce = collectAddressees(tx)
+    const addressees = collectAddressees(tx)
     askAs(tx, "undo")
     askFirst(tx, [{ title: say((t) => t("record.undo")), lines: [say((t) => t("record.undoAsk"))] }])
     const record = recordFormat.open(change.record)
     const open = await withoutClosedPlans(tx, eventId, record)
-    const published =
-      (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED", lateChangeIds: { has: changeId } } })) > 0
-    const writing = { tx, actor, event: opened.event, now }
-    const absentee = record.presenceId ? { id: record.subject.id, isLeaving: false } : undefined
-    const differences = await watchArrangements(writing, { absentee })
+    const carrying = { eventId, lateChangeIds: { has: changeId } }
+    const published = (await tx.planVersion.count({ where: { ...carrying, status: "PUBLISHED" } })) > 0
+    const writing = { tx, actor, event, now }
+    const differences = await watchArrangements(writing)
     const undo = await undoAnswers(writing, record)
     if (!undo.ok) return undo
+    // The end of leave tells its own differences.
+    if (record.presenceId) undo.value.told.push(...(await differences()))
     const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
     const days = await restoreDays(writing, record.days)
     if (!days.ok) return days
     undo.value.answers.unshift(...days.value)
-    if (record.presenceId) {
-      // Its leave may have been refused and approved again on another page, which has freed more.
-      const finish = await leaveEnds(writing, record.presenceId, true)
-      beforeCommit(tx, async () => {
-        await finish()
-        return accept(null)
-      })
-      await forgetReturnedLeave(tx, eventId, record.presenceId, now)
-    }
+    if (record.presenceId) await forgetReturnedLeave(tx, eventId, record.presenceId, now)
+    const isToldLater = published && undo.value.told.some(({ about }) => about === ABOUT_RETURN)
     if (record.wasRequest && record.presenceId)
-      await reopenRequest(tx, actor, opened.event, { id: record.presenceId, isToldLater: published }, now)
+      await reopenRequest(tx, actor, event, { id: record.presenceId, isToldLater }, now)
     const restore = () => putBack(tx, actor, eventId, open, now)
     // Nobody on leave can be given a seat, and this person had one in spite of their leave.
     const back = await (record.standingLeaveId === null ? restore() : supposeBack(tx, record.subject.id, now, restore))
     if (!back.ok) return back
     const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
-    const ranked = await setRanks(tx, actor, opened, ranks)
+    const ranked = await setRanks(tx, actor, opened.value, ranks)
     if (!ranked.ok) return ranked
-    undo.value.told.push(...(await differences()))
+    if (!record.presenceId) undo.value.told.push(...(await differences()))
     await tx.lateChange.update({
       where: { id: changeId },
       data: { undoneAt: now, undoneByName: actor.name, record: recordFormat.freeze({ ...record, undo: undo.value }) },
@@ -91,18 +87,17 @@ export async function undoChange(
       action: "change.undo",
       subject: { kind: "change", id: changeId, title: change.subjectName },
     })
-    const before = { ...opened, blockers: [...opened.blockers, ...record.hadBlockers] }
-    const proposed = await proposeChanges(tx, actor, before, { changeId, goesOut: published, note: "", locale }, now)
-    if (!proposed.ok) return proposed
-    const versionId = proposed.value
-    // Otherwise the version only carries other changes that were waiting.
-    const ids = published && versionId ? await toldByVersion(writing, versionId) : []
-    const withVersion: Addressees = { sent: new Map(), toCall: new Map() }
-    addAddressees(withVersion, await routedPeople(tx, eventId, ids))
-    askAboutAddressees(tx, atOnce, withVersion)
-    return accept({ eventId, versionId })
+    const withdrawn = await tx.planVersion.updateMany({
+      where: { ...carrying, status: { in: ["PROPOSED", "CHECKED"] } },
+      data: { status: "WITHDRAWN" },
+    })
+    beforeCommit(tx, async () => {
+      askAboutAddressees(tx, addressees)
+      return accept(null)
+    })
+    const needsReview = published || (withdrawn.count > 0 && (await unpublishedChanges(tx, eventId)).length > 0)
+    return accept({ eventId, needsReview })
   })
-}
 
 /** The record without the seats of meetings that have closed since, which stay as they are. */
 async function withoutClosedPlans(tx: Tx, eventId: string, record: ChangeRecord): Promise<ChangeRecord> {
@@ -120,7 +115,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch }, "undo")
     if (!patched.ok) return patched
   }
-  const gone = newcomer ? [newcomer.id, ...(record.furtherIds ?? [])] : []
+  const gone = newcomersOf(record)
   for (const { planId, cards } of seats) {
     const own = cards.filter(({ participationId }) => gone.includes(participationId))
     const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
@@ -158,7 +153,6 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     if (!moved.ok) return moved
   }
   if (record.what !== "joins" || !newcomer) return accept(null)
-  await peopleGo({ tx, actor, now }, { eventId, ids: gone })
   const removed = await removeParticipants(tx, actor, { eventId, ids: gone, isUndo: true })
   return removed.ok ? accept(null) : removed
 }

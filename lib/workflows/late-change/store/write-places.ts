@@ -1,14 +1,11 @@
-import type { MeetingRefusal } from "@/lib/core/meetings/schema"
-import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { type Away, absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
-import type { Actor, UserActor } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { checkConflicts, type RuleRefusal } from "@/lib/schedule/conflicts/store/check"
 import { seatingSituations } from "@/lib/seating/queries/situation"
 import { planState, seatingSettings } from "@/lib/seating/schema"
 import type { KeptPlan } from "@/lib/seating/schema/kept-plan"
@@ -21,25 +18,6 @@ import type { WorkedOut } from "../queries/work-out"
 import type { HallLine } from "../schema/lines"
 
 type Written = { readonly planMarks: Record<string, string>; readonly before: readonly KeptPlan[] }
-
-/** Moves the meetings as shown. Refused like any other move when a room is taken, or when a rule set to block saving is broken. */
-export async function writePlaces(
-  tx: Tx,
-  actor: UserActor,
-  eventId: string,
-  { lines }: WorkedOut,
-): Promise<Outcome<unknown, MeetingRefusal | RuleRefusal>> {
-  const moves = lines.places.map(({ meetingId, revision, is: { from, to, roomId } }) => ({
-    meetingId,
-    revision,
-    from,
-    to,
-    roomId,
-  }))
-  if (moves.length === 0) return accept(null)
-  const moved = await moveMeetings(actor, { eventId, moves })
-  return moved.ok ? checkConflicts(tx) : moved
-}
 
 /** Takes the seating plans of moved meetings to their new halls, and frees the seats of people who are away at the new time. */
 export async function takeSeatsAlong(

@@ -47,13 +47,14 @@ export function withTold(
   return known
 }
 
-/** Late changes that the next version takes along: those that wait to be checked, and those that were only saved or returned. */
-export async function unpublishedChanges(tx: Tx, eventId: string): Promise<string[]> {
+/** Late changes that the next version takes along. `isArranged`: only those that need no review. */
+export async function unpublishedChanges(tx: Tx, eventId: string, isArranged = false): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT c.id FROM "LateChange" c, LATERAL (
       SELECT count(*) AS times FROM "PlanVersion" v
       WHERE v."eventId" = c."eventId" AND v.status = 'PUBLISHED' AND c.id = ANY(v."lateChangeIds")) published
     -- A change is published once, and once more when it is taken back.
-    WHERE c."eventId" = ${eventId} AND published.times = (c."undoneAt" IS NOT NULL)::int ORDER BY c.at, c.id`
+    WHERE c."eventId" = ${eventId} AND published.times = (c."undoneAt" IS NOT NULL)::int
+      AND NOT (${isArranged} AND c.record->'toArrange' IS NOT NULL) ORDER BY c.at, c.id`
   return rows.map(({ id }) => id)
 }

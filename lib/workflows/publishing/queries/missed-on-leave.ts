@@ -88,7 +88,7 @@ export async function loadMissedOnLeave(
 }
 
 /** The coming meetings at which a published plan excuses somebody who has since returned from leave. Callers check permissions. */
-export async function loadUnpublishedReturns(
+async function loadUnpublishedReturns(
   { tx, event, now }: Omit<Writing, "actor">,
   published: PlanSnapshot,
 ): Promise<{ id: string; meetingId: string }[]> {

@@ -35,6 +35,7 @@ const ofRecord = z.object({
   subject: z.object({ id: z.string() }),
   group: z.object({ groupId: z.string() }).nullish(),
   newGroupId: z.string().nullish(),
+  answers: z.array(z.unknown()).default([]),
 })
 
 /** The changes of delegation that these late changes or their undos have answered, in their order. Older records lack one end. */
@@ -47,7 +48,7 @@ async function answeredAtDesk(tx: Tx, ids: readonly string[]) {
   return rows
     .sort((a, b) => Number(a.undoneAt ?? a.at) - Number(b.undoneAt ?? b.at))
     .map(({ record, undoneAt }) => ({ ...ofRecord.parse(record), undoneAt }))
-    .filter(({ group }) => group)
+    .filter(({ group, answers }) => group && answers.length > 0)
     .map(({ subject: { id }, group, newGroupId, undoneAt }) => {
       const old = group?.groupId || null
       const later = newGroupId ?? undefined

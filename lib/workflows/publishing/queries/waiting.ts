@@ -18,7 +18,7 @@ const PLACES = {
   version_to_check: "publish",
   version_to_publish: "publish",
   version_returned: "publish",
-  change_to_check: "change/check",
+  change_to_check: "publish",
   change_to_correct: "change/records",
 } as const
 

@@ -1,7 +1,7 @@
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** Each meeting from which `plan` excuses somebody and `other` does not, with that person. */
-export const absencesOnlyIn = (plan: PlanSnapshot, other: PlanSnapshot): { id: string; meetingId: string }[] =>
+const absencesOnlyIn = (plan: PlanSnapshot, other: PlanSnapshot): { id: string; meetingId: string }[] =>
   plan.meetings.flatMap(({ id: meetingId, away = [] }) => {
     const inBoth = new Set(
       other.meetings.find(({ id }) => id === meetingId)?.away?.map(({ participationId }) => participationId),

@@ -1,7 +1,4 @@
-import { pick } from "@/lib/kernel/pick"
-import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { withoutPendingPeople } from "./pending-people"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
 function replaced<T extends { readonly id: string }>(
@@ -63,82 +60,4 @@ export function withoutParticipants(plan: PlanSnapshot, ids: readonly string[]):
       ...(meeting.notOpenTo && { notOpenTo: others(meeting.notOpenTo) }),
     })),
   }
-}
-
-/** What late changes have touched. */
-export type Touched = {
-  /** Meetings with other people or seats, including the following. */
-  readonly meetingIds: ReadonlySet<string>
-  /** Meetings at another time or in another room. */
-  readonly movedIds: ReadonlySet<string>
-  /** Meetings that are cancelled, or restored by an undo. */
-  readonly cancelledIds: ReadonlySet<string>
-  readonly changesDays: boolean
-  /** Meetings with another chair or speaker. */
-  readonly recastIds: ReadonlySet<string>
-  readonly personIds: ReadonlySet<string>
-}
-
-/**
- * The published plan with late changes. Of the meetings they touch it takes from the draft who comes and who sits where;
- * time and room only where the changes are about these, and the words of chair and agenda with another chair or speaker.
- * Meetings that were never published stay so, as do the sign-ups and removals of other people.
- */
-export function withLateChanges(published: PlanSnapshot, wholeDraft: PlanSnapshot, touched: Touched): PlanSnapshot {
-  const draft = withoutPendingPeople(published, wholeDraft, touched)
-  const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
-  const meetings = published.meetings.flatMap(
-    ({ away: _, open: _open, notOpenTo: _notOpenTo, calls: oldCalls, ...old }) => {
-      const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
-      if (!fresh) return []
-      const isRecast =
-        touched.recastIds.has(old.id) ||
-        (["chair", "speak"] as const).some((role) => `${old[role]}` !== `${fresh[role]}`)
-      // The numbers of a call belong to the agenda that is published with it.
-      const calls = isRecast || isSame(old.agenda, fresh.agenda) ? fresh.calls : oldCalls
-      return {
-        ...old,
-        ...(calls && { calls }),
-        ...pick(fresh, ["attend", "chair", "speak", "serve"]),
-        ...(fresh.open ? { open: true } : {}),
-        ...(fresh.notOpenTo && { notOpenTo: fresh.notOpenTo }),
-        ...(fresh.away ? { away: fresh.away } : {}),
-        ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
-        ...(touched.cancelledIds.has(old.id) ? pick(fresh, ["cancelled"]) : {}),
-        ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),
-      }
-    },
-  )
-  const seating = meetings.flatMap(({ id, roomId, away = [] }) => {
-    const seatsIn = (plan: PlanSnapshot) => plan.seating.filter(({ meetingId }) => meetingId === id)
-    if (roomId === drafted.get(id)?.roomId) return seatsIn(draft)
-    // The draft has a room that has not been published. Its seats hold only while they are still in the old hall.
-    const absent = new Set(away.map(({ participationId }) => participationId))
-    const leftBehind = seatsIn(draft).filter(({ hallId }) => hallId === seatsIn(published)[0]?.hallId)
-    return (leftBehind.length > 0 ? leftBehind : seatsIn(published)).map((old) => ({
-      ...old,
-      seats: old.seats.filter((seat) => !absent.has(seat.participationId)),
-    }))
-  })
-  const rooms = draft.rooms.filter(({ id }) => !published.rooms.some((room) => room.id === id))
-  const meetingIds = new Set(meetings.map(({ id }) => id))
-  const event = touched.changesDays
-    ? { ...published.event, ...pick(draft.event, ["startsOn", "endsOn"]) }
-    : published.event
-  // A newcomer's ticket also holds for the open sessions, which the change does not touch.
-  const ticketed = published.meetings.map(({ notOpenTo: before = [], ...meeting }) => {
-    const notOpenTo = [
-      ...before.filter((id) => !touched.personIds.has(id)),
-      ...(drafted.has(meeting.id) ? (drafted.get(meeting.id)?.notOpenTo ?? []) : before).filter((id) =>
-        touched.personIds.has(id),
-      ),
-    ].sort()
-    return meeting.open && notOpenTo.length > 0 ? { ...meeting, notOpenTo } : meeting
-  })
-  return limitedPlan(
-    { ...published, event, meetings: ticketed },
-    { ...draft, meetings, seating, rooms },
-    meetingIds,
-    touched.personIds,
-  )
 }

@@ -50,7 +50,7 @@ export async function carryOut(writing: Writing, answers: readonly NamedAnswer[]
   for (const { by, responder, lines, told = [], apply } of answers) {
     const meant = lines.filter(({ ticked }) => ticked !== false)
     if (meant.length === 0) continue
-    const applied = apply ? await attempt(writing.tx, () => apply({ ...writing, idOf: (id) => id })) : accept(null)
+    const applied = apply ? await attempt(writing.tx, () => apply(writing)) : accept(null)
     const calls = applied.ok ? callLines(responder.toCall?.(applied.value) ?? []) : []
     const shown = [...meant, ...calls].map(({ words }) => words)
     done.parts.push({ title: responder.title(), lines: applied.ok ? shown : [...shown, leftUndone()] })

@@ -12,7 +12,7 @@ import { taskRecords } from "@/lib/session/tasks/queries/tasks"
 // permissions.
 
 /** What the checks of the schedule and of the key tasks read. */
-export async function scheduleSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) {
+async function scheduleSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) {
   const plan = await conflictPlan(read ?? (await readPlan(event, tx)), tx)
   const closedIds = plan.meetings.filter(({ closed }) => closed).map(({ id }) => id)
   return { plan, closedIds, tasks: await taskRecords(event.id, tx) }

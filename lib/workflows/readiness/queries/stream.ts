@@ -17,7 +17,7 @@ import { perRequest } from "@/lib/platform/per-request"
 import { foldSlotFindings } from "@/lib/schedule/conflicts/checks"
 import { type WaivedBy, waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
 import { checksInUse, type EventSnapshot } from "../rules/registry"
-import { draftSnapshot, scheduleSnapshot } from "./draft"
+import { draftSnapshot } from "./draft"
 import { snapshotOf } from "./snapshot"
 
 export type JudgedFinding = Finding & {
@@ -108,11 +108,6 @@ export async function findingsForReview(event: EventHead, tx?: Tx): Promise<Judg
  */
 export async function draftFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
   return judged(event, withEnded(event, await draftSnapshot(event, tx, read)), tx)
-}
-
-/** The part of draftFindings that needs no seats, which take most of the time. Callers check permissions. */
-export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPlan): Promise<JudgedFinding[]> {
-  return judged(event, withEnded(event, await scheduleSnapshot(event, tx, read)), tx)
 }
 
 /** Yesterday's seats cannot be fixed, so they do not hold up today's version. */

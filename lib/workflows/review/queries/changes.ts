@@ -14,38 +14,22 @@ import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-p
 import { frozenPlan, latestPublished, type VersionHead } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { stateOf } from "@/lib/workflows/readiness/queries/stream"
-import { meetingIdsOf } from "../rules/blockers"
 import { findParts, PlanPair } from "../rules/compare"
 import { groupParts } from "../rules/dependencies"
+import { isAnswer, type Offered, offerOf } from "../rules/offers"
 import { describePart, type Wording } from "../rules/sentences"
 import { keyOf, type Part } from "../schema"
 import { loadPending, type Published } from "./pending"
 
-export type ListedChange = {
-  readonly key: string
-  /** The keys of the changes without which it cannot be published. */
-  readonly needs: readonly string[]
+export type ListedChange = Offered & {
   /** Its first parts in words, and the number of the others. */
   readonly sentences: readonly string[]
   readonly more: number
-  readonly meetingIds: readonly string[]
-  /** Those who come back with it. */
-  readonly returningIds: readonly string[]
-  /** An earlier review has held it back. Answers count already, so they are offered again. */
-  readonly wasHeld: boolean
-  /** The version that waits for its check has some of it. */
-  readonly isSubmitted: boolean
-  /** It is an answer, which already counts. */
-  readonly isAnswer: boolean
   /** Who made it, if that is known. */
   readonly byNames: readonly string[]
   /** The step that undoes all of it, if there is one. */
   readonly stepId: string | null
-  /** Its late change, if it has one. */
-  readonly changeId: string | null
 }
-
-const isAnswer = ({ kind }: Part): boolean => kind === "absence" || kind === "return"
 
 const NAMED = 6
 const OPEN = ["PROPOSED" as const, "CHECKED" as const]
@@ -119,22 +103,21 @@ export async function listChanges(
       return { what, subject: record?.subject.name ?? "", isUndone: authorIds?.length === 0 }
     },
   }
-  return changes.map(({ key, parts, needs }) => {
+  const authorsOf = (changeIds: readonly string[]): string[] =>
+    records.flatMap(({ id, byName }) => (changeIds.includes(id) ? byName : []))
+  return changes.map((change) => {
+    const { parts } = change
+    const offer = offerOf(change)
     const own = steps.filter(({ touches }) => parts.some(touches))
     const [only, another] = own
     return {
-      key,
-      needs,
+      ...offer,
       sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
       more: Math.max(0, parts.length - NAMED),
-      meetingIds: meetingIdsOf(parts),
-      returningIds: parts.flatMap(({ kind, id }) => (kind === "return" ? id : [])),
       wasHeld: parts.some((part) => !isAnswer(part) && heldKeys.includes(keyOf(part.kind, part.id))),
       isSubmitted: parts.some(({ kind, id }) => submittedKeys?.has(keyOf(kind, id)) ?? true),
-      isAnswer: parts.some(isAnswer),
-      byNames: [...new Set(own.map(({ byName }) => byName))],
+      byNames: [...new Set([...authorsOf(offer.changeIds), ...own.map(({ byName }) => byName)])],
       stepId: only && !another && parts.every(only.touches) ? String(only.id) : null,
-      changeId: parts.find(({ kind }) => kind === "record")?.id ?? null,
     }
   })
 }
@@ -147,7 +130,7 @@ export async function countLeftOut(
   const plan = version.draftRevision === event.draftRevision ? null : await frozenPlan(db(), event.id, version.id)
   if (!plan) return 0
   const pair = new PlanPair(plan, planFormat.freeze(await draftPlan(db(), event)))
-  return groupParts(pair, findParts(pair), []).length
+  return groupParts(pair, findParts(pair)).length
 }
 
 /** `isSubmitted`: a version waits for its check or its publication. */

@@ -12,7 +12,8 @@ import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { type Unpublished, unpublishedRecords } from "@/lib/workflows/late-change/queries/unpublished"
 import { findAbsences, findReturns, isComing, type OpenAnswer } from "../rules/answers"
 import { findParts, PlanPair } from "../rules/compare"
-import { groupParts, tieOfAnswer, tieOfRecord } from "../rules/dependencies"
+import { groupParts } from "../rules/dependencies"
+import { findLateTies } from "../rules/late-ties"
 import type { Part, PendingChange } from "../schema"
 
 /** An approved absence whose seats and roles nobody has arranged yet. */
@@ -46,7 +47,7 @@ async function loadOpenLeaves(tx: Tx, pair: PlanPair, absences: readonly OpenAns
   })
   const arranged = await tx.$queryRaw<{ id: string | null }[]>`
     SELECT coalesce(record->>'presenceId', record->>'standingLeaveId') AS id FROM "LateChange"
-    WHERE "eventId" = ${pair.is.event.id} AND "undoneAt" IS NULL`
+    WHERE "eventId" = ${pair.is.event.id} AND "undoneAt" IS NULL AND record->'toArrange' IS NULL`
   const covers = (scope: PresenceScope, meetingId: string): boolean =>
     scopeCovers(scope, { meetingId, startsAt: new Date(pair.meetings.is.get(meetingId)?.startsAt ?? 0) })
   return rows
@@ -98,10 +99,7 @@ export async function loadPending(
     ...returns.map(({ id }) => ({ kind: "return" as const, id })),
     ...realParts(pair, !submitted && published.draftRevision === event.draftRevision),
   ]
-  const ties = [
-    ...records.map(({ id, record }) => tieOfRecord(pair, id, record)),
-    ...absences.map((answer) => tieOfAnswer(pair, presence, "absence", answer)),
-    ...returns.map((answer) => tieOfAnswer(pair, presence, "return", answer)),
-  ]
-  return { pair, changes: groupParts(pair, parts, ties), leaves, returns, records, presence, read }
+  const substituteIds = leaves.flatMap(({ substituteId }) => substituteId ?? [])
+  const late = findLateTies(pair, { records, absences, returns, substituteIds, presence })
+  return { pair, changes: groupParts(pair, parts, late), leaves, returns, records, presence, read }
 }

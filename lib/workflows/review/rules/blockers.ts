@@ -1,14 +1,9 @@
-import { comesOfPlace } from "@/lib/workflows/late-change/rules/problems"
+import { comesOfPlace, type FindingPlace } from "@/lib/workflows/late-change/rules/problems"
+import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { keyOf, type Part, type PendingChange } from "../schema"
 import { changedPeople, type PlanPair, partsOfMeeting } from "./compare"
 
 type Blocker = { readonly noun: string; readonly code: string; readonly meetingIds: readonly string[] }
-
-const OF_MEETING: readonly Part["kind"][] = ["place", "words", "roles", "audience", "seats"]
-
-export const meetingIdsOf = (parts: readonly Part[]): string[] => [
-  ...new Set(parts.filter(({ kind }) => OF_MEETING.includes(kind)).map(({ id }) => id)),
-]
 
 /** The meetings whose own facts, people or seats differ between two plans, or whose chart seats somebody who has changed. */
 export function changedMeetings(pair: PlanPair): string[] {
@@ -43,3 +38,14 @@ export function blockersOf<B extends Blocker>(
 
 export const includedParts = (changes: readonly PendingChange[], heldKeys: ReadonlySet<string>): Part[] =>
   changes.filter(({ key }) => !heldKeys.has(key)).flatMap(({ parts }) => parts)
+
+/** Whether a change is something that has happened to the plan, and not only an edit of the draft. */
+export const isLate = ({ parts }: PendingChange): boolean =>
+  parts.some(({ kind }) => kind === "record" || kind === "absence" || kind === "return")
+
+/** The problems that the meetings of these late changes had before the first of them that touched each. `records`: oldest first. */
+export const earlierBlockers = (records: readonly ChangeRecord[]): FindingPlace[] =>
+  records.flatMap(({ hadBlockers }, at) => {
+    const touched = records.slice(0, at).flatMap(({ meetings }) => meetings.map(({ meetingId }) => meetingId))
+    return hadBlockers.filter(({ meetingIds }) => meetingIds.every((id) => !touched.includes(id)))
+  })

@@ -1,12 +1,8 @@
-import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import { touchedBy } from "@/lib/workflows/late-change/rules/record"
-import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { keyOf, PART_KINDS, type Part, type PendingChange } from "../schema"
-import type { OpenAnswer } from "./answers"
 import { LISTS, type PlanPair } from "./compare"
 import { holdingBack } from "./needs"
 
@@ -34,8 +30,20 @@ function clash(a?: SnapshotMeeting, b?: SnapshotMeeting): boolean {
 const takesPlaceOf = ({ meetings: { was, is } }: PlanPair, id: string, other: string): boolean =>
   id !== other && clash(is.get(id), was.get(other)) && !clash(was.get(id), was.get(other))
 
+/** What late changes add to the comparison. `needs`: a part's key, and the key of one without which it cannot be published. */
+export type Late = {
+  readonly ties: readonly Tie[]
+  readonly needs: readonly (readonly [string, string])[]
+  /** Their people, who go out with them and not with a chart or a list of attendees. */
+  readonly personIds: ReadonlySet<string>
+}
+const NOTHING_LATE: Late = { ties: [], needs: [], personIds: new Set() }
+
 /** A meeting that takes the place of another needs that one to move. The other can move alone. */
-function withNeeds(pair: PlanPair, changes: readonly Omit<PendingChange, "needs">[]): PendingChange[] {
+function withNeeds(pair: PlanPair, changes: readonly Omit<PendingChange, "needs">[], late: Late): PendingChange[] {
+  const changeOf = (wanted: string): string | undefined =>
+    changes.find(({ parts }) => parts.some(({ kind, id }) => keyOf(kind, id) === wanted))?.key
+  const lateNeeds = late.needs.map(([own, other]) => ({ of: changeOf(own), key: changeOf(other) ?? "" }))
   const moves = changes.flatMap(({ key, parts }) =>
     parts.flatMap(({ kind, id }) => (kind === "place" ? { key, id } : [])),
   )
@@ -44,7 +52,8 @@ function withNeeds(pair: PlanPair, changes: readonly Omit<PendingChange, "needs"
     const needed = own.flatMap(({ id }) =>
       moves.filter((other) => other.key !== change.key && takesPlaceOf(pair, id, other.id)),
     )
-    return { ...change, needs: [...new Set(needed.map(({ key }) => key))] }
+    const others = lateNeeds.filter(({ of, key }) => of === change.key && key !== of)
+    return { ...change, needs: [...new Set([...needed, ...others].map(({ key }) => key))] }
   })
 }
 
@@ -57,7 +66,7 @@ const removedFrom = ({ people }: PlanPair, meeting?: SnapshotMeeting): string[] 
   meeting ? peopleAt(meeting).filter((id) => !people.is.has(id)) : []
 
 /** Whether the draft's chart belongs to a room that is not published. One that was left behind in the old hall does not. */
-const movesChart = ({ meetings, charts }: PlanPair, id: string): boolean =>
+export const movesChart = ({ meetings, charts }: PlanPair, id: string): boolean =>
   meetings.was.get(id)?.roomId !== meetings.is.get(id)?.roomId &&
   charts.was.get(id)?.hallId !== charts.is.get(id)?.hallId
 
@@ -82,7 +91,7 @@ function tiesOfPlaces(pair: PlanPair, ids: readonly string[]): Tie[] {
 }
 
 /** A chart goes with whatever brings people to its meeting or takes them away, and with the charts that share its hall. */
-function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[]): Tie[] {
+function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[], { personIds }: Late): Tie[] {
   const moves = meetingIds.flatMap((meetingId) => {
     const chart = pair.charts.is.get(meetingId)
     const seatOf = new Map(chart?.seats.map(({ participationId, seatId }) => [participationId, seatId]))
@@ -99,10 +108,13 @@ function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[]): Tie[] {
     const was = pair.meetings.was.get(meetingId)
     const is = pair.meetings.is.get(meetingId)
     const causes = LISTS.flatMap((list) =>
-      inOnlyOne(was?.[list], is?.[list]).map((id) => pair.causeOf(meetingId, list, id)),
+      inOnlyOne(was?.[list], is?.[list])
+        .filter((id) => !personIds.has(id))
+        .map((id) => pair.causeOf(meetingId, list, id)),
     )
     const changed = pair
       .reseatedAt(meetingId)
+      .filter((id) => !personIds.has(id))
       .filter((id) => pair.changesScope(id) || pair.people.was.get(id)?.rank !== pair.people.is.get(id)?.rank)
     return [
       keyOf("seats", meetingId),
@@ -114,7 +126,7 @@ function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[]): Tie[] {
 }
 
 /** Ranks shift together, a substitute comes with the absence, and a changed scope goes with the people whom it takes in. */
-function tiesOfPeople(pair: PlanPair, ids: readonly string[]): Tie[] {
+function tiesOfPeople(pair: PlanPair, ids: readonly string[], { personIds }: Late): Tie[] {
   const { was, is } = pair.people
   const reranked = ids.filter((id) => was.has(id) && is.has(id) && was.get(id)?.rank !== is.get(id)?.rank)
   const ofMeetings = pair.is.meetings.flatMap((meeting): Tie[] => {
@@ -128,48 +140,12 @@ function tiesOfPeople(pair: PlanPair, ids: readonly string[]): Tie[] {
     const scopes = LISTS.flatMap((list) => {
       const own = keyOf(list === "attend" || list === "notOpenTo" ? "audience" : "roles", meeting.id)
       return inOnlyOne(old[list], meeting[list])
-        .filter((id) => pair.changesScope(id))
+        .filter((id) => pair.changesScope(id) && !personIds.has(id))
         .map((id) => [own, keyOf("person", id)])
     })
     return [...substitutes, ...scopes]
   })
   return [reranked.map((id) => keyOf("person", id)), ...ofMeetings]
-}
-
-/** An answer goes with the seats and roles that it will change, and with a new meeting or time that has caused it, but never with a move to another room. */
-export const tieOfAnswer = (
-  pair: PlanPair,
-  presence: Presence,
-  kind: "absence" | "return",
-  { id, meetingIds }: OpenAnswer,
-): Tie => [
-  keyOf(kind, id),
-  ...meetingIds.flatMap((meetingId) => {
-    const was = pair.meetings.was.get(meetingId)
-    const is = pair.meetings.is.get(meetingId)
-    const startsAt = was?.startsAt ? new Date(was.startsAt) : null
-    const isByMove = !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
-    const hasRole = is?.chair.includes(id) || is?.speak.includes(id)
-    return [
-      ...(movesChart(pair, meetingId) ? [] : [keyOf("seats", meetingId)]),
-      ...(hasRole ? [keyOf("roles", meetingId)] : []),
-      ...(isByMove ? [keyOf("place", meetingId)] : []),
-    ]
-  }),
-]
-
-export function tieOfRecord(pair: PlanPair, id: string, record: ChangeRecord): Tie {
-  const { movedIds, cancelledIds, recastIds, personIds, changesDays } = touchedBy([record])
-  return [
-    keyOf("record", id),
-    ...[...movedIds, ...cancelledIds].map((meetingId) => keyOf("place", meetingId)),
-    ...[...recastIds].map((meetingId) => keyOf("roles", meetingId)),
-    ...[...record.seats.filter(({ meetingId }) => !movesChart(pair, meetingId)), ...record.halls].map(({ meetingId }) =>
-      keyOf("seats", meetingId),
-    ),
-    ...[...personIds].flatMap((who) => [keyOf("person", who), keyOf("absence", who), keyOf("return", who)]),
-    ...(changesDays ? [keyOf("event")] : []),
-  ]
 }
 
 function joined(groups: readonly (readonly Part[])[], ties: readonly Tie[]): Part[][] {
@@ -196,15 +172,15 @@ export function personVerb({ people }: PlanPair, id: string): "added" | "removed
 const byKind = (a: Part, b: Part): number => PART_KINDS.indexOf(a.kind) - PART_KINDS.indexOf(b.kind)
 
 /** Gathers the parts into changes, each of which can be published without the others, except for those that it needs. */
-export function groupParts(pair: PlanPair, parts: readonly Part[], known: readonly Tie[]): PendingChange[] {
+export function groupParts(pair: PlanPair, parts: readonly Part[], late: Late = NOTHING_LATE): PendingChange[] {
   const idsOf = (wanted: Part["kind"]): string[] => parts.filter(({ kind }) => kind === wanted).map(({ id }) => id)
   const tied = joined(
     parts.map((part) => [part]),
     [
-      ...known,
+      ...late.ties,
       ...tiesOfPlaces(pair, idsOf("place")),
-      ...tiesOfSeats(pair, idsOf("seats")),
-      ...tiesOfPeople(pair, idsOf("person")),
+      ...tiesOfSeats(pair, idsOf("seats"), late),
+      ...tiesOfPeople(pair, idsOf("person"), late),
     ],
   )
   const singles = tied.flatMap(([part, ...more]) => (part?.kind === "person" && more.length === 0 ? part.id : []))
@@ -220,7 +196,7 @@ export function groupParts(pair: PlanPair, parts: readonly Part[], known: readon
     .map((own) => own.sort(inOrder) as [Part, ...Part[]])
     .sort(([a], [b]) => inOrder(a, b))
     .map((own) => ({ key: keyOf(own[0].kind, own[0].id), parts: own }))
-  return withNeeds(pair, changes)
+  return withNeeds(pair, changes, late)
 }
 
 /** The keys of all parts of the changes that contain one of these keys, or need such a change. */

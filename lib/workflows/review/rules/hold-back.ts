@@ -15,9 +15,19 @@ function restored<Row extends { readonly id: string }>(
   is: ReadonlyMap<string, Row>,
   isHeld: (id: string) => boolean,
 ): Row[] {
+  // One that is put back follows the row that it followed.
+  const following = new Map<string | null, Row[]>()
+  let last: string | null = null
+  for (const row of was.values()) {
+    if (is.has(row.id)) last = row.id
+    else if (isHeld(row.id)) following.set(last, [...(following.get(last) ?? []), row])
+  }
   return [
-    ...[...is.values()].flatMap((row) => (isHeld(row.id) ? (was.get(row.id) ?? []) : row)),
-    ...[...was.values()].filter(({ id }) => !is.has(id) && isHeld(id)),
+    ...(following.get(null) ?? []),
+    ...[...is.values()].flatMap((row) => {
+      const own = isHeld(row.id) ? was.get(row.id) : row
+      return [...(own ? [own] : []), ...(following.get(row.id) ?? [])]
+    }),
   ]
 }
 
@@ -97,8 +107,13 @@ function needed<Row extends { readonly id: string }>(
     )
 }
 
-/** The draft without the parts that are held back, as the next version publishes it. */
-export function withoutHeld(pair: PlanPair, heldKeys: ReadonlySet<string>, presence: Presence): PlanSnapshot {
+/** The draft without the parts that are held back, as the next version publishes it. `lateCharts` stand for charts that are held back. */
+export function withoutHeld(
+  pair: PlanPair,
+  heldKeys: ReadonlySet<string>,
+  presence: Presence,
+  lateCharts: readonly Chart[] = [],
+): PlanSnapshot {
   const { was, is } = pair
   if (heldKeys.size === 0) return is
   const isHeld: IsHeld = (kind, id) => heldKeys.has(keyOf(kind, id))
@@ -119,7 +134,12 @@ export function withoutHeld(pair: PlanPair, heldKeys: ReadonlySet<string>, prese
     .map((meeting) => ({ ...meeting, away: awayAt(holding, meeting, presence) }))
   const keepsChart = (id: string): boolean => isHeld("seats", id) || !pair.meetings.is.has(id)
   const seating = meetings
-    .flatMap(({ id }): Chart | [] => pair.charts[keepsChart(id) ? "was" : "is"].get(id) ?? [])
+    .flatMap(
+      ({ id }): Chart | [] =>
+        lateCharts.find(({ meetingId }) => meetingId === id) ??
+        pair.charts[keepsChart(id) ? "was" : "is"].get(id) ??
+        [],
+    )
     .map((chart) => ({ ...chart, seats: chart.seats.filter((seat) => holding.listed.has(seat.participationId)) }))
     .sort((a, b) => a.meetingId.localeCompare(b.meetingId))
   const isHallHeld = (id: string): boolean =>

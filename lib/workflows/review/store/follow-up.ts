@@ -1,26 +1,40 @@
 import type { EventState, Writing } from "@/lib/core/contracts/change"
-import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { wordsFor } from "@/lib/platform/messages"
+import { isToArrange } from "@/lib/workflows/late-change/queries/unpublished"
 import { findConsequences, stateOf, type WorkedOut } from "@/lib/workflows/late-change/queries/work-out"
-import { applyConsequences } from "@/lib/workflows/late-change/store/apply"
-import { blockersAt } from "@/lib/workflows/late-change/store/propose"
+import { beforeMoves } from "@/lib/workflows/late-change/rules/before"
+import { type Facts, leaveIdOf, recordOf } from "@/lib/workflows/late-change/rules/record"
+import { isOfTimeOrRoom } from "@/lib/workflows/late-change/schema"
+import { arrangeChange } from "@/lib/workflows/late-change/store/arrange"
+import { writeRecord } from "@/lib/workflows/late-change/store/records"
 import { seatReturned } from "@/lib/workflows/late-change/store/returned"
-import { NOTHING } from "@/lib/workflows/late-change/store/write-people"
-import { watchArrangements } from "@/lib/workflows/publishing/store/watch-arrangements"
-import { type Found, findAbsence, findMoves, findNewcomers } from "../queries/happenings"
+import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
+import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import type { Pending } from "../queries/pending"
 import type { OpenAnswer } from "../rules/answers"
-import { type Decisions, type FollowUp, keyOf, type Part, type ReviewChoices } from "../schema"
+import { type Compared, findDraftMoves, findMoves, findNewcomers, findRenamings } from "../rules/happenings"
+import { type FollowUp, keyOf, type Part, type ReviewChoices } from "../schema"
 
 /** `marks` identify what was worked out. `hasWritten`: the draft has changed. */
 export type FollowedUp = { followUps: FollowUp[]; marks: string[]; meetingIds: string[]; hasWritten: boolean }
 
-type Finder = (state: EventState, decisions: Decisions) => Found | null | Promise<Found | null>
+/** One thing to arrange. `key`: of its decisions. `id`: of its record, if it has one already. */
+type Happened = {
+  readonly key: string
+  readonly id?: string
+  readonly find: (compared: Compared) => Facts | null
+  readonly unasked?: readonly string[]
+}
 
-/** `known`: the draft, while nothing has changed it. `isTrial`: all is rolled back, so nothing is prepared for an undo. */
-type Following = { readonly compared: string | null; readonly known?: KnownPlan; readonly isTrial: boolean }
+const NO_DECISIONS = { seats: {}, answers: {} }
 
-const NO_DECISIONS: Decisions = { seats: {}, answers: {} }
+/** Publishing asks these about moves, so that drivers hear nothing before a version is checked. */
+const ASKED_BY_PUBLISHING = [...RESPONDERS].flatMap(([by, { noun }]) => (noun in AT_ONCE ? by : []))
+
+const countedName: Compared["countedName"] = (kind, count) =>
+  wordsFor(officeLocale(), "review")(`subjects.${kind}`, { count })
 
 /** An absence is always recorded, which marks it as arranged. */
 const needsRecord = ({ absence, lines, beforeSeats, afterSeats }: WorkedOut): boolean =>
@@ -29,30 +43,42 @@ const needsRecord = ({ absence, lines, beforeSeats, afterSeats }: WorkedOut): bo
   lines.seats.some(({ cards }) => cards.length > 0) ||
   [...beforeSeats, ...afterSeats].some(({ apply }) => apply)
 
-async function followOne(
-  writing: Writing,
-  find: Finder,
-  decisions: Decisions,
-  { compared, known, isTrial }: Following,
-): Promise<Outcome<WorkedOut | null>> {
-  const { tx, event } = writing
-  const { read, state } = await stateOf(event, tx, known)
-  const found = await find(state, decisions)
-  if (!found) return accept(null)
-  const { before, happening, cause, newcomerIds: [newcomerId = null, ...furtherIds] = [] } = found
-  const worked = await findConsequences({ ...writing, read, before }, happening, {
-    ...decisions,
-    what: cause.what,
-    compared,
-  })
-  if (!needsRecord(worked)) return accept(worked)
-  const mended = worked.absence ? worked.lines.meetings : worked.lines.halls
-  const hadBlockers = isTrial ? [] : await blockersAt(tx, { event, read }, mended)
-  const answers = [...worked.beforeSeats, ...worked.afterSeats]
-  const differences = await watchArrangements(writing, { state, answers })
-  const people = { ...NOTHING, newcomerId, ...(furtherIds.length > 0 && { furtherIds }) }
-  const applied = await applyConsequences(writing, worked, { cause, people, differences, hadBlockers })
-  return applied.ok ? accept(worked) : applied
+/** What these parts leave to arrange before the returns are seated, and after. Meetings are put in their places first. */
+function listHappened(pending: Pending, idsOf: (kind: Part["kind"]) => string[]): Record<"first" | "last", Happened[]> {
+  const records = pending.records.filter((change) => isToArrange(change) && idsOf("record").includes(change.id))
+  const recorded = (isMove: boolean): Happened[] =>
+    records
+      .filter(({ record }) => isOfTimeOrRoom(record.what) === isMove)
+      .map(({ id, record }) => ({ key: keyOf("record", id), id, find: () => record }))
+  const absences = pending.leaves
+    .filter(({ participationId }) => idsOf("absence").includes(participationId))
+    .filter(({ id }) => records.every(({ record }) => leaveIdOf(record) !== id))
+    .map(({ id, participationId, substituteId }): Happened => {
+      const subject = { id: participationId, name: pending.pair.people.is.get(participationId)?.name ?? "" }
+      const what = substituteId ? "substitute" : "leave"
+      return { key: keyOf("absence", id), find: () => ({ what, subject, standingLeaveId: id }) }
+    })
+  const renamings = findRenamings(pending, idsOf("person")).map((facts) => ({
+    key: keyOf("person", facts.subject.id),
+    find: () => facts,
+  }))
+  const moves: Happened = { key: "moves", find: (compared) => findMoves(compared, idsOf("place")) }
+  const newcomers: Happened = {
+    key: "newcomers",
+    find: (compared) => findNewcomers(compared, idsOf("person")),
+    // Their form or their ticket has said which meetings they attend.
+    unasked: ["meetings.groups"],
+  }
+  return {
+    first: [
+      ...recorded(true),
+      ...(idsOf("place").length > 0 ? [moves] : []),
+      ...renamings,
+      ...recorded(false),
+      ...absences,
+    ],
+    last: idsOf("person").some((id) => !pending.pair.people.was.has(id)) ? [newcomers] : [],
+  }
 }
 
 /** Seats somebody who is back, however that was entered. Returns whether they lacked a seat. */
@@ -67,48 +93,59 @@ async function followReturn(writing: Writing, { pair }: Pending, { id, meetingId
 }
 
 /**
- * Arranges the seats, roles and work that follow from these parts of the draft, whichever page has made them: first for moved
- * meetings, then for absences, returns and newcomers. The event is locked, and the actor runs it.
+ * Arranges the seats, roles and work that follow from these parts of the draft, whichever page has made them. The event is locked, and
+ * the actor runs it.
  */
 export async function followUp(
   writing: Writing,
   pending: Pending,
   parts: readonly Part[],
   { decisions, compared }: ReviewChoices,
-  isTrial: boolean,
 ): Promise<Outcome<FollowedUp>> {
+  const { tx, event, now } = writing
   const idsOf = (wanted: Part["kind"]): string[] => parts.filter(({ kind }) => kind === wanted).map(({ id }) => id)
   const done: FollowedUp = { followUps: [], marks: [], meetingIds: [], hasWritten: false }
-  const follow = async (key: string, find: Finder): Promise<Outcome<unknown>> => {
-    const known = done.hasWritten ? undefined : pending.read
-    const followed = await followOne(writing, find, decisions[key] ?? NO_DECISIONS, { compared, known, isTrial })
-    if (!followed.ok || !followed.value) return followed
-    const { lines, shown, absence } = followed.value
-    const { answers, seats, halls, places } = lines
-    done.followUps.push({ key, name: absence?.person.name ?? "", answers, seats, halls, places })
-    done.marks.push(shown)
-    done.meetingIds.push(...lines.meetings.map(({ meetingId }) => meetingId))
-    done.hasWritten ||= needsRecord(followed.value)
-    return followed
+  const withoutHeldMoves = (draft: Compared): EventState =>
+    beforeMoves(
+      draft.state,
+      findDraftMoves(draft).filter(({ meetingId }) => !idsOf("place").includes(meetingId)),
+    )
+  const follow = async ({ key, id, find, unasked = [] }: Happened): Promise<Outcome<null>> => {
+    const { read, state } = await stateOf(event, tx, done.hasWritten ? undefined : pending.read)
+    const draft = { ...pending, state, now, countedName }
+    const facts = find(draft)
+    if (!facts) return accept(null)
+    const record = recordOf(facts)
+    const isMove = isOfTimeOrRoom(record.what)
+    const asking = { ...(decisions[key] ?? NO_DECISIONS), compared, unasked: isMove ? ASKED_BY_PUBLISHING : unasked }
+    const worked = await findConsequences(
+      { ...writing, read, state: isMove ? withoutHeldMoves(draft) : state },
+      record,
+      asking,
+    )
+    if (worked) {
+      const { meetings, ...lines } = worked.lines
+      done.followUps.push({ ...lines, key, what: record.what, name: record.subject.name })
+      done.marks.push(worked.shown)
+      done.meetingIds.push(...meetings.map(({ meetingId }) => meetingId))
+    }
+    if (!id && !(worked && needsRecord(worked))) return accept(null)
+    done.hasWritten = true
+    const changeId = id ?? (await writeRecord(writing, { ...record, meetings: [...(worked?.lines.meetings ?? [])] }))
+    return arrangeChange(writing, { id: changeId, record }, worked, state)
   }
-  const places = idsOf("place")
-  const absent = idsOf("absence")
-  const returned = idsOf("return")
-  const added = idsOf("person").filter((id) => !pending.pair.people.was.has(id))
-  const moved =
-    places.length > 0
-      ? await follow("moves", (state, own) => findMoves({ ...writing, state }, pending, places, own))
-      : null
-  if (moved?.ok === false) return moved
-  for (const leave of pending.leaves.filter(({ participationId }) => absent.includes(participationId))) {
-    const followed = await follow(keyOf("absence", leave.id), (state) => findAbsence({ ...writing, state }, leave))
+  const { first, last } = listHappened(pending, idsOf)
+  for (const happened of first) {
+    const followed = await follow(happened)
     if (!followed.ok) return followed
   }
-  for (const answer of pending.returns.filter(({ id }) => returned.includes(id))) {
+  for (const answer of pending.returns.filter(({ id }) => idsOf("return").includes(id))) {
     if (await followReturn(writing, pending, answer)) done.hasWritten = true
     done.meetingIds.push(...answer.meetingIds)
   }
-  const joined =
-    added.length > 0 ? await follow("newcomers", (state) => findNewcomers({ ...writing, state }, pending, added)) : null
-  return joined?.ok === false ? joined : accept(done)
+  for (const happened of last) {
+    const followed = await follow(happened)
+    if (!followed.ok) return followed
+  }
+  return accept(done)
 }

@@ -9,16 +9,19 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { unpublishedRecords } from "@/lib/workflows/late-change/queries/unpublished"
+import { arisen } from "@/lib/workflows/late-change/rules/problems"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import type { Proposal } from "@/lib/workflows/publishing/store/propose"
 import { draftFindings, findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { loadPending } from "../queries/pending"
-import { blockersOf, changedMeetings, includedParts } from "../rules/blockers"
-import { PlanPair } from "../rules/compare"
+import { blockersOf, changedMeetings, earlierBlockers, includedParts, isLate } from "../rules/blockers"
+import { type Chart, PlanPair } from "../rules/compare"
 import { heldParts } from "../rules/dependencies"
 import { withoutHeld } from "../rules/hold-back"
+import { findLateSeats, withSeatsOf } from "../rules/late-seats"
 import { type FollowUp, keyOf, type ReviewChoices } from "../schema"
 import { followUp } from "./follow-up"
 
@@ -45,16 +48,28 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
   return accept({ event, proposal, followUps: [], blockers, mark: String(draftRevision) })
 }
 
+/** The charts that are held back, with the seats of the late changes that go out. Refuses one that cannot be taken apart so. */
+async function loadLateCharts(
+  { tx, event }: Writing,
+  pair: PlanPair,
+  heldKeys: ReadonlySet<string>,
+  changeIds: readonly string[],
+): Promise<Outcome<Chart[]>> {
+  const records = (await unpublishedRecords(tx, event.id, changeIds)).map(({ record }) => record)
+  const charts: Chart[] = []
+  for (const [meetingId, ids] of findLateSeats(records)) {
+    const chart = heldKeys.has(keyOf("seats", meetingId)) ? withSeatsOf(pair, meetingId, ids) : undefined
+    if (chart === null) return refuse({ code: "chart_goes_along", title: pair.meetings.is.get(meetingId)?.title ?? "" })
+    if (chart) charts.push(chart)
+  }
+  return accept(charts)
+}
+
 /**
  * Writes what follows from the changes that are not held back, and puts the next version together. Previewing, submitting and
  * publishing all begin here. The transaction is a `ledgerTransaction` that has locked the event for somebody who runs it.
- * `isTrial`: it will be rolled back.
  */
-export async function prepareVersion(
-  writing: Writing,
-  choices: ReviewChoices,
-  isTrial = false,
-): Promise<Outcome<Prepared>> {
+export async function prepareVersion(writing: Writing, choices: ReviewChoices): Promise<Outcome<Prepared>> {
   const { tx, actor, now } = writing
   const published = await latestPublished(tx, writing.event.id)
   if (!published) return prepareFirst(writing)
@@ -65,37 +80,47 @@ export async function prepareVersion(
   if (heldKeys.size > 0 && parts.length === 0) return refuse({ code: "all_held_back" })
   // What follows is undone as a whole, by its record.
   keepNoSteps(tx)
-  const followed = await followUp(writing, pending, parts, choices, isTrial)
+  const followed = await followUp(writing, pending, parts, choices)
   if (!followed.ok) return followed
   const { followUps, marks, hasWritten } = followed.value
   const event = (hasWritten && (await eventFor(actor, writing.event.id, tx))?.event) || writing.event
-  // Absences change only seats and roles. The list is not read again, and costs or meals do not hold up a successor.
-  const isOfAbsences = parts.length > 0 && parts.every(({ kind }) => kind === "absence")
-  const read = { ...(await readPlan(event, tx)), ...(isOfAbsences && pending.read && { roster: pending.read.roster }) }
+  const hasSameRoster = parts.every(({ kind }) => kind !== "person")
+  const read = { ...(await readPlan(event, tx)), ...(hasSameRoster && pending.read && { roster: pending.read.roster }) }
   const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, read, pending.presence)) : null
   const whole = draft ? new PlanPair(published.snapshot, draft) : pending.pair
-  const snapshot = withoutHeld(whole, heldKeys, pending.presence)
   const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
+  const lateCharts = heldKeys.size > 0 ? await loadLateCharts(writing, whole, heldKeys, lateChangeIds) : accept([])
+  if (!lateCharts.ok) return lateCharts
+  const snapshot = withoutHeld(whole, heldKeys, pending.presence, lateCharts.value)
   const meetingIds = [
     ...new Set([
       ...changedMeetings(snapshot === whole.is ? whole : new PlanPair(published.snapshot, snapshot)),
       ...followed.value.meetingIds,
     ]),
   ]
-  const authorIds = pending.records.flatMap(({ id, authorIds: own }) => (lateChangeIds.includes(id) ? own : []))
+  const records = pending.records.filter(({ id }) => lateChangeIds.includes(id))
+  const authorIds = records.flatMap((change) => change.authorIds)
+  const isAllLate = parts.length > 0 && pending.changes.every((change) => heldKeys.has(change.key) || isLate(change))
+  const isReported = isAllLate && records.length > 0
   const proposal = {
     snapshot,
     lateChangeIds,
     // A version without some changes is still behind the draft.
     draftRevision: heldKeys.size > 0 ? published.draftRevision : event.draftRevision,
-    meetingIds: heldKeys.size > 0 ? meetingIds : [],
-    urgent: meetingIds.length > 0 && touchesSoon({ before: published.snapshot, after: snapshot }, meetingIds, now),
+    meetingIds: heldKeys.size > 0 || isReported ? meetingIds : [],
+    urgent:
+      isReported ||
+      (meetingIds.length > 0 && touchesSoon({ before: published.snapshot, after: snapshot }, meetingIds, now)),
     heldBack: [...heldKeys],
     coAuthorIds: [...new Set(authorIds)].filter((id) => id !== actorId(actor)),
   }
   const keys = parts.map(({ kind, id }) => keyOf(kind, id))
-  const blockers = isOfAbsences
-    ? readinessOf(await draftFindings(event, tx, read)).blockers
+  // What has happened is held up neither by costs or meals, nor by problems that were there before it.
+  const blockers = isAllLate
+    ? arisen(
+        earlierBlockers(records.map(({ record }) => record)),
+        readinessOf(await draftFindings(event, tx, read)).blockers.filter((blocker) => blocker.meetingIds.length > 0),
+      )
     : await loadBlockers(writing, event)
   return accept({
     event,

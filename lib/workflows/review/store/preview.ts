@@ -27,44 +27,54 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
   if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], mark: "" })
-  const prepared = await prepareVersion(writing, input, true)
+  const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value
   if (trial.blockers.length > 0) return accept({ ...trial, versionId: null })
   return accept({ ...trial, ...(await writeProposal(tx, actor, trial.event, { ...proposal, note: "" }, now)) })
 }
 
-/** Really publishes the next version, reads what that has done and written to people, and rolls all of it back. */
+/** Really publishes the next version, and reads what that has done and written to people. The caller rolls all of it back. */
+export async function tryVersion(
+  writing: Writing,
+  input: PreviewInput,
+  locale: Locale,
+): Promise<Outcome<ReviewPreview>> {
+  const { tx, actor, now } = writing
+  const consequences = collectConsequences(tx)
+  const addressees = collectAddressees(tx)
+  const keys = collectMessageKeys(tx)
+  const found = await findVersion(writing, input)
+  if (!found.ok) return found
+  const { event, versionId, followUps, blockers, mark } = found.value
+  if (versionId) {
+    await publish(tx, actor, event, versionId, now, input.answerBy)
+    await settleEntries(tx, event, now)
+  }
+  return accept({
+    shown: shownOf(mark, addressees),
+    followUps,
+    consequences: merged(consequences),
+    blockers: blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
+    blockerCount: blockers.length,
+    messages: versionId ? await loadMessages(tx, keys, input.name, now) : null,
+  })
+}
+
+/** What publishing would do and send. Saves nothing. Only for those who run the event. */
 export async function previewReview(
   actor: Actor,
   input: PreviewInput,
   now: Date,
   locale: Locale,
 ): Promise<Outcome<ReviewPreview>> {
-  let preview: ReviewPreview | undefined
+  let preview: Outcome<ReviewPreview> | undefined
   const rolledBack = await ledgerTransaction<never, Refusal>(async (tx) => {
     preview = undefined
     const locked = await lockEventToRun(tx, actor, input.eventId)
     if (!locked.ok) return locked
-    const consequences = collectConsequences(tx)
-    const addressees = collectAddressees(tx)
-    const keys = collectMessageKeys(tx)
-    const found = await findVersion({ tx, actor, event: locked.value.event, now }, input)
-    if (!found.ok) return found
-    const { event, versionId, followUps, blockers, mark } = found.value
-    if (versionId) {
-      await publish(tx, actor, event, versionId, now, input.answerBy)
-      await settleEntries(tx, event, now)
-    }
-    preview = {
-      shown: shownOf(mark, addressees),
-      followUps,
-      consequences: merged(consequences),
-      blockers: blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
-      blockerCount: blockers.length,
-      messages: versionId ? await loadMessages(tx, keys, input.name, now) : null,
-    }
+    preview = await tryVersion({ tx, actor, event: locked.value.event, now }, input, locale)
     return refuse({ code: "changed_meanwhile" })
   })
-  return preview ? accept(preview) : rolledBack
+  return preview ?? rolledBack
 }

@@ -1,10 +1,10 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import { publishesDirectly } from "@/lib/core/events/schema"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { admitChecker } from "@/lib/core/events/store/checker"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { checkReplyDeadline } from "@/lib/core/notices/rules/reply-deadline"
 import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { collectConsequences } from "@/lib/platform/editing"
@@ -12,6 +12,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { type Published, publish } from "@/lib/workflows/publishing/store/publish"
+import { checkerOfEvent, goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { type PublishNowInput, type Reviewed, reviewChoices } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
 
@@ -48,7 +49,10 @@ export const proposeVersion = (
     const prepared = await prepareReviewed({ tx, actor, event: locked.value.event, now }, review)
     if (!prepared.ok) return prepared
     const proposed = await writeProposal(tx, actor, prepared.value.event, { ...prepared.value.proposal, note }, now)
-    const admitted = await admitChecker(tx, actor, eventId, checkerId)
+    // A single meeting has the checker of its body.
+    const own = isSmallMeeting(locked.value.event) ? await checkerOfEvent(tx, eventId, actorId(actor)) : null
+    if (own === "missing") return refuse({ code: "checker_missing" })
+    const admitted = await admitChecker(tx, actor, eventId, own?.id ?? checkerId)
     return admitted.ok ? accept(proposed) : admitted
   })
 
@@ -63,8 +67,9 @@ export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): P
     if (!locked.ok) return locked
     const { event } = locked.value
     const number = (await latestPublished(tx, event.id))?.number ?? 0
-    const isAhead = !publishesDirectly(event) && ahead !== "" && event.settings.checkAfterwards && number > 0
-    if (!publishesDirectly(event) && !isAhead) return refuse({ code: "check_comes_first" })
+    const isDirect = await goesOutUnchecked(actor, event, tx)
+    const isAhead = !isDirect && ahead !== "" && event.settings.checkAfterwards && number > 0
+    if (!isDirect && !isAhead) return refuse({ code: "check_comes_first" })
     if (event.draftRevision !== input.draftRevision) return refuse({ code: "draft_changed" })
     if (number >= input.number) return refuse({ code: "already_published", number })
     const wrongDeadline = checkReplyDeadline(answerBy, now, event)

@@ -4,7 +4,7 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Meeting } from "@/lib/generated/prisma/client"
-import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { CHECKER_ROLES } from "../policy"
 
@@ -63,8 +63,8 @@ export async function checkerOfEvent(tx: Tx, eventId: string, senderId: string):
 }
 
 /** Whether what the actor changes in this event goes out without a check. */
-export const goesOutUnchecked = async (actor: UserActor, event: EventHead): Promise<boolean> =>
-  publishesDirectly(event) || (isSmallMeeting(event) && (await checkerOfEvent(db(), event.id, actor.id)) === null)
+export const goesOutUnchecked = async (actor: Actor, event: EventHead, tx: Tx = db()): Promise<boolean> =>
+  publishesDirectly(event) || (isSmallMeeting(event) && (await checkerOfEvent(tx, event.id, actorId(actor))) === null)
 
 /** Why people cannot be called to the room yet: it waits for approval, was refused, or somebody else has it. */
 export async function roomObstacle(tx: Tx, meeting: Meeting): Promise<"requested" | "declined" | "taken" | null> {

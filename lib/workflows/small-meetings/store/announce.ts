@@ -1,11 +1,11 @@
 import { closedOf } from "@/lib/core/events/queries/closed"
-import { type EventHead, isSmallMeeting, publishesDirectly } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { delayNewMessages } from "@/lib/core/notices/store/outbox"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
-import { type Actor, actorId, type UserActor } from "@/lib/kernel/actor"
+import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
@@ -15,14 +15,7 @@ import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told
 import { checkLocked, returnVersion } from "@/lib/workflows/publishing/store/check"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { publish } from "@/lib/workflows/publishing/store/publish"
-import {
-  checkerFor,
-  checkerOfEvent,
-  hasGoneOut,
-  roomObstacle,
-  type SmallMeeting,
-  smallMeetingFor,
-} from "../queries/meeting"
+import { checkerFor, hasGoneOut, roomObstacle, type SmallMeeting, smallMeetingFor } from "../queries/meeting"
 import { differsFromSent } from "../queries/unsent"
 import { differsFrom } from "../rules/unsent"
 import { finishNoticeTask } from "./key-tasks"
@@ -82,7 +75,7 @@ async function announce(
   const proposed = waiting && (await frozenPlan(tx, event.id, waiting.id))
   if (checker) await admit(tx, actor, event.id, [checker.id])
   if (checker && proposed && !differsFrom(proposed, snapshot)) return accept({ people: 0, checkerName: checker.name })
-  const lateChangeIds = await unpublishedChanges(tx, event.id)
+  const lateChangeIds = await unpublishedChanges(tx, event.id, true)
   const proposal = { snapshot, note: "", draftRevision: event.draftRevision, lateChangeIds }
   const { versionId } = await writeProposal(tx, actor, event, proposal, now)
   if (checker) return accept({ people: 0, checkerName: checker.name })
@@ -134,22 +127,6 @@ export function passOnLast(tx: Tx, actor: UserActor, meetingId: string, now: Dat
     return accept(null)
   })
   return accept(result)
-}
-
-/** What a late change has proposed goes out at once where nobody checks. Otherwise a small meeting's checker is admitted to it. */
-export async function passProposal(
-  tx: Tx,
-  actor: Actor,
-  event: EventHead,
-  versionId: string,
-  now: Date,
-): Promise<void> {
-  if (publishesDirectly(event)) await publish(tx, actor, event, versionId, now, null)
-  if (!isSmallMeeting(event)) return
-  await announceMeetingChange({ tx, actor, event, now })
-  const checker = await checkerOfEvent(tx, event.id, actorId(actor))
-  if (checker === null) await publish(tx, actor, event, versionId, now, null)
-  else if (checker !== "missing") await admit(tx, actor, event.id, [checker.id])
 }
 
 /** 发送通知: sends the notice of a small meeting, or what has changed since. Where a second person checks, it goes to them. */

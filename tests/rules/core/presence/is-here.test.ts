@@ -1,11 +1,11 @@
 import { expect, it } from "vitest"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { listedAt, presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { exclusionOf, limitedToTime, outsideListing } from "@/lib/core/presence/rules/dated"
 import { isHere, occasionsOfEvent } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { toMinutes } from "@/lib/kernel/interval"
 import { plannedDays } from "@/lib/logistics/costs/rules/days"
-import { newcomer } from "@/lib/workflows/late-change/rules/suppose"
 
 const at = (time) => time && new Date(`2027-01-${time.replace(" ", "T")}:00+08:00`)
 const event = { startsOn: "2027-01-12", endsOn: "2027-01-14", zone: "Asia/Shanghai" }
@@ -16,7 +16,7 @@ const meetings = ["12", "13", "14"].map((id) => ({
   scopes: [],
 }))
 const ends = meetings.map(({ id }) => ({ meetingId: id, overAt: at(`${id} 11:00`) }))
-const participants = [newcomer("ann", { name: "Ann", post: "", category: "DEPUTY" }, undefined)]
+const participants = [{ ...BLANK_PERSON, id: "ann", personId: "ann", name: "Ann", category: "DEPUTY", groupId: null }]
 const approved = { ...exclusionOf("ann", undefined), answer: "LEAVE", decision: "APPROVED" }
 const leave = (since, until = null) => [limitedToTime(approved, at(since), at(until), ends)]
 const place = (from, until = null) => outsideListing({ id: "ann", listedFrom: at(from), listedUntil: at(until) }, ends)

@@ -15,8 +15,6 @@ const EXEMPT: Readonly<Record<string, string>> = {
   "lib/workflows/editing/": "these are the consequences",
   "lib/workflows/publishing/store/publish.ts publish$": "it runs the handlers that wait for publication",
   "lib/workflows/review/store/prepare.ts prepareVersion": "it runs those that need the user's decisions",
-  "lib/workflows/late-change/store/confirm.ts confirmChange": "it runs the handlers itself, with the user's decisions",
-  "lib/workflows/late-change/store/undo.ts undoChange": "it takes back what the handlers have recorded",
   "lib/workflows/publishing/queries/responders.ts": "handlers are run by the writers above",
   "lib/workflows/event-file/store/import.ts": "it fills a new event, for which nobody holds anything",
   "lib/core/leave/queries/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",

@@ -136,7 +136,7 @@ function edited(plan, pick, number) {
 
 const changesOf = (was, is) => {
   const pair = new PlanPair(was, is)
-  return groupParts(pair, findParts(pair), [])
+  return groupParts(pair, findParts(pair))
 }
 const keysOf = (changes) => changes.flatMap(({ parts }) => parts.map(({ kind, id }) => `${kind}:${id}`)).sort()
 

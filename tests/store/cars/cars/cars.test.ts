@@ -41,15 +41,16 @@ import { asEdit } from "@/lib/platform/editing"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { editPlan, editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
-import { undoChange as undoLateChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
-import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
+import { lateDesk, later, workOf } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, LEADERS, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
 import { htmlIn } from "@/tests/support/html"
+import { undoAndReview as undoLateChange } from "@/tests/support/late-change"
 import { randomOf } from "@/tests/support/random"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { withSelfApproval } from "@/tests/support/self-approval"
@@ -361,12 +362,13 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   const { startsAt } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
   const from = timeOf(new Date(+startsAt - 30 * 60_000), ZONE)
   const moved = late.asked({ what: "time", meetingId: opening, day: form.day, from })
-  expect(saidBy((await late.desk(moved)).lines, "cars.rides")).toEqual([
-    expect.stringMatching(`${name}的用车随会议改为.*车辆不变`),
-  ])
-  const { changeId } = accepted(await late.confirm(moved))
+  expect(workOf((await late.desk(moved)).review)).toMatch(RegExp(`${name}的用车随会议改为.*车辆不变`))
+  const { changeId, versionId } = accepted(await late.confirm(moved))
+  expect(await times(), "the driver hears nothing before the check").toEqual(promised)
+  accepted(await confirmUrgent(late.session.checker, versionId, later(6)))
   expect(await request()).toMatchObject({ at: due - 30, served: true })
-  accepted(await undoLateChange(organiser, { eventId, changeId }, later(6)))
+  const undone = accepted(await undoLateChange(organiser, { eventId, changeId }, later(6)))
+  accepted(await confirmUrgent(late.session.checker, undone.versionId, later(6)))
   expect(await times()).toEqual(promised)
 
   const leave = accepted(

@@ -9,7 +9,7 @@ import { readRoll } from "@/lib/day/attendance/queries/roll"
 import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
 import { db, inTransaction } from "@/lib/platform/db"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
@@ -17,6 +17,7 @@ import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries
 import { accepted, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { formFor } from "@/tests/support/late-change"
 
 freshDatabase()
 
@@ -87,14 +88,8 @@ test("the desk takes leave from a morning that is over, although leave from the 
   await close()
   await leave("王伟", WHOLE_EVENT, "11:00")
   const happened = { what: "leave", who: people.王伟, scope: `morning:${DAY}`, reason: "住院", approvedBy: "主任" }
-  const desk = await changePageData(
-    organiser,
-    eventId,
-    changeInput.parse({ eventId, happened }),
-    null,
-    at(DAY, "13:00"),
-  )
-  expect(desk?.preview?.isOnLeave).toBe(false)
+  const form = await formFor(organiser, changeInput.parse({ eventId, happened }), at(DAY, "13:00"))
+  expect(form.absence.isOnLeave).toBe(false)
 })
 
 test("the findings of a meeting end with its close, except those of the work that follows it", async () => {
@@ -122,9 +117,7 @@ test("neither the seats nor the desk offer to change a closed meeting, until it 
   const now = at(DAY, "09:40")
   const offered = async () => [
     (await seatingPlanFor(organiser, eventId, input.meetingId))?.mayEdit,
-    (await changePageData(organiser, eventId, null, null, now))?.places.meetings.some(
-      ({ id }) => id === input.meetingId,
-    ),
+    (await loadChangeForm(organiser, eventId, {}, now))?.places.meetings.some(({ id }) => id === input.meetingId),
   ]
   await close()
   expect(await offered()).toEqual([false, false])

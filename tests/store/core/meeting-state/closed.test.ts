@@ -25,9 +25,6 @@ import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { proposeVersion } from "@/lib/workflows/review/store/submit"
@@ -39,11 +36,12 @@ import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { fromCalendar, fromSchedule } from "@/tests/store/core/holds/files"
 import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
-import { lateDesk, saidBy } from "@/tests/store/workflows/late-change/desk"
+import { lateDesk } from "@/tests/store/workflows/late-change/desk"
 import { accepted, checked, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { addPerson, at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { moveMeeting } from "@/tests/support/move-meeting"
 import { makeUser } from "@/tests/support/users"
 
@@ -132,7 +130,7 @@ test("a session goes on changing its people, and its closed meeting keeps those 
 
   await expectRefused({ publish: () => publishVersion(organiser, proposed, evening) }, "version_changes_closed")
   await expectRefused({
-    undoLateChange: () => undoChange(organiser, { eventId, changeId: moved.changeId }, evening),
+    undoLateChange: () => undoAndReview(organiser, { eventId, changeId: moved.changeId }, evening),
     removePerson: () => deleteParticipants(organiser, { eventId, ids: [idOf("王伟")] }),
     removeDelegation: () => deleteGroup(organiser, { eventId, id: own }),
   })
@@ -162,8 +160,7 @@ test("a late change passes by a meeting that was closed before its time", async 
   const present = async () => (await minutesFor(organiser, meetingId, now))?.written.head.present
   const before = [await seats(), await meetingPlansOf(eventId), await present()]
   const leave = asked({ what: "leave", who: idOf("李龚"), scope: "event", reason: "住院", approvedBy: "主任" })
-  const { shown = "" } = (await changePageData(organiser, eventId, leave, null, now))?.preview ?? {}
-  accepted(await confirmChange(organiser, { ...leave, shown, publish: true, ahead: "" }, now))
+  accepted(await makeChange(organiser, leave, now))
   expect([await seats(), await meetingPlansOf(eventId), await present()]).toEqual(before)
 })
 
@@ -175,7 +172,7 @@ test("an absence can be taken back after a meeting has closed, which keeps its c
   await published(session)
   const noon = at("2027-01-13", "12:00")
   await close(organiser, eventId, meetingId, noon)
-  accepted(await undoChange(organiser, { eventId, changeId }, noon))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, noon))
   const chairs = await db().meetingScope.findMany({ where: { meetingId, role: "CHAIR" } })
   expect(chairs.map(({ participationId }) => participationId)).toEqual([idOf("王伟")])
   const { head } = (await minutesFor(organiser, meetingId, noon))?.written ?? {}
@@ -243,11 +240,10 @@ test("an archived event publishes nothing and tells nobody", async () => {
   )
 })
 
-test("once all of an event has closed, the desk says so first and takes no leave", async () => {
-  const { session, idOf, asked, desk, confirm } = await lateDesk()
+test("once all of an event has closed, a late change takes no leave", async () => {
+  const { session, idOf, asked, confirm } = await lateDesk()
   const { eventId, organiser, opening, debate } = session
   for (const id of [opening, debate]) await close(organiser, eventId, id, at("2027-01-13", "18:00"))
   const leave = asked({ what: "leave", who: idOf("李龚"), scope: "event", reason: "住院", approvedBy: "主任" })
-  expect(saidBy((await desk(leave)).lines, "late-change.problems")[0]).toContain("已散会")
   expect(codeOf(await confirm(leave))).toBe("meeting_closed")
 })

@@ -12,7 +12,6 @@ import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
 import { shareHall } from "@/lib/seating/store/share"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { seatMeetings } from "@/lib/workflows/start/store/seats"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
@@ -20,6 +19,7 @@ import { lateDesk } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, published } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 
 freshDatabase()
 
@@ -107,7 +107,7 @@ test("an absence that is taken back after the close returns only to the seats of
   const { changeId } = accepted(await confirm(leave, { publish: false }))
   await close()
   const before = await seatsAt()
-  accepted(await undoChange(organiser, { eventId, changeId }, NOON))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, NOON))
   expect(await seatsAt()).toEqual(before)
   expect(await seatsAt(second)).toHaveLength(4)
 })

@@ -23,7 +23,6 @@ import { db, transaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { stillOpenAt } from "@/lib/workflows/proceedings/queries"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
@@ -32,6 +31,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { undoAndReview } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { plainPdf } from "@/tests/support/plain-pdf"
 import { makeUser } from "@/tests/support/users"
@@ -258,7 +258,7 @@ test("a substitute takes over the papers and the number, an undo gives them back
   const { changeId } = accepted(await confirm(input))
   expect(await names()).toEqual(["李龚", "周正", "张三", "赵四", "", ""])
   expect(await paper(plain)).toMatchObject({ lacking: [], leftOver: [] })
-  accepted(await undoChange(organiser, { eventId, changeId }, later(9)))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(9)))
   expect(await names()).toEqual(["李龚", "王伟", "张三", "赵四", "", ""])
   expect(await paper(plain)).toMatchObject({ lacking: [], leftOver: [] })
 

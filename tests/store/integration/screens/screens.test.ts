@@ -9,12 +9,11 @@ import { cardPicture } from "@/lib/integration/screens/templates/card"
 import { db } from "@/lib/platform/db"
 import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/call-off"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange } from "@/tests/support/late-change"
 import { accepted, MONDAY, type SmallOffice, smallOffice } from "@/tests/support/small-office"
 
 freshDatabase()
@@ -62,8 +61,7 @@ it("a name card is blank before publishing, follows a late change, and is blank 
   const place = await db().participation.findFirstOrThrow({ where: { eventId, personId: personIds[1] } })
   const happened = { what: "substitute", who: place.id, scope: "event", name: "孟凡宁", post: "副局长" }
   const change = changeInput.parse({ eventId, happened })
-  const { shown } = (await changePageData(admin, eventId, change, null, MONDAY)).preview
-  accepted(await confirmChange(admin, { ...change, shown, publish: true, ahead: "" }, MONDAY))
+  accepted(await makeChange(admin, change, MONDAY))
   expect(await cardAt(roomId, { seat }, MONDAY)).toMatchObject({ name: "孟凡宁" })
   expect(await cardAt(roomId, { seat }, new Date("2027-03-09T04:00:00Z"))).toMatchObject({ name: "" })
 })

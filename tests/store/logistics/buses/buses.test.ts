@@ -26,10 +26,8 @@ import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
-import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
@@ -37,6 +35,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { textInFile } from "@/tests/support/readers/file-text"
 
 freshDatabase()
@@ -110,8 +109,7 @@ test.each(["leave", "removal"])("%s at noon frees the afternoon's seat and keeps
   onTestFinished(() => spy.mockRestore())
   if (way === "leave") {
     const input = asked({ what: "leave", who: id, scope: "event", reason: "住院", approvedBy: "主任" })
-    const { shown } = (await changePageData(organiser, eventId, input, null, noon)).preview
-    accepted(await confirmChange(organiser, { ...input, shown, publish: false, ahead: "" }, noon))
+    accepted(await makeChange(organiser, { ...input, publish: false }, noon))
   } else {
     accepted(await deleteParticipants(organiser, { eventId, ids: [id] }))
     await inTransaction((tx) => coverage[0].release({ tx, actor: organiser, event, now: noon }, [id]))
@@ -204,7 +202,7 @@ test("a late change seats a newcomer, frees an absent person's seat, replaces a 
   const { eventId, organiser, opening, idOf, asked, preview, confirm, riders, desk } = await withBuses()
   const leave = (name: string) =>
     asked({ what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "主任" })
-  const undo = async (changeId: string) => accepted(await undoChange(organiser, { eventId, changeId }, later(6)))
+  const undo = async (changeId: string) => accepted(await undoAndReview(organiser, { eventId, changeId }, later(6)))
   const usual = await riders()
   expect(saidBy((await preview(leave("赵四"))).lines, "buses.riders")).toEqual(["退掉赵四的车位"])
   const { changeId } = accepted(await confirm(leave("赵四")))

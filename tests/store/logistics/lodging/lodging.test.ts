@@ -17,13 +17,13 @@ import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { undoNewest } from "@/tests/support/row-steps"
@@ -172,6 +172,8 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
   await usual()
   // Only those who are no deputies can send a substitute.
   await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
+  const { meetingId } = await db().seatingPlan.findFirstOrThrow({ where: { eventId } })
+  await db().meetingScope.create({ data: { meetingId, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } })
   accepted(await saveGroupNeed(organiser, { eventId, groups: ["OBSERVER"], ...nights }, NOW))
   const happened = {
     what: "substitute",
@@ -182,17 +184,17 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
     post: "副镇长",
   }
   expect(saidBy((await desk(asked(happened))).lines, "lodging.beds")).toEqual([
-    "退掉王伟在南山宾馆 301 的床位 2 晚",
     "韩雪梅需要住宿，选择性别后方可安排房间",
+    "退掉王伟在南山宾馆 301 的床位 2 晚",
     "请将以上变动告知宾馆总台",
   ])
   const input = asked(happened, { answers: { "lodging:sex": "FEMALE" } })
-  expect(saidBy((await desk(input)).lines, "lodging.beds")[2]).toMatch(
+  expect(saidBy((await desk(input)).lines, "lodging.beds")[1]).toMatch(
     /韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/,
   )
-  const { changeId } = accepted(await confirm(input, { publish: false }))
+  const { changeId } = accepted(await confirm(input))
   expect([await rooms(), await found()]).toEqual([{ 李龚: "301", 张三: "302", 赵四: "401", 韩雪梅: "401" }, []])
-  accepted(await undoChange(organiser, { eventId, changeId }, later(6), "zh-CN"))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(6), "zh-CN"))
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })
 
   // A leave that keeps the bed leaves it to the table of coverage, where a hole is filled too.

@@ -16,12 +16,10 @@ import { writeBack, writeStays } from "@/lib/logistics/lodging/store/write"
 import { db } from "@/lib/platform/db"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { undoNewest } from "@/tests/support/row-steps"
 import { lodged, nights } from "./hotel"
@@ -153,10 +151,9 @@ test("leave after a move gives up only the new room, and its undo brings that ba
   const { eventId, organiser, people, asked, staysOf, move } = await secondDay("前湖宾馆")
   await move([["王伟", "301", "401"]])
   const input = asked({ what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "郑主任" })
-  const { shown } = (await changePageData(organiser, eventId, input, null, now))?.preview ?? expect.unreachable()
-  const { changeId } = accepted(await confirmChange(organiser, { ...input, shown, publish: false, ahead: "" }, now))
+  const { changeId } = accepted(await makeChange(organiser, { ...input, publish: false }, now))
   expect(await staysOf("王伟")).toEqual(["301 12-13"])
-  accepted(await undoChange(organiser, { eventId, changeId }, now, "zh-CN"))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, now, "zh-CN"))
   expect(await staysOf("王伟")).toEqual(["301 12-13", "401 13-14"])
 })
 

@@ -14,7 +14,6 @@ import { nounSentence } from "@/lib/platform/noun-words"
 import { nextTime } from "@/lib/workflows/event-file/schema/file"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -23,6 +22,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { undoAndReview } from "@/tests/support/late-change"
 
 freshDatabase()
 filesAgree()
@@ -163,7 +163,7 @@ test("a late change amends the order and its undo restores it; other changes are
   ])
   const { changeId } = accepted(await confirm(joins))
   expect([await ordered(), orderState(await first())]).toEqual([6, "changed"])
-  accepted(await undoChange(organiser, { eventId, changeId }, later(6)))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(6)))
   expect(await ordered()).toBe(5)
 
   const by = { saidAt: now, saidById: "link", saidByName: "赵四", reason: "出差" }

@@ -49,9 +49,9 @@ test("next year's copy starts clean after late changes, with its checker, short 
   expect((await startOf(untouched.eventId)).roles).toEqual(["ORGANISER"])
 
   const away = { scope: "event", reason: "住院", approvedBy: "李秋实" }
-  accepted(await confirm(asked({ what: "leave", who: idOf("王伟"), ...away }), { publish: false }))
+  accepted(await confirm(asked({ what: "leave", who: idOf("王伟"), ...away })))
   const substitute = { what: "substitute", who: idOf("赵四"), ...away, name: "孙立", post: "副镇长" }
-  accepted(await confirm(asked(substitute), { publish: false }))
+  accepted(await confirm(asked(substitute)))
   const changed = await startOf(eventId)
   expect(changed.tasks.length).toBeGreaterThan(before.tasks.length)
   expect(changed.seated).not.toContain("王伟")
@@ -79,7 +79,7 @@ test("one press copies people, meetings, duty, needs and the body as it has said
     data: { participationId: idOf("王伟"), arrivesOn: "2027-01-12", leavesOn: "2027-01-14" },
   })
   for (const from of ["15:00", "16:00"])
-    accepted(await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-13", from }), { publish: false }))
+    accepted(await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-13", from })))
 
   const preview = accepted(await previewCopy(organiser, { eventId }, NOW))
   expect(preview).toMatchObject({ startsOn: "2028-01-12", restored: ["代表团审议"], relocated: [] })
@@ -156,9 +156,7 @@ test("a day that only a late change had filled is not copied", async () => {
   const { session, asked, confirm } = await lateDesk()
   const { eventId, organiser, debate } = session
   await db().event.update({ where: { id: eventId }, data: { startsOn: "2027-01-13", endsOn: "2027-01-14" } })
-  accepted(
-    await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-14", from: "09:00" }), { publish: false }),
-  )
+  accepted(await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-14", from: "09:00" })))
   const copy = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2030-01-16" }, NOW))
   expect(await db().event.findUnique({ where: { id: copy.eventId } })).toMatchObject({ endsOn: "2030-01-16" })
 })
@@ -188,7 +186,7 @@ test("a seat that was closed for a meeting is in use again in next year's copy",
   const { eventId, organiser, planId } = session
   const before = Object.values(await seats())
   const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
-  accepted(await confirm(asked({ what: "seat", hallId, seat: "1排2座" }), { publish: false }))
+  accepted(await confirm(asked({ what: "seat", hallId, seat: "1排2座" })))
   expect(Object.values(await seats())).not.toEqual(before)
   const next = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2028-01-12" }, NOW))
   const plan = await db().seatingPlan.findFirstOrThrow({ where: { eventId: next.eventId } })

@@ -14,11 +14,11 @@ import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { wayBack } from "@/lib/workflows/late-change/rules/record"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { letterAsShown } from "@/tests/store/core/notices/signed-letter"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { namesConcernedBy } from "./concerned"
@@ -39,7 +39,8 @@ const idOf = (name: string): string => late.idOf(name)
 const nameOf = (id: string | null) => Object.keys(session.people).find((name) => idOf(name) === id)
 const leave = (name: string, more: object = {}) =>
   late.asked({ what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "李秋实", ...more })
-const undo = async (changeId: string) => accepted(await undoChange(session.organiser, { eventId, changeId }, later(9)))
+const undo = async (changeId: string) =>
+  accepted(await undoAndReview(session.organiser, { eventId, changeId }, later(9)))
 
 async function addPerson(name: string, category: "STAFF" | "OBSERVER", post = ""): Promise<void> {
   const person = await db().person.create({ data: { name, post, email: "somebody@example.cn" } })
@@ -310,10 +311,8 @@ it("moves the meeting that comes right after, and names the clash when that is d
   await published(session)
   const input = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
   expect(await late.confirm({ ...input, answers: { [`late-change:${debate}`]: "" } })).toMatchObject({
-    refusal: {
-      code: "change_not_ready",
-      causes: [expect.stringMatching(/第一次全体会议.*代表团审议|代表团审议.*第一次全体会议/)],
-    },
+    refusal: { code: "not_ready" },
+    blockers: [expect.stringMatching(/第一次全体会议.*代表团审议|代表团审议.*第一次全体会议/)],
   })
   const { lines, changeId } = await carryOut(input)
   expect(lines.answers[0]?.lines).toMatchObject([{ key: debate, ticked: true }])

@@ -4,9 +4,9 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { addBus, addMeal, move } from "../coverage/ground"
 import { accepted, NOW, published } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
@@ -33,7 +33,7 @@ async function onLeave() {
   return {
     session,
     async undo(): Promise<void> {
-      const undone = accepted(await undoChange(organiser, { eventId, changeId }, later(10)))
+      const undone = accepted(await undoAndReview(organiser, { eventId, changeId }, later(10)))
       accepted(await confirmUrgent(checker, undone.versionId, later(11)))
     },
     async withdraw(): Promise<void> {

@@ -26,6 +26,8 @@ import { lateDesk } from "./desk"
 
 export const EVERYTHING = { car: "APPROVED with a car", lunch: true, bed: true, bus: true, task: true }
 export const NOTHING_HELD = { car: "CANCELLED", lunch: false, bed: false, bus: false, task: false }
+/** An absence frees all but the task, whose successor the review asks for. */
+export const ONLY_TASK = { ...NOTHING_HELD, task: true }
 
 /** A published session in which 李龚 chairs, and has a car to the opening, an ordered lunch, a bed, a seat in the bus and a task that he leads. */
 export const busySession = cachedFixture(async () => {

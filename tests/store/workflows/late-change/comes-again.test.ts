@@ -8,9 +8,9 @@ import { moveSeats } from "@/lib/seating/store/move"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, NOW, published } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
 
@@ -51,7 +51,8 @@ async function onLeave() {
     },
     withdraw: async () => accepted(await editPlan(withdrawLeave)(delegate, presenceId, later(7))),
     refuse: async () => accepted(await decide(presenceId, "REFUSED")),
-    undo: async (changeId: string) => accepted(await undoChange(organiser, { eventId, changeId }, later(8))).versionId,
+    undo: async (changeId: string) =>
+      accepted(await undoAndReview(organiser, { eventId, changeId }, later(8))).versionId,
     today: async () => (await waitingFor(organiser, later(9))).filter(({ sentence }) => sentence.includes("王伟")),
     hasPublishedSeat: async () =>
       (await latestPublished(db(), eventId)).snapshot.seating[0].seats.some((seat) => seat.participationId === who),

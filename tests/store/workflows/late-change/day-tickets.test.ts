@@ -13,14 +13,12 @@ import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { createSession } from "@/lib/workflows/start/store/session"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { makeUser } from "@/tests/support/users"
@@ -84,8 +82,7 @@ async function conference(isListFirst = true) {
       const answers = Object.fromEntries(meetings.map(({ id }) => [`meetings:attends ${id}`, ""]))
       const happened = { what: "joins", name, category: "DEPUTY", diet: "No nuts" }
       const change = changeInput.parse({ eventId, happened, answers })
-      const { shown } = await workOut(await event(), change, NOW)
-      return accepted(await confirmChange(actor, { ...change, shown, publish: true, ahead: "" }, NOW))
+      return accepted(await makeChange(actor, change, NOW))
     },
   }
 }
@@ -103,11 +100,11 @@ test("a newcomer gets a full ticket, unless a day is unticked", async () => {
   expect(await schedule("Sam Late")).toEqual(["Keynote", "Panel", "Dinner", "Closing plenary"])
   expect(await db().participation.count({ where: { diet: "No nuts" } })).toBe(1)
   expect((await gaps()).updated).toEqual([])
-  accepted(await undoChange(actor, { eventId, changeId }, NOW))
+  accepted(await undoAndReview(actor, { eventId, changeId }, NOW))
   const dayTicket = await join("Ruth Adler", ["Keynote", "Dinner"])
   expect(await schedule("Ruth Adler")).toEqual(["Closing plenary"])
   expect(await gaps()).toEqual(NO_GAPS)
-  accepted(await undoChange(actor, { eventId, changeId: dayTicket.changeId }, NOW))
+  accepted(await undoAndReview(actor, { eventId, changeId: dayTicket.changeId }, NOW))
 })
 
 test("somebody added without sign-ups is named where nearly everybody attends", async () => {
@@ -158,7 +155,7 @@ test.each([
   { what: "leave", scope: "event" },
   { what: "joins", name: "Sam Lee", category: "DEPUTY" },
 ])("a late change ($what) and its undo publish nobody else's sign-up, switch or removal", async (happened) => {
-  const { actor, eventId, event, add, schedule, applyAndPublish } = await conference()
+  const { actor, eventId, add, schedule, applyAndPublish } = await conference()
   const others = async () => {
     const { snapshot } = await latestPublished(db(), eventId)
     return snapshot.people
@@ -172,10 +169,9 @@ test.each([
   accepted(await deleteParticipants(actor, { eventId, ids: [await idOf("Eve Hill")] }))
   accepted(await editPlan(applySignUps)(actor, { eventId }))
   const change = changeInput.parse({ eventId, happened: { ...happened, who: await idOf("Ann Young") } })
-  const { shown } = await workOut(await event(), change, NOW)
-  const { changeId } = accepted(await confirmChange(actor, { ...change, shown, publish: true, ahead: "" }, NOW))
+  const { changeId } = accepted(await makeChange(actor, change, NOW))
   expect(await others()).toEqual(published)
-  accepted(await undoChange(actor, { eventId, changeId }, NOW))
+  accepted(await undoAndReview(actor, { eventId, changeId }, NOW))
   expect(await others()).toEqual(published)
   await applyAndPublish(4)
   for (const name of ["Zoe Park", "Tom Reed"])

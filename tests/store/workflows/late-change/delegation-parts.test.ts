@@ -7,9 +7,9 @@ import { planMeals } from "@/lib/logistics/meals/store/sittings"
 import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, published } from "../publishing/flow"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
 
@@ -40,7 +40,7 @@ async function carryOut(input: ChangeInput = move()): Promise<() => Promise<unkn
   const { changeId, versionId } = accepted(await late.confirm(input))
   await publish(versionId)
   return async () =>
-    publish(accepted(await undoChange(late.session.organiser, { eventId, changeId }, later(11))).versionId)
+    publish(accepted(await undoAndReview(late.session.organiser, { eventId, changeId }, later(11))).versionId)
 }
 
 async function newsOf(name: string): Promise<string> {

@@ -12,11 +12,11 @@ import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import { importPeople } from "@/lib/workflows/editing/store/aside"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { turnStep } from "@/tests/support/row-steps"
 import { accepted, NOW, published } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
@@ -89,7 +89,7 @@ async function turn(redo = false): Promise<void> {
 }
 
 const atDesk = (groupId: string, more: object = {}) =>
-  late.confirm(late.asked({ what: "delegation", who: late.idOf("赵四"), groupId }, more), { publish: false })
+  late.confirm(late.asked({ what: "delegation", who: late.idOf("赵四"), groupId }, more))
 
 test("the form says what follows, the seat follows in the draft, and all else when the version is published", async () => {
   const seats = await late.seats()
@@ -117,7 +117,7 @@ test("the form says what follows, the seat follows in the draft, and all else wh
 test("the seats are those that the desk gives", async () => {
   const { changeId } = accepted(await atDesk(newGroupId))
   const ofDesk = await late.seats()
-  accepted(await undoChange(late.session.organiser, { eventId, changeId }, NOW))
+  accepted(await undoAndReview(late.session.organiser, { eventId, changeId }, NOW))
   await regroup()
   expect(await late.seats()).toEqual(ofDesk)
 })

@@ -5,10 +5,10 @@ import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import { editionFor } from "@/lib/workflows/handbook/queries/edition"
 import { correctionsSince } from "@/lib/workflows/handbook/rules/erratum"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, published } from "../publishing/flow"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
 
@@ -64,7 +64,7 @@ it("shows another delegation on the page and in the erratum only once it is publ
   const duty = async () => (await db().participation.findUniqueOrThrow({ where: { id: late.idOf("赵四") } })).duty
   expect(await duty()).toBe("")
 
-  await publish(accepted(await undoChange(late.session.organiser, { eventId, changeId }, later(9))).versionId)
+  await publish(accepted(await undoAndReview(late.session.organiser, { eventId, changeId }, later(9))).versionId)
   expect([await late.seats(), await duty()]).toEqual([before.seats, "团长"])
   expect(await pageOf("赵四")).toMatchObject({ group: "南坪镇代表团", meetings: before.page.meetings })
 })
@@ -88,6 +88,6 @@ it("seats a rostrum again whose order is that of the list", async () => {
 it("knows no delegation of another event, and no change to one's own", async () => {
   const other = await db().group.findFirstOrThrow({ where: { eventId: { not: eventId } } })
   const foreign = late.asked({ what: "delegation", who: late.idOf("赵四"), groupId: other.id })
-  await expect(late.desk(foreign)).rejects.toThrow("nothing worked out")
-  expect((await late.desk(await moveTo("赵四", "南坪镇"))).lines).toMatchObject({ meetings: [], answers: [] })
+  expect((await late.confirm(foreign)).refusal.code).toBe("no_such_group")
+  expect((await late.confirm(await moveTo("赵四", "南坪镇"))).refusal.code).toBe("nothing_differs")
 })

@@ -1,10 +1,9 @@
 import { textIn } from "@/lib/kernel/worded"
 import { db } from "@/lib/platform/db"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { type ChangeInput, type ConfirmChange, changeInput } from "@/lib/workflows/late-change/schema"
+import { type ChangeInput, changeInput } from "@/lib/workflows/late-change/schema"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { cachedFixture } from "@/tests/support/cached-fixture"
+import { makeChange, tryChange } from "@/tests/support/late-change"
 import { NOW, published } from "../publishing/flow"
 import { type SmallSession, smallSession } from "../publishing/session"
 
@@ -21,13 +20,9 @@ export const lateDesk = cachedFixture(async (prepare?: (session: SmallSession) =
   await db().printRecord.create({ data: { ...printed, userId: organiser.id, userName: organiser.name } })
   const idOf = (name: string): string => people[name] ?? ""
   const asked = (happened: object, more: object = {}): ChangeInput => changeInput.parse({ eventId, happened, ...more })
-  const desk = async (input: ChangeInput, actor = organiser) => {
-    const found = await changePageData(actor, eventId, input, null, later(5))
-    if (!found?.preview) throw new Error("nothing worked out")
-    return found.preview
-  }
-  const confirm = async (input: ChangeInput, more: Partial<ConfirmChange> = {}, actor = organiser) =>
-    confirmChange(actor, { ...input, shown: (await desk(input)).shown, publish: true, ahead: "", ...more }, later(5))
+  const desk = (input: ChangeInput, actor = organiser) => tryChange(actor, input, later(5))
+  const confirm = (input: ChangeInput, more = {}, actor = organiser) =>
+    makeChange(actor, { ...input, ...more }, later(5))
   /** Seat ids by name. */
   const seats = async (): Promise<Record<string, string>> => {
     const rows = await db().seatAssignment.findMany({
@@ -46,3 +41,7 @@ export type LateDesk = Awaited<ReturnType<typeof lateDesk>>
 /** What a responder says, in Chinese. */
 export const saidBy = ({ answers }: { answers: readonly AnswerPart[] }, by: string): string[] =>
   answers.filter((part) => part.by === by).flatMap(({ lines }) => lines.map(({ words }) => textIn(words, "zh-CN")))
+
+/** What a review says that publishing does besides its decisions, in Chinese. */
+export const workOf = ({ consequences }): string =>
+  consequences.flatMap(({ lines }) => lines.map((line) => textIn(line, "zh-CN"))).join("\n")

@@ -4,7 +4,6 @@ import { bulkUpdate, updateParticipant } from "@/lib/core/people/store/edit"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { withTypedName } from "@/lib/workflows/late-change/rules/typed-name"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
@@ -64,17 +63,4 @@ test("a membership that ends during a session is asked about, offered on Today, 
   accepted(await late.confirm(late.asked(leave), { publish: false }))
   expect(await offered()).toEqual([])
   expect((await line())?.text).not.toContain("资格")
-})
-
-test("the preview of a substitute shows the name that is typed", async () => {
-  const { session, idOf, asked, desk } = await lateDesk()
-  await db().participation.update({ where: { id: idOf("赵四") }, data: { category: "OBSERVER" } })
-  await db().meetingScope.create({
-    data: { meetingId: session.opening, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" },
-  })
-  const linesFor = async (name: string) =>
-    (await desk(asked({ what: "substitute", who: idOf("赵四"), scope: "event", name, post: "…" }))).lines
-  const unnamed = await linesFor("受委托人")
-  expect(withTypedName(unnamed, "受委托人", " 孙立")).toEqual(await linesFor("孙立"))
-  expect(withTypedName(unnamed, "受委托人", "")).toEqual(unnamed)
 })

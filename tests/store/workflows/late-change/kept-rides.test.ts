@@ -88,7 +88,12 @@ test("the desk and its record say that the ride is kept, unless its line is tick
   expect(await shown("event", { [`cars:${requestId}`]: "yes" })).not.toContain(KEPT)
   expect(await shown("day:2027-01-13")).not.toContain(KEPT)
   expect(await shown("day:2027-01-13", { [`cars:${requestId}`]: "" })).toContain(KEPT)
-  const { changeId } = accepted(await confirm(leave("event"), { publish: false }))
+  const { offers } = await desk(leave("day:2027-01-13"))
+  expect(
+    offers.flatMap(({ lines }) => lines),
+    "the form offers it",
+  ).toContainEqual(expect.objectContaining({ key: requestId, ticked: true }))
+  const { changeId } = accepted(await confirm(leave("event")))
   const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
   expect(saidBy(recordFormat.open(record), "cars.rides").join()).toContain(KEPT)
   expect([await state(), (await undecided()).length]).toEqual(["APPROVED", 1])
@@ -147,9 +152,7 @@ test.each(["board", "desk"])("an own ride is warned of once when its meeting is 
   const { asked, agree } = await atForm(() => publishVersion(busy.organiser, versionId, NOW))
   await agree()
   const after = await warnings()
-  expect([before.length, after.length, asked.includes("未随会议调整")]).toEqual(
-    way === "board" ? [0, 1, true] : [1, 1, false],
-  )
+  expect([before.length, after.length, asked.includes("未随会议调整")]).toEqual([0, 1, true])
   await db().meeting.update({ where: { id: busy.debate }, data: { note: "请带文件" } })
   await published(busy.session)
   expect(await warnings()).toEqual(after)

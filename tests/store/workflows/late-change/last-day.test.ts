@@ -5,9 +5,9 @@ import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { addMeal, lodge, move } from "../coverage/ground"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { lateDesk, later, saidBy } from "./desk"
@@ -32,7 +32,7 @@ async function catered() {
   await db().handMessage.updateMany({ data: { toldAt: NOW, how: "group" } })
   return {
     ...late,
-    undo: (changeId: string) => undoChange(organiser, { eventId, changeId }, later(10)),
+    undo: (changeId: string) => undoAndReview(organiser, { eventId, changeId }, later(10)),
     async state() {
       const { event, meetings } = (await latestPublished(db(), eventId)).snapshot
       const { cancelled, startsAt } = meetings.find(({ id }) => id === debate)
@@ -81,7 +81,7 @@ test("a guest whose bed is taken on the added night is named, and keeps the old 
   await db().stay.create({ data: { participationId: idOf("周海燕"), roomId, bed: 1, sharesAs: "MALE", ...nights } })
   const input = asked({ what: "days", day: "2027-01-15" })
   const [, name] = /无法续住：(..)/.exec(saidBy((await desk(input)).lines, "lodging.departures").join())
-  accepted(await confirm(input, { publish: false }))
+  accepted(await confirm(input))
   const short = await db().stay.findMany({ where: { leavesOn: "2027-01-14" } })
   expect(short.map(({ participationId }) => participationId)).toEqual([idOf(name)])
 })

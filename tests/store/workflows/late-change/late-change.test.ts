@@ -4,15 +4,18 @@ import { db } from "@/lib/platform/db"
 import { applyMoves } from "@/lib/seating/store/move"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { checkVersion } from "@/lib/workflows/publishing/store/check"
 import { checkAfterwards } from "@/lib/workflows/publishing/store/check-after"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { listChanges } from "@/lib/workflows/review/queries/changes"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
+import { proposeVersion } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { formFor, undoAndReview } from "@/tests/support/late-change"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
 
@@ -64,7 +67,16 @@ describe("somebody is away for the whole event", () => {
     ])
   })
 
-  it("is one transaction: seats, chair, task for the cards, leave, record and proposal", async () => {
+  it("counts as soon as it is saved, and moves nobody before the review", async () => {
+    const before = { seats: await seats(), chairs: await chairs() }
+    const { changeId } = accepted(await confirm(asked(leave("李龚")), { publish: false }))
+    expect(await db().presence.count({ where: { participationId: idOf("李龚"), decision: "APPROVED" } })).toBe(1)
+    expect({ seats: await seats(), chairs: await chairs() }).toEqual(before)
+    const { event } = await changesOf(session.organiser, session.eventId)
+    expect(await listChanges(event, later(6), "zh-CN")).toMatchObject([{ changeIds: [changeId], isAnswer: true }])
+  })
+
+  it("is submitted with its seats, chair, task for the cards, leave and record", async () => {
     const input = asked(leave("李龚"), { answers: late.chairedBy("张三") })
     const { changeId, versionId } = accepted(await confirm(input))
     expect(Object.keys(await seats())).not.toContain("李龚")
@@ -113,17 +125,17 @@ describe("somebody is away for the whole event", () => {
     const before = { seats: await seats(), chairs: await chairs() }
     const input = asked(leave("李龚"), { answers: late.chairedBy("张三") })
     const { changeId } = accepted(await confirm(input))
-    accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(7)))
+    accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId }, later(7)))
     expect({ seats: await seats(), chairs: await chairs() }).toEqual(before)
     expect(await db().presence.count({ where: { participationId: idOf("李龚"), endedAt: null } })).toBe(0)
     expect(await db().planVersion.count({ where: { eventId: session.eventId, status: "PROPOSED" } })).toBe(0)
-    expect(codeOf(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(8)))).toBe(
+    expect(codeOf(await undoAndReview(session.organiser, { eventId: session.eventId, changeId }, later(8)))).toBe(
       "undone_already",
     )
     const again = accepted(await confirm(input))
     const stage = { seatId: before.seats.张三, participationId: idOf("王伟") }
     await db().seatAssignment.updateMany({ where: { participationId: idOf("王伟") }, data: stage })
-    const outcome = await undoChange(
+    const outcome = await undoAndReview(
       session.organiser,
       { eventId: session.eventId, changeId: again.changeId },
       later(9),
@@ -163,19 +175,21 @@ it("somebody who joins gets a seat in every meeting that is for them, and leaves
   const input = asked({ what: "joins", name: "孙立", category: "DEPUTY", groupId: group?.id, post: "", phone: "" })
   const { changeId } = accepted(await confirm(input))
   expect(await seats()).toHaveProperty("孙立")
-  accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(7)))
+  accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId }, later(7)))
   expect(await seats()).not.toHaveProperty("孙立")
   expect(await db().participation.count({ where: { eventId: session.eventId, person: { name: "孙立" } } })).toBe(0)
 })
 
 describe("refuses", () => {
-  it("when the plan looks different by now, and writes nothing", async () => {
-    const input = asked(leave("李龚"))
-    const { shown } = await desk(input)
+  it("a review whose seats have changed since, and arranges nothing", async () => {
+    const { eventId, organiser } = session
+    accepted(await confirm(asked(leave("李龚")), { publish: false }))
+    const choices = previewInput.parse({ eventId })
+    const { shown } = accepted(await previewReview(organiser, choices, later(5), "zh-CN"))
     await db().seatAssignment.deleteMany({ where: { participationId: idOf("李龚") } })
-    const outcome = await confirmChange(session.organiser, { ...input, shown, publish: true, ahead: "" }, later(5))
-    expect(codeOf(outcome)).toBe("change_looks_different")
-    expect(await db().presence.count({ where: { participation: { eventId: session.eventId } } })).toBe(0)
+    const outcome = await proposeVersion(organiser, eventId, "", later(5), undefined, { ...choices, shown })
+    expect(codeOf(outcome)).toBe("draft_changed")
+    expect((await changesOf(organiser, eventId)).changes).toMatchObject([{ record: { toArrange: {} }, version: null }])
   })
 
   it("leave nobody else approved, unless the event allows it", async () => {
@@ -186,7 +200,7 @@ describe("refuses", () => {
   it("those who do not run the event", async () => {
     const input = asked(leave("李龚"))
     for (const actor of [session.checker, session.clerk, session.outsider])
-      expect(await changePageData(actor, session.eventId, input, null, NOW), actor.name).toBeNull()
+      expect(await formFor(actor, input, NOW), actor.name).toBeNull()
     expect(codeOf(await confirm(input, {}, session.clerk))).toBe("not_allowed")
     expect(codeOf(await confirm(input, {}, session.outsider))).toBe("no_such_event")
   })
@@ -206,7 +220,7 @@ describe("published first, checked afterwards", () => {
 
   it("only where the office allows it", async () => {
     expect(codeOf(await ahead())).toBe("check_comes_first")
-    expect(await db().presence.count({ where: { participation: { eventId: session.eventId } } })).toBe(0)
+    expect(await latestPublished(db(), session.eventId)).toMatchObject({ number: 1 })
   })
 
   it("tells people at once, and waits for somebody else to check it", async () => {
@@ -228,7 +242,7 @@ describe("published first, checked afterwards", () => {
     accepted(await checkAfterwards(session.checker, { versionId: versionId ?? "", wrong: "人员有误" }, later(7)))
     const waits = async () => (await waitingFor(session.organiser, NOW)).map(({ code }) => code)
     expect(await waits()).toContain("change_to_correct")
-    const undone = accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(8)))
+    const undone = accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId }, later(8)))
     accepted(await confirmUrgent(session.checker, undone.versionId ?? "", later(9)))
     expect(await waits()).not.toContain("change_to_correct")
   })

@@ -19,11 +19,11 @@ import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { outlookFor } from "@/lib/workflows/readiness/queries/outlook"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
+import { formFor, undoAndReview } from "@/tests/support/late-change"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
@@ -71,7 +71,7 @@ test("an ended mandate needs no reason or approver, is nowhere called leave, and
     expect(list.map(({ name }) => name).filter((name) => ["李龚", "王伟"].includes(name))).toEqual(["王伟"])
   expect(sumOf(await receiptTallies(eventId))).toMatchObject({ total: 5, away: 0 })
 
-  const { versionId } = accepted(await undoChange(organiser, { eventId, changeId }, later(8)))
+  const { versionId } = accepted(await undoAndReview(organiser, { eventId, changeId }, later(8)))
   accepted(await confirmUrgent(busy.checker, versionId, later(9)))
   expect([await busy.holds(), (await busy.seats()).李龚]).toEqual([EVERYTHING, "stage/0/2"])
   const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
@@ -124,7 +124,9 @@ test("the desk tells a death and a suspension from an ended mandate", async () =
   await loseMandate(late.idOf("王伟"), NOW, "suspended")
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id: late.idOf("周海燕") } })
   await db().death.create({ data: { personId, day: "2027-01-01", ended: {} } })
-  const bars = ["王伟", "周海燕", "赵四"].map(async (name) => (await late.desk(leaveOf(late, name))).bar)
+  const bars = ["王伟", "周海燕", "赵四"].map(
+    async (name) => (await formFor(late.session.organiser, leaveOf(late, name), later(5))).absence.bar,
+  )
   expect(await Promise.all(bars)).toEqual(["suspended", "died", null])
 })
 

@@ -7,9 +7,9 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, NOW } from "../publishing/flow"
 import { busySession } from "./busy-session"
 import { later } from "./desk"
@@ -35,7 +35,7 @@ async function newsDesk() {
       return done.changeId
     },
     async undo(changeId: string): Promise<void> {
-      const { versionId } = accepted(await undoChange(organiser, { eventId, changeId }, later(7)))
+      const { versionId } = accepted(await undoAndReview(organiser, { eventId, changeId }, later(7)))
       accepted(await confirmUrgent(checker, versionId, later(8)))
     },
     async news(): Promise<string[]> {
@@ -56,10 +56,10 @@ test("leave for a whole day reads as that day", async () => {
 test("a page drops all that a change has said once it is taken back, and drops the return once there is leave again", async () => {
   const { leave, undo, news } = await newsDesk()
   const changeId = await leave("event")
-  expect((await news()).join()).toMatch(/原定房间.*已取消/)
+  expect((await news()).join()).toMatch(/您不再担任.*主持人/)
   await undo(changeId)
   expect(ofLeave(await news())).toEqual([BACK])
-  expect((await news()).join()).not.toMatch(/原定房间.*已取消/)
+  expect((await news()).join()).not.toMatch(/您不再担任.*主持人/)
   await leave("event")
   expect(ofLeave(await news())).toEqual(["您的请假已登记：全程"])
 })
@@ -81,6 +81,6 @@ test("an undo that leaves the leave standing does not call the person back", asy
   accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
   await undo(await leave("event"))
   const told = JSON.stringify(await db().noticeRecipient.findMany({ select: { changes: true } }))
-  expect(told).toContain("您的请假已登记")
+  expect(told).toContain("您不再担任")
   expect(told).not.toContain(BACK)
 })

@@ -32,14 +32,12 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadOwnerChoices } from "@/lib/session/tasks/queries/owners"
 import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { loadSessionOpenings } from "@/lib/workflows/publishing/queries/openings"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, tryChange, undoAndReview } from "@/tests/support/late-change"
 import { lodged } from "../../logistics/lodging/hotel"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -214,8 +212,7 @@ test.each([
 
   now.mockReturnValue(EVENING)
   const input = asked({ what: "leave", who: participationId, scope: "event", reason: "住院", approvedBy: "主任" })
-  const { shown } = (await changePageData(organiser, eventId, input, null, EVENING)).preview
-  const { versionId } = accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, EVENING))
+  const { versionId } = accepted(await makeChange(organiser, input, EVENING))
   accepted(await confirmUrgent(session.checker, versionId, EVENING))
   const away = await phone()
   for (const text of ["自1月13日 19:00 起至活动结束", "您的请假已登记：自1月13日起至活动结束", "确认销假"])
@@ -231,7 +228,7 @@ test.each([
   expect(await found()).toEqual([])
   expect(await phone()).not.toMatch(/请回执|您已请假|请假已登记/)
   const joins = asked({ what: "joins", name: "方晓", category: "STAFF" })
-  const { lines } = (await changePageData(organiser, eventId, joins, null, clock.now())).preview
+  const { lines } = await tryChange(organiser, joins, clock.now())
   expect(lines.told.count, "the return is published with the newcomer").toBe(2)
 })
 
@@ -265,8 +262,7 @@ test.each(["free", "taken"])("a return seats a deputy whose former seat is %s, a
   const [left, back] = ["06:00", "07:00"].map((time) => at("2027-01-13", time))
   const now = vi.spyOn(clock, "now").mockReturnValue(left)
   const input = asked({ what: "leave", who: idOf("王伟"), scope: "event", reason: "就医", approvedBy: "主任" })
-  const { shown } = (await changePageData(organiser, eventId, input, null, left)).preview
-  const { changeId } = accepted(await confirmChange(organiser, { ...input, shown, publish: false, ahead: "" }, left))
+  const { changeId } = accepted(await makeChange(organiser, input, left))
   if (seat === "taken")
     await db().seatAssignment.updateMany({ where: { participationId: idOf("赵四") }, data: { seatId: before.王伟 } })
   const others = await seats()
@@ -278,5 +274,5 @@ test.each(["free", "taken"])("a return seats a deputy whose former seat is %s, a
   await dialog.agree()
   expect(dialog.asked).toContain(seat === "free" ? "恢复原座位" : "重新安排座位")
   expect(await seats()).toEqual({ ...others, 王伟: seat === "free" ? before.王伟 : expect.any(String) })
-  expect((await undoChange(organiser, { eventId, changeId }, back)).ok).toBe(seat === "free")
+  expect((await undoAndReview(organiser, { eventId, changeId }, back)).ok).toBe(seat === "free")
 })

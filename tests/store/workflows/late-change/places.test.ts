@@ -2,11 +2,11 @@ import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { accepted, codeOf } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -23,7 +23,7 @@ beforeEach(async () => {
 const meeting = (id: string) =>
   db().meeting.findUniqueOrThrow({ where: { id }, select: { startsAt: true, endsAt: true, roomId: true } })
 const undo = (changeId: string) =>
-  undoChange(late.session.organiser, { eventId: late.session.eventId, changeId }, later(9))
+  undoAndReview(late.session.organiser, { eventId: late.session.eventId, changeId }, later(9))
 const hallOf = async () => (await db().seatingPlan.findUniqueOrThrow({ where: { id: late.session.planId } })).hallId
 
 /** Another room with a hall of so many rows. */
@@ -78,7 +78,7 @@ describe("a broken seat", () => {
   })
   it("is unknown when the hall has no such seat", async () => {
     const input = late.asked({ what: "seat", hallId: await hallOf(), seat: "99排1座" })
-    await expect(late.desk(input)).rejects.toThrow("nothing worked out")
+    expect(codeOf(await late.confirm(input))).toBe("no_seat_called")
   })
 })
 
@@ -265,6 +265,6 @@ it("a meeting can be moved to a room that the session does not use", async () =>
   const { eventId, organiser } = late.session
   const { venueId, layouts } = await db().room.findFirstOrThrow()
   const { id } = await db().room.create({ data: { venueId, name: "第三会议室", layouts } })
-  const { places } = await changePageData(organiser, eventId, null, null, later(1))
+  const { places } = await loadChangeForm(organiser, eventId, {}, later(1))
   expect([places.rooms, places.allRooms].map((rooms) => rooms.some((room) => room.id === id))).toEqual([false, true])
 })

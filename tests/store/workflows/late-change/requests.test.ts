@@ -11,11 +11,11 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import type { ChangeInput } from "@/lib/workflows/late-change/schema"
+import { type ChangeInput, changeInput } from "@/lib/workflows/late-change/schema"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { formFor, undoAndReview } from "@/tests/support/late-change"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
 import { type LateDesk, lateDesk, later } from "./desk"
@@ -24,10 +24,14 @@ freshDatabase({ forEachTest: true })
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
 afterEach(() => void vi.restoreAllMocks())
 
-const undo = undoChange
+const undo = undoAndReview
 const lineOf = async (actor: UserActor) =>
   (await waitingFor(actor, later(1))).find(({ code }) => code === "leave_to_decide")
 const standing = () => db().presence.findMany({ where: { answer: "LEAVE", endedAt: null } })
+
+/** What the form at this address saves. */
+const formAt = (eventId: string, search: object, typed = {}) =>
+  changeInput.parse({ eventId, happened: { ...askedFor(eventId, search).address, ...typed } })
 
 /** A request from the person's phone, and what Today's button gives to the desk. */
 async function requested({ session: { eventId, organiser }, idOf }: LateDesk, name: string, scope = "event") {
@@ -35,7 +39,7 @@ async function requested({ session: { eventId, organiser }, idOf }: LateDesk, na
   accepted(await askLeave(delegate, leaveFields.parse({ scope, reason: "因病" }), 1, NOW))
   const line = await lineOf(organiser)
   const search = Object.fromEntries(new URL(line.leadsTo ?? "/", "http://huiwu.test").searchParams)
-  return { delegate, line, input: askedFor(eventId, search, "").ask }
+  return { delegate, line, input: line.leadsTo && formAt(eventId, search) }
 }
 const approvedBy = (input: ChangeInput, name: string) => ({
   ...input,
@@ -57,31 +61,28 @@ test("one confirmation approves a chair's request and frees all, and one undo le
   expect(await busy.seats()).not.toHaveProperty("李龚")
   const chairs = () => db().meetingScope.findMany({ where: { role: "CHAIR" } })
   expect(await chairs()).toMatchObject([{ participationId: busy.people.张三 }])
-  expect((await changePageData(organiser, eventId, input, null, later(6))).preview).toBeNull()
+  expect((await formFor(organiser, input, later(6))).absence).toBeNull()
   accepted(await confirmUrgent(busy.checker, versionId, later(6)))
 
   const undone = accepted(await undo(organiser, { eventId, changeId }, later(7)))
   accepted(await confirmUrgent(busy.checker, undone.versionId, later(8)))
-  expect(await db().outboxMessage.count({ where: { kind: "decision" } })).toBe(0)
+  expect(await db().outboxMessage.count({ where: { kind: "decision" } }), "approved, and waiting again").toBe(2)
   expect(await standing()).toMatchObject([{ decision: "PENDING", reason: "因病", saidAt: NOW, decidedByName: null }])
   expect([await busy.holds(), await busy.seats()]).toEqual([EVERYTHING, seats])
   expect(await chairs()).toMatchObject([{ participationId: busy.id }])
-  expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).toContain("重新等待审批")
+  expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).toContain("待审批")
   expect((await lineOf(organiser)).sentence).toBe(line.sentence)
 })
 
-test.each([
-  ["days ahead", later(6), null],
-  ["two hours ahead", new Date("2027-01-12T22:30:00Z"), expect.any(String)],
-])("a request approved at the desk %s is one message, and urgent only when it is near", async (_, now, urgentBy) => {
+test("a request that is approved as a late change is answered at once, and not again with the version", async () => {
   const late = await lateDesk()
   const { input } = await requested(late, "张三")
   await db().outboxMessage.deleteMany()
+  const messages = () => db().outboxMessage.findMany({ where: { payload: { path: ["name"], equals: "张三" } } })
   const { versionId } = accepted(await late.confirm(input))
-  accepted(await confirmUrgent(late.session.checker, versionId, now))
-  expect(await db().outboxMessage.findMany({ where: { payload: { path: ["name"], equals: "张三" } } })).toMatchObject([
-    { urgentBy, payload: { text: expect.stringContaining("您的请假申请已获批准：全程") } },
-  ])
+  expect(await messages()).toMatchObject([{ kind: "decision" }])
+  accepted(await confirmUrgent(late.session.checker, versionId, later(6)))
+  expect(await messages()).toHaveLength(1)
 })
 
 test("a request that touches no seat or role is approved with one press", async () => {
@@ -111,7 +112,7 @@ test("whoever entered a request does not approve it at the desk, but enters a le
   const fields = answerFields.parse({ answer: "LEAVE", reason: "住院" })
   const { presenceId: requestId } = accepted(await enterAnswer(organiser, id, fields, NOW))
   const input = late.asked({ what: "leave", who, scope: "event", requestId })
-  expect((await late.desk(input)).request.needsApprover).toBe(true)
+  expect((await formFor(organiser, input, later(1))).absence.request.needsApprover).toBe(true)
   expect(codeOf(await late.confirm(input))).toBe("needs_approver")
   expect(codeOf(await late.confirm(approvedBy(input, organiser.name)))).toBe("entered_by_yourself")
   expect(await late.seats()).toHaveProperty("王伟")
@@ -124,7 +125,7 @@ test("another person's request is not found, and the undo does not revive one th
   const { eventId, organiser } = late.session
   const { delegate, line, input } = await requested(late, "王伟")
   const ofOther = late.asked({ what: "leave", who: late.idOf("赵四"), scope: "event", requestId: line.id })
-  expect((await changePageData(organiser, eventId, ofOther, null, later(2))).preview).toBeNull()
+  expect((await formFor(organiser, ofOther, later(2))).absence).toBeNull()
   const { changeId } = accepted(await late.confirm(input))
   accepted(await editPlan(withdrawLeave)(delegate, line.id, later(6)))
   accepted(await undo(organiser, { eventId, changeId }, later(7)))
@@ -150,10 +151,11 @@ test.each(["waits", "approved"])(
       accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
     const before = await asking()
     const line = (await waitingFor(organiser, later(1))).find((item) => item.id === id || item.code === "seat_to_clear")
-    const search = Object.fromEntries(new URL(line.leadsTo ?? line.href, "http://huiwu.test").searchParams)
-    const input = askedFor(eventId, search, "受委托人").ask
+    const search = { what: "substitute", who: participationId, requestId: id }
+    expect(line.leadsTo ?? line.href).toContain(state === "waits" ? `${new URLSearchParams(search)}` : "/publish?only=")
+    const input = formAt(eventId, search, { name: "石磊" })
     const shown = JSON.stringify((await late.desk(input)).lines.told)
-    expect([shown.match(/石磊/g), shown.includes("受委托人")]).toEqual([["石磊"], false])
+    expect(shown.match(/石磊/g)).toEqual(["石磊"])
     const { changeId, versionId } = accepted(await late.confirm(input))
     accepted(await confirmUrgent(checker, versionId, later(6)))
     expect((await late.seats()).石磊).toBe(seats.赵四)
@@ -165,7 +167,7 @@ test.each(["waits", "approved"])(
     const { people } = (await latestPublished(db(), eventId)).snapshot
     expect(people.filter(({ name }) => name === "石磊")).toHaveLength(1)
 
-    accepted(await undo(organiser, { eventId, changeId }, later(7)))
+    accepted(await editPlan(undoChange)(organiser, { eventId, changeId }, later(7)))
     expect([await late.seats(), (await asking()).decision]).toEqual([seats, before.decision])
   },
 )

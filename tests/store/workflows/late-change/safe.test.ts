@@ -9,11 +9,11 @@ import { printDocument } from "@/lib/session/documents/store/print"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import type { ChangeLines } from "@/lib/workflows/late-change/schema/lines"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted, codeOf, published } from "../publishing/flow"
 import { addPerson, at } from "../publishing/session"
 import { type LateDesk, lateDesk, later, saidBy } from "./desk"
@@ -33,6 +33,10 @@ const leave = (name: string, more: object = {}) =>
 it("proposes nobody but a substitute for another's report", async () => {
   const report = { meetingId: session.opening, position: 0, title: "政府工作报告", speaker: "赵四" }
   const { id } = await db().agendaItem.create({ data: report })
+  await db().participation.update({ where: { id: late.idOf("赵四") }, data: { category: "OBSERVER" } })
+  await db().meetingScope.create({
+    data: { meetingId: session.opening, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" },
+  })
   const represented = await late.desk(leave("赵四", { what: "substitute", name: "周正", post: "副县长" }))
   expect(saidBy(represented.lines, "meetings.roles")).toEqual([expect.stringMatching(/赵四改为周正$/)])
   const { lines } = await late.desk(leave("赵四"))
@@ -94,7 +98,7 @@ it("moves the fewest cards once the seats are settled, names what that costs, an
   expect(problemsOf(lines)).toEqual([expect.stringMatching(/^第一次全体会议：主席台第 1 排有 \d 人的次序.*原因/)])
   const renamed = await carryOut(late.asked({ what: "details", who: late.idOf("李龚"), name: "李恭" }))
   for (const id of [renamed.changeId, changeId])
-    accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId: id }, later(9)))
+    accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId: id }, later(9)))
   expect(await late.seats()).toEqual(before)
   await unprinted()
   expect(moved((await late.desk(leave("张三"))).lines)).toBe(1)
@@ -126,9 +130,9 @@ it("says at once that a way of seating, or a substitute for a deputy, cannot be 
   await fullRostrum()
   const gap = { ...leave("张三"), seats: { [session.opening]: "leaveGap" as const } }
   expect(problemsOf((await late.desk(gap)).lines)).toContainEqual(expect.stringMatching(/^须先解决：.*空座位/))
-  expect(codeOf(await late.confirm(gap))).toBe("change_not_ready")
-  const represented = await late.desk(leave("张三", { what: "substitute", name: "周正", post: "副县长" }))
-  expect(problemsOf(represented.lines)).toEqual([expect.stringMatching(/^须先解决：.*请办理请假/)])
+  const represented = leave("张三", { what: "substitute", name: "周正", post: "副县长" })
+  expect(codeOf(await late.confirm(represented))).toBe("deputies_attend_in_person")
+  expect(codeOf(await late.confirm(gap))).toBe("not_ready")
 })
 
 const moveTo = (meetingId: string, day: string, from: string, more: object = {}) =>
@@ -167,7 +171,7 @@ it.each([
   expect(snapshot.seating.flatMap(({ seats }) => seats)).toHaveLength(seated)
   const joins = await late.desk(late.asked({ what: "joins", name: "孙立", category: "DEPUTY" }))
   expect(joins.lines.seats, "no seat in the hall that was left").toHaveLength(Math.sign(seated))
-  accepted(await undoChange(organiser, { eventId, changeId }, later(9)))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(9)))
   expect(await late.seats()).toEqual(before)
 })
 
@@ -181,7 +185,7 @@ it("takes a move back although the old seats had a fault before it", async () =>
   const answers = { [`late-change:seats ${opening}`]: "" }
   const { changeId, versionId } = accepted(await late.confirm({ ...move, answers }))
   accepted(await confirmUrgent(session.checker, versionId ?? "", later(6)))
-  expect(codeOf(await undoChange(organiser, { eventId, changeId }, later(9)))).toBe("accepted")
+  expect(codeOf(await undoAndReview(organiser, { eventId, changeId }, later(9)))).toBe("accepted")
   expect(await late.seats()).toEqual(before)
 })
 

@@ -3,15 +3,15 @@ import { db } from "@/lib/platform/db"
 import { checkRelease, submitRelease } from "@/lib/seating/store/release"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
-import { returnVersion } from "@/lib/workflows/publishing/store/check"
+import { returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { approveRelease } from "@/lib/workflows/publishing/store/release"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
 import { type LateDesk, lateDesk, later } from "./desk"
@@ -34,7 +34,7 @@ const leave = (name: string, meetingId: string) =>
     approvedBy: "李秋实",
   })
 const undo = async (changeId: string) =>
-  accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(7)))
+  accepted(await undoAndReview(session.organiser, { eventId: session.eventId, changeId }, later(7)))
 const check = async ({ versionId }: { versionId: string | null }) =>
   accepted(await confirmUrgent(session.checker, versionId ?? "", later(8)))
 const publishedMeetings = async () => (await latestPublished(db(), session.eventId))?.snapshot.meetings ?? []
@@ -86,7 +86,8 @@ describe("a change that is in the draft and has not been sent", () => {
     const { id: groupId } = await db().group.findFirstOrThrow({
       where: { eventId: session.eventId, shortName: "城关镇" },
     })
-    await save(chairOnLeave())
+    const first = accepted(await late.confirm(chairOnLeave()))
+    accepted(await withdrawVersion(session.organiser, first.versionId))
     await save(late.asked({ what: "delegation", who: late.idOf("赵四"), groupId }))
     const sent = accepted(await late.confirm(leave("张三", session.opening)))
     const shown = await changeToCheck(session.checker, session.eventId)
@@ -100,8 +101,6 @@ describe("a change that is in the draft and has not been sent", () => {
   it("also when it was returned, and its author cannot check that version", async () => {
     const first = accepted(await late.confirm(leave("李龚", session.debate), {}, session.second))
     accepted(await returnVersion(session.checker, first.versionId ?? "", "请核实", later(6)))
-    const desk = await changePageData(session.organiser, session.eventId, null, null, later(6))
-    expect(desk).toMatchObject({ waiting: "changes", checkers: [session.checker.name] })
     const sent = accepted(await late.confirm(leave("张三", session.opening)))
     expect(await changeToCheck(session.second, session.eventId)).toBeNull()
     await check(sent)
@@ -110,9 +109,9 @@ describe("a change that is in the draft and has not been sent", () => {
 
   it("holds the next one up while its own problem is open", async () => {
     const open = late.asked({ what: "time", meetingId: session.debate, day: "2027-01-13", from: "09:00" })
-    expect(codeOf(await late.confirm(open))).toBe("change_not_ready")
-    const { changeId } = await save(open)
-    expect(codeOf(await late.confirm(leave("张三", session.opening)))).toBe("change_not_ready")
+    const { refusal, changeId } = await late.confirm(open)
+    expect(refusal.code).toBe("not_ready")
+    expect(codeOf(await late.confirm(leave("张三", session.opening)))).toBe("not_ready")
     await undo(changeId)
     expect(codeOf(await late.confirm(leave("张三", session.opening)))).toBe("accepted")
   })
@@ -123,7 +122,8 @@ describe("a change that is in the draft and has not been sent", () => {
   })
 
   it("is not published in part by approving the seats of a meeting", async () => {
-    await save(chairOnLeave())
+    const first = accepted(await late.confirm(chairOnLeave()))
+    accepted(await withdrawVersion(session.organiser, first.versionId))
     const { eventId, planId } = session
     const { revision } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
     accepted(await submitRelease(session.organiser, { eventId, planId, revision, note: "" }, later(6)))
@@ -136,19 +136,19 @@ describe("a change that is in the draft and has not been sent", () => {
   })
 })
 
-it("the preview names those whom this change tells, and nobody for the changes that go along", async () => {
+it("the review names those whom this change tells, and those of the changes that go along", async () => {
   const told = async () => (await late.desk(leave("李龚", session.debate))).lines.told.names
   expect(await told()).toEqual(["李龚"])
   accepted(await late.confirm(leave("张三", session.opening)))
-  expect(await told()).toEqual(["李龚"])
+  expect(await told()).toEqual(["周海燕", "张三", "李龚"])
 })
 
-it("another chair in the draft goes out by name where a change publishes the lists of the meeting", async () => {
+it("another chair in the draft stays there when somebody else has leave from the meeting", async () => {
   const where = { meetingId: session.debate, role: "CHAIR", kind: "PERSON" } as const
   await db().meetingScope.create({ data: { ...where, participationId: late.idOf("王伟") } })
   await db().meeting.update({ where: { id: session.debate }, data: { chairText: "王伟" } })
   await check(accepted(await late.confirm(leave("李龚", session.debate))))
-  expect((await publishedMeetings())[1]).toMatchObject({ chair: [late.idOf("王伟")], chairText: "王伟" })
+  expect((await publishedMeetings())[1]).toMatchObject({ chair: [], chairText: "" })
 })
 
 it("the checker sees that a published change is being taken back", async () => {

@@ -3,10 +3,10 @@ import { initialSettings } from "@/lib/core/events/rules/assembly"
 import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { accepted } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
 
@@ -17,7 +17,7 @@ test("the desk lists a slot once, with its groups", async () => {
   const span = { startsAt: at("2027-01-14", "09:00"), endsAt: at("2027-01-14", "10:00") }
   for (const position of [1, 2])
     await db().meeting.create({ data: { eventId, kind: "OTHER", title: `第${position}组讨论`, position, ...span } })
-  const { places } = await changePageData(organiser, eventId, null, null, at("2027-01-13", "12:00"))
+  const { places } = await loadChangeForm(organiser, eventId, {}, at("2027-01-13", "12:00"))
   expect(places.meetings).toMatchObject([
     { title: "代表团审议", groups: [] },
     { title: "分组讨论", groups: [{ name: "第1组" }, { name: "第2组" }] },
@@ -55,7 +55,7 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
   expect(await db().notice.findFirst({ where: { eventId, version: { number: 2 } } })).toMatchObject({
     title: "会议安排变更通知",
   })
-  accepted(await undoChange(organiser, { eventId, changeId }, later(6)))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(6)))
   expect(await south()).toEqual(before)
 
   accepted(await confirm(asked(joins)))

@@ -5,12 +5,10 @@ import { initialSettings } from "@/lib/core/events/rules/assembly"
 import { createEvent } from "@/lib/core/events/store/create"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, tryChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { accepted, MONDAY, smallOffice } from "@/tests/support/small-office"
@@ -34,10 +32,10 @@ test("a speaker who drops out without a reason leaves the programme, and the und
   const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "Tom Reed" } } })
 
   const change = changeInput.parse({ eventId, happened: { what: "leave", who, scope: "event" } })
-  const { shown, lines } = await workOut(await event(), change, MONDAY)
+  const { lines } = await tryChange(admin, change, MONDAY)
   expect(JSON.stringify(lines.answers.find(({ by }) => by === "meetings.roles"))).toContain("Eve Hill")
-  const { changeId } = accepted(await confirmChange(admin, { ...change, shown, publish: true, ahead: "" }, MONDAY))
+  const { changeId } = accepted(await makeChange(admin, change, MONDAY))
   expect(await session()).toMatchObject({ chairText: "Ann Young", chair: chair.filter((id) => id !== who) })
-  accepted(await undoChange(admin, { eventId, changeId }, MONDAY))
+  accepted(await undoAndReview(admin, { eventId, changeId }, MONDAY))
   expect(await session()).toMatchObject({ chairText, chair })
 })

@@ -16,10 +16,10 @@ import { db } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printCateringList } from "@/lib/session/documents/store/catering"
 import { printDocument } from "@/lib/session/documents/store/print"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { tablesWith } from "../privacy/traces"
 import { accepted, NOW } from "../publishing/flow"
@@ -104,7 +104,7 @@ test.each(["office", "phone"])(
     expect([badges.includes("Ann Lee"), badges.includes("龚")]).toEqual([true, false])
 
     if (request) {
-      accepted(await undoChange(organiser, { eventId, changeId }, later(7)))
+      accepted(await undoAndReview(organiser, { eventId, changeId }, later(7)))
       const waiting = await db().presence.findFirstOrThrow({ where: { decision: "PENDING", endedAt: null } })
       accepted(await decidePresence(organiser, waiting.id, { decision: "APPROVED", note: "" }, later(8)))
     }

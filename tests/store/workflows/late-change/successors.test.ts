@@ -12,7 +12,9 @@ it("a long list of successors is searched, reaches everybody, and preselects no 
   const { id: groupId } = await db().group.findFirstOrThrow({ where: { eventId: session.eventId } })
   const names = [..."赵钱孙周吴郑冯陈褚"].flatMap((surname) => [..."春夏秋冬平"].map((given) => `${surname}${given}生`))
   for (const name of names) await addPerson(session.eventId, name, groupId, false)
-  const { lines } = await desk(asked({ what: "leave", who: idOf("李龚"), scope: "event" }))
+  const { lines } = await desk(
+    asked({ what: "leave", who: idOf("李龚"), scope: "event", reason: "住院", approvedBy: "主任" }),
+  )
   const { choice } = lines.answers.flatMap((part) => part.lines).find(({ key }) => key.startsWith("CHAIR")) ?? {}
   expect(choice?.value).toBe("")
   const found = (query: string) => findCandidates(choice?.people ?? [], query)[0]?.name

@@ -1,9 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { previewInput } from "@/lib/workflows/review/schema"
+import { previewReview } from "@/lib/workflows/review/store/preview"
 import { freshDatabase } from "@/tests/support/database"
+import { reviewChange } from "@/tests/support/late-change"
 import { accepted, NOW } from "../publishing/flow"
 import { atForm, busySession } from "./busy-session"
 import { namesConcernedBy } from "./concerned"
@@ -19,10 +23,10 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-const undo = undoChange
+const undo = editPlan(undoChange)
 
 test.each(["leave", "time"])(
-  "the undo of a published change of %s first names all who then hear of it",
+  "the undo of a published change of %s first names all who hear of it at once, and the review the others",
   async (what) => {
     const busy = await busySession()
     const { eventId, organiser, checker, opening } = busy
@@ -37,25 +41,30 @@ test.each(["leave", "time"])(
 
     const { asked, agree } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
     expect(await db().lateChange.count({ where: { undoneAt: null } })).toBe(1)
-    const { versionId } = await agree()
-    accepted(await confirmUrgent(checker, versionId, later(8)))
-
+    expect((await agree()).needsReview).toBe(true)
     const namesIn = (line: RegExp) => new Set([...asked.matchAll(line)].flatMap(([, names]) => names.split(/[、和]/)))
-    const sent = await db().outboxMessage.findMany({ where: { id: { notIn: known } } })
-    expect(namesIn(/系统将通知(.+)。/g)).toEqual(new Set(sent.map(({ payload }) => (payload as { name: string }).name)))
+    const sentTo = async () =>
+      new Set(
+        (await db().outboxMessage.findMany({ where: { id: { notIn: known } } })).map(({ payload }) => payload.name),
+      )
+    const atOnce = await sentTo()
+    expect(namesIn(/系统将通知(.+)。/g)).toEqual(atOnce)
+
+    const { messages } = accepted(await previewReview(organiser, previewInput.parse({ eventId }), later(7), "zh-CN"))
+    const { versionId } = accepted(await reviewChange(organiser, { eventId, changeId }, later(7)))
+    accepted(await confirmUrgent(checker, versionId, later(8)))
     const names = await namesConcernedBy({ id: versionId })
     expect(names.length).toBeGreaterThan(1)
-    expect(namesIn(/发布后.*通知(.+)。/g)).toEqual(new Set(names))
-    expect(asked).toContain(`须通知 ${names.length} 人`)
+    expect(messages.people, "drivers and task owners too").toBeGreaterThanOrEqual(names.length)
   },
 )
 
-test("the undo of a change that was never published asks, and names only the owner of its task", async () => {
+test("the undo of a change that was never published asks, and names the person and the owner of its task", async () => {
   const busy = await busySession()
   const { eventId, organiser, people } = busy
   const leave = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
   const { changeId } = accepted(await busy.confirm(busy.asked(leave)))
   const { asked } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
   expect(asked).toContain("恢复为变动前的状态")
-  expect(asked.match(/.*通知.*/g)).toEqual(["请电话通知周海燕。"])
+  expect(asked.split("\n").at(-1)).toBe("请电话通知周海燕、王伟。")
 })

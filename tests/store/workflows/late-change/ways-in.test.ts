@@ -15,13 +15,14 @@ import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent, publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { countUnpublished } from "@/lib/workflows/review/queries/changes"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { accepted, checked, codeOf, NOW } from "../publishing/flow"
+import { accepted, checked, codeOf, NOW, published } from "../publishing/flow"
 import { addPerson, at } from "../publishing/session"
-import { atForm, busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
+import { atForm, busySession, EVERYTHING, NOTHING_HELD, ONLY_TASK } from "./busy-session"
 import { lateDesk, later, saidBy } from "./desk"
 
 freshDatabase({ forEachTest: true })
@@ -46,27 +47,33 @@ async function turnNewest({ eventId, organiser }: Awaited<ReturnType<typeof busy
   accepted(await editPlan(undoOrRedo)(organiser, { eventId, stepId: String(step.id), redo }))
 }
 
-test("approved leave shows and frees what the person holds, leaves the chair open, and a phone takes it back", async () => {
+test("approved leave shows and frees what the person holds, leaves their roles open, and a phone takes it back", async () => {
   const busy = await busySession()
   const { delegate, presenceId } = await requested(busy)
   const { asked, agree } = await atForm(() => decide(busy.organiser, presenceId, APPROVED, NOW))
-  for (const line of [
-    /主持人：原为李龚，请指定接替人员/,
-    /审定主持词.*李龚改为孙强/,
-    /取消李龚.*用车/,
-    /301/,
-    /请电话通知/,
-  ])
-    expect(asked).toMatch(line)
+  for (const line of [/取消李龚.*用车/, /301/, /请电话通知/, /座次和分工.*核对并通知/]) expect(asked).toMatch(line)
   expect(await busy.holds()).toEqual(EVERYTHING)
   await agree()
-  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  expect(await busy.holds()).toEqual(ONLY_TASK)
   expect(await db().meetingScope.findMany({ where: { role: "CHAIR" } })).toMatchObject([{ participationId: busy.id }])
-  const mails = await db().outboxMessage.findMany({ where: { dedupeKey: { endsWith: busy.backupId } } })
-  expect(JSON.stringify(mails.map(({ payload }) => payload))).toMatch(/请您担任.*审定主持词/)
+  expect(await db().outboxMessage.count({ where: { dedupeKey: { endsWith: busy.backupId } } })).toBe(0)
   accepted(await withdraw(delegate, presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
   expect(await db().step.count({ where: { area: "absence" } })).toBe(0)
+  expect(await db().lateChange.count({ where: { undoneAt: null } }), "nothing is left to review").toBe(0)
+})
+
+test("the task of somebody who has neither a seat nor a part waits in the review, and passes on with its version", async () => {
+  const busy = await busySession()
+  const { eventId, organiser, backupId, people } = busy
+  await db().task.updateMany({ where: { title: "审定主持词" }, data: { leaderId: backupId } })
+  const leader = async () => (await db().task.findFirstOrThrow({ where: { title: "审定主持词" } })).leaderId
+  await published(busy.session)
+  const { presenceId } = await requested({ eventId, id: backupId })
+  accepted(await decide(organiser, presenceId, APPROVED, NOW))
+  expect([await leader(), (await countUnpublished(organiser, eventId, NOW)).count]).toEqual([backupId, 1])
+  await published(busy.session)
+  expect([await leader(), (await countUnpublished(organiser, eventId, NOW)).count]).toEqual([people.周海燕, 0])
 })
 
 test("leave that touches nothing else is approved at once, and so is the removal of such a person", async () => {
@@ -82,7 +89,7 @@ test("the API frees without asking, and gives back when the decision is changed"
   const token = await tokenOf(busy.organiser, { writes: true }, NOW)
   const send = (body: object) => call(token, `POST /receipts/${presenceId}/decisions`, body)
   expect(outcomeOf(await send(APPROVED))).toBe("200")
-  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  expect(await busy.holds()).toEqual(ONLY_TASK)
   expect(outcomeOf(await send({ decision: "REFUSED", note: "须出席" }))).toBe("200")
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
@@ -95,11 +102,10 @@ test("an answer that is refused is named and left undone, and the rest goes ahea
     data: { person: { update: { isPlaceholder: true } } },
   })
   await db().task.updateMany({ where: { leaderId: busy.id }, data: { ownerId: busy.people.王伟 } })
-  const { presenceId } = await requested(busy)
-  const { asked, agree } = await atForm(() => decide(busy.organiser, presenceId, APPROVED, NOW))
+  const { asked, agree } = await atForm(() => remove(busy.organiser, { eventId: busy.eventId, ids: [busy.id] }))
   expect(asked).toMatch(/审定主持词.*\n此项未能自动办理/)
   await agree()
-  expect(await busy.holds()).toEqual({ ...NOTHING_HELD, task: true })
+  expect(await busy.holds()).toMatchObject({ car: "CANCELLED", lunch: false, bed: false, bus: false })
 })
 
 test("the desk enters no leave beside an approved request, asks for no approver, and its undo leaves the leave standing", async () => {
@@ -114,8 +120,8 @@ test("the desk enters no leave beside an approved request, asks for no approver,
   expect((await busy.desk(again)).isOnLeave).toBe(true)
   expect(await busy.seats()).not.toHaveProperty("李龚")
   accepted(await confirmUrgent(busy.checker, versionId, later(6)))
-  accepted(await undoChange(organiser, { eventId, changeId }, later(7)))
-  expect([await db().presence.findMany(), await busy.seats(), await busy.holds()]).toEqual([leave, seats, NOTHING_HELD])
+  accepted(await editPlan(undoChange)(organiser, { eventId, changeId }, later(7)))
+  expect([await db().presence.findMany(), await busy.seats(), await busy.holds()]).toEqual([leave, seats, ONLY_TASK])
   accepted(await withdraw(delegate, presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
@@ -129,7 +135,7 @@ test("a sick day that is deleted after the desk has cleared the seat leaves no l
   const from = (scope: string) => busy.asked({ what: "leave", who: busy.id, scope })
   // The second day is not covered.
   expect(codeOf(await busy.confirm(from("event"), { publish: false }))).toBe("needs_approver")
-  const { changeId } = accepted(await busy.confirm(from(`meeting:${busy.opening}`), { publish: false }))
+  const { changeId } = accepted(await busy.confirm(from(`meeting:${busy.opening}`)))
   accepted(await editPlan(removeAppointment)(organiser, { holdId }))
   expect(await db().presence.count({ where: { endedAt: null } })).toBe(0)
   expect((await waitingFor(organiser, NOW)).find(({ code }) => code === "comes_after_all")?.id).toBe(changeId)
@@ -142,7 +148,7 @@ test("of two leaves, the one that stays keeps free what falls into it", async ()
   const morning = await requested(busy, "morning:2027-01-13")
   accepted(await decide(busy.organiser, morning.presenceId, APPROVED, NOW))
   accepted(await withdraw(whole.delegate, whole.presenceId, NOW))
-  expect(await busy.holds()).toMatchObject({ car: "CANCELLED", task: false, bed: true })
+  expect(await busy.holds()).toMatchObject({ car: "CANCELLED", task: true, bed: true })
   accepted(await withdraw(whole.delegate, morning.presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
@@ -164,7 +170,7 @@ test("an absence among the appointments is leave and takes the cars, while an ap
   expect(sick.asked).toContain("在 1 项活动或会议中登记为已批准的请假")
   expect(sick.asked).not.toContain("编入")
   const { id: holdId } = await sick.agree()
-  expect([await busy.holds(), await errandState()]).toEqual([NOTHING_HELD, "CANCELLED"])
+  expect([await busy.holds(), await errandState()]).toEqual([ONLY_TASK, "CANCELLED"])
   expect(await leave()).toMatchObject([{ decision: "APPROVED", decidedByName: "主任", reason: "个人安排" }])
   expect(codeOf(await busy.askCar({ ...errand, time: "16:00" }))).toBe("car_rider_absent")
   expect(codeOf(await busy.askCar({ ...errand, time: "19:00" }))).toBe("accepted")
@@ -264,8 +270,8 @@ test("a car does not follow a move that the published version lacks, and Today's
 
 test("the record of a late change names whom to phone about a car", async () => {
   const busy = await busySession()
-  const moved = busy.asked({ what: "time", meetingId: busy.opening, day: "2027-01-13", from: "09:00" })
-  const { changeId } = accepted(await busy.confirm(moved, { publish: false }))
+  const leave = busy.asked({ what: "leave", who: busy.id, scope: "event", reason: "住院", approvedBy: "主任" })
+  const { changeId } = accepted(await busy.confirm(leave))
   const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
   expect(saidBy(recordFormat.open(record), "cars.rides").at(-1)).toContain("请电话通知")
 })

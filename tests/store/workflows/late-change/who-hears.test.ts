@@ -5,11 +5,9 @@ import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadUntoldOwners } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { accepted, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
 import { atForm } from "./busy-session"
@@ -19,10 +17,9 @@ freshDatabase()
 afterEach(() => void vi.restoreAllMocks())
 
 async function publishChange({ session, asked }: LateDesk, happened: object, now: Date): Promise<string> {
-  const { eventId, organiser, checker } = session
+  const { organiser, checker } = session
   const input = asked(happened)
-  const { shown } = (await changePageData(organiser, eventId, input, null, now)).preview
-  const { versionId } = accepted(await confirmChange(organiser, { ...input, shown, publish: true, ahead: "" }, now))
+  const { versionId } = accepted(await makeChange(organiser, input, now))
   accepted(await confirmUrgent(checker, versionId, now))
   return versionId
 }
@@ -50,7 +47,7 @@ test("a guest whom no meeting includes is seated at the plenary, unless it is un
   expect((await desk(asked(joins))).lines.meetings.map(({ meetingId }) => meetingId)).toEqual([opening])
   const { changeId } = accepted(await confirm(asked(joins)))
   expect(await seats()).toEqual({ ...before, 欧阳峻: expect.any(String) })
-  accepted(await undoChange(organiser, { eventId, changeId }, later(6)))
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(6)))
   expect(await seats()).toEqual(before)
 })
 

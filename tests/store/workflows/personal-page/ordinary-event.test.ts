@@ -19,13 +19,12 @@ import { mailOfEnvironment } from "@/lib/platform/mail"
 import { messagesOf } from "@/lib/platform/messages"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { loadParticipantPreview } from "@/lib/session/itineraries/queries/preview"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { approveSubstitute } from "@/tests/support/approve-substitute"
 import { freshDatabase } from "@/tests/support/database"
 import { jar } from "@/tests/support/framework/headers"
+import { makeChange } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { makeUser } from "@/tests/support/users"
@@ -128,8 +127,7 @@ test("open sessions are a choice and free time, except for their chair, and thei
     eventId,
     happened: { what: "time", meetingId: coins.id, day: DAY, from: "11:00" },
   })
-  const { shown } = (await changePageData(organiser, eventId, change, null, clock.now())).preview
-  accepted(await confirmChange(organiser, { ...change, shown, publish: true, ahead: "" }, clock.now()))
+  accepted(await makeChange(organiser, change, clock.now()))
   for (const person of [ada, alan])
     expect((await mailsTo(person)).at(-1)).toMatch(/Coins on 27 Mar now starts later, at 11:00/)
   await db().meeting.update({ where: { id: coins.id }, data: { cancelledAt: clock.now() } })

@@ -15,15 +15,13 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { matterFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { loadUnitPlaces } from "@/lib/workflows/placeholders/queries"
 import { giveName, giveNameAtDoor } from "@/lib/workflows/placeholders/store/give-name"
 import { eraseByRule, erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { actAs, get } from "@/tests/support/releases/visitor"
@@ -72,8 +70,7 @@ it.each([
 
 async function join(name: string) {
   const change = changeInput.parse({ eventId, happened: { what: "joins", name, category: "DEPUTY" } })
-  const { shown } = await workOut(await event(), change, MONDAY)
-  return confirmChange(admin, { ...change, shown, publish: true, ahead: "" }, MONDAY)
+  return makeChange(admin, change, MONDAY)
 }
 
 it.each(["县教育局2人", "Oakfield Ltd x2"])(
@@ -87,7 +84,7 @@ it.each(["县教育局2人", "Oakfield Ltd x2"])(
     const before = await counts()
     const { changeId } = accepted(await join(name))
     expect(await counts()).toEqual(before.map((count) => count + 2))
-    accepted(await undoChange(admin, { eventId, changeId }, MONDAY))
+    accepted(await undoAndReview(admin, { eventId, changeId }, MONDAY))
     expect(await counts()).toEqual(before)
   },
 )

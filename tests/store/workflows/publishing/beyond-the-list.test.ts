@@ -14,16 +14,14 @@ import { clock } from "@/lib/platform/clock"
 import { db, transaction } from "@/lib/platform/db"
 import { asEdit } from "@/lib/platform/editing"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { mailNewAddresses } from "@/lib/workflows/publishing/store/new-addresses"
 import { rewordOutbox } from "@/lib/workflows/publishing/store/reword"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { switchOn } from "@/tests/store/core/channels/sending"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
 import { saveOfficeProfile } from "@/tests/support/save-office-profile"
 import { accepted, MONDAY, smallOffice } from "@/tests/support/small-office"
@@ -71,8 +69,7 @@ async function forum() {
   const question = async () => JSON.stringify((await asEdit({ revision: null, own: [] }, publish)).question)
   const change = async (happened: object) => {
     const input = changeInput.parse({ eventId, happened })
-    const { shown } = await workOut(await event(), input, now)
-    return accepted(await confirmChange(admin, { ...input, shown, publish: true, ahead: "" }, now))
+    return accepted(await makeChange(admin, input, now))
   }
   const move = async (title: string, from: string) =>
     change({
@@ -128,7 +125,7 @@ test("a substitute for a chair concerns two people, and so does the undo after a
   expect(new Set((await sent()).map(({ to }) => to))).toEqual(new Set(["ann@example.org", substitute.email]))
   const leave = await db().presence.findFirstOrThrow({ where: { participationId: who } })
   await transaction(async (tx) => endPresence(tx, admin, await lockPresence(tx, eventId, who), leave, now))
-  accepted(await undoChange(admin, { eventId, changeId }, now))
+  accepted(await undoAndReview(admin, { eventId, changeId }, now))
   expect((await latestPublished(db(), eventId)).snapshot.meetings[0].chair).toEqual([who])
   const texts = (await sent()).map(({ text }) => text).join()
   expect(texts).toMatch(/Sam Lee,\s+You are no longer on the list/)

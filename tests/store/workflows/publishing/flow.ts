@@ -7,7 +7,7 @@ import type { SmallSession } from "./session"
 export const NOW = new Date("2027-01-05T02:00:00.000Z")
 
 export function accepted<T>(outcome: Outcome<T>): T {
-  if (!outcome.ok) throw new Error(`refused: ${JSON.stringify(outcome.refusal)}`)
+  if (!outcome.ok) throw new Error(`refused: ${JSON.stringify(outcome.refusal)}${outcome.blockers ?? ""}`)
   return outcome.value
 }
 

@@ -10,7 +10,7 @@ import { db } from "@/lib/platform/db"
 import { loadNoticeChanges } from "@/lib/session/itineraries/queries/notice-changes"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
@@ -18,8 +18,9 @@ import { previewReview } from "@/lib/workflows/review/store/preview"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { calendarOf } from "@/lib/workflows/today/queries/calendar"
 import { freshDatabase } from "@/tests/support/database"
+import { formFor } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
-import { type LateDesk, lateDesk, later, saidBy } from "../late-change/desk"
+import { type LateDesk, lateDesk, later } from "../late-change/desk"
 import { accepted, NOW } from "../publishing/flow"
 import { at } from "../publishing/session"
 
@@ -83,14 +84,14 @@ test("a late change of the room starts from the published time, and says that it
   const { debate, eventId, organiser } = late.session
   const { startsAt, endsAt } = await publishedAs(debate)
   await draftMove(debate, "19:00", "19:45")
-  const { places } = await changePageData(organiser, eventId, null, null, NOW)
+  const { places } = await loadChangeForm(organiser, eventId, {}, NOW)
   expect(places.meetings.find(({ id }) => id === debate).startsAt).toBe(startsAt)
   const roomId = await newRoom()
   const from = new Date(startsAt).toLocaleTimeString("en-GB", { timeZone: "Asia/Shanghai", timeStyle: "short" })
   const input = late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from, roomId })
   const { lines } = await late.desk(input)
   expect(lines.places[0].was.from).toBe(toMinutes(new Date(startsAt)))
-  expect(saidBy(lines, "late-change.problems").join()).toMatch(/19:00.*尚未发布/)
+  expect(JSON.stringify((await formFor(organiser, input, NOW)).moves.replaced)).toMatch(/19:00.*尚未发布/)
   accepted(await late.confirm(input))
   expect(await publishedAs(debate)).toMatchObject({ startsAt, endsAt, roomId })
 })

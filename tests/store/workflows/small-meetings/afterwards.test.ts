@@ -8,9 +8,7 @@ import { draftLetter, sendLetter, signLetter } from "@/lib/session/letters/store
 import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -21,6 +19,7 @@ import { callOffMeeting } from "@/lib/workflows/small-meetings/store/call-off"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 import { accepted } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -54,8 +53,7 @@ async function held() {
   const leave = async (scope: string, time: string) => {
     const happened = { what: "leave", who: absent.id, scope, reason: "住院", approvedBy: "主任" }
     const asked = changeInput.parse({ eventId, happened })
-    const { shown } = (await changePageData(clerk, eventId, asked, null, at(day, time))).preview
-    accepted(await confirmChange(clerk, { ...asked, shown, publish: true, ahead: "" }, at(day, time)))
+    accepted(await makeChange(clerk, asked, at(day, time)))
   }
   const line = async (label: string) =>
     (await meetingPageFor(clerk, meetingId, "zh-CN", at(day, "18:00"))).lines.find((own) => own.label === label)

@@ -12,9 +12,7 @@ import { attendeeLines } from "@/lib/session/letters/rules/small-meeting"
 import { draftLetter } from "@/lib/session/letters/store/letters"
 import { submitLetter } from "@/lib/session/letters/store/submit"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
@@ -23,6 +21,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -57,8 +56,7 @@ it("who only has a task gets no notice of a late change, and owes no answer", as
     eventId,
     happened: { what: "leave", who, scope: "event", approvedBy: "主任", reason: "出差" },
   })
-  const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
-  valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+  valueIn(await makeChange(clerk, change, NOW))
 
   const { noticeId, receipts } = await receiptPageData(clerk, eventId, receiptView.parse({}))
   expect(await loadReceiptSummary(eventId)).toEqual({ noticeId, hasReceipts: true })

@@ -3,11 +3,7 @@ import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
 import { confirmLeaderOrder } from "@/lib/core/rank/store/confirm"
 import { db } from "@/lib/platform/db"
 import { loadSettledMeetings } from "@/lib/seating/queries/settled"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { isBriefChange } from "@/lib/workflows/late-change/rules/brief"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
-import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { invitedBy } from "@/lib/workflows/small-meetings/queries/invited"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
@@ -19,6 +15,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { bodyWith } from "@/tests/store/core/directory/office"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 import { accepted } from "../publishing/flow"
 import { at } from "../publishing/session"
@@ -74,9 +71,7 @@ test.each([
     : []) {
     const details = { unit: "县财政局", wheelchair: true }
     const asked = changeInput.parse({ eventId, happened: { what: "joins", name, category, details } })
-    const { shown, lines } = (await changePageData(clerk, eventId, asked, null, NOW)).preview
-    expect(isBriefChange("joins", lines)).toBe(true)
-    accepted(await confirmChange(clerk, { ...asked, shown, publish: true, ahead: "" }, NOW))
+    accepted(await makeChange(clerk, asked, NOW))
     expect(await seats()).toMatchObject({ ...others, [`${surname}立群`]: expect.any(String) })
     expect(await db().participation.count({ where: { wheelchair: true, person: { name, unit: "县财政局" } } })).toBe(1)
   }
@@ -86,10 +81,9 @@ test.each([
   const chair = await db().participation.findFirstOrThrow({ where: { eventId, rank: 1 } })
   const happened = { what: "leave", who: chair.id, scope: "event", reason: "住院", approvedBy: "李秋实" }
   const leave = changeInput.parse({ eventId, happened })
-  const { shown } = (await changePageData(clerk, eventId, leave, null, NOW)).preview
-  const made = accepted(await confirmChange(clerk, { ...leave, shown, publish: false, ahead: "" }, NOW))
+  const made = accepted(await makeChange(clerk, leave, NOW))
   expect(await seats()).not.toEqual(before)
-  accepted(await undoChange(clerk, made, NOW))
+  accepted(await undoAndReview(clerk, made, NOW))
   expect(await seats()).toEqual(before)
 })
 

@@ -26,9 +26,7 @@ import { weeklyItems } from "@/lib/session/documents/queries/weekly"
 import { draftLetter } from "@/lib/session/letters/store/letters"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
-import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { toldIfCalledOff } from "@/lib/workflows/publishing/queries/addressees"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
@@ -51,6 +49,7 @@ import { printMeetingPapers } from "@/lib/workflows/small-meetings/store/print"
 import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 import { waiting } from "@/lib/workflows/small-meetings/store/waiting"
 import { freshDatabase } from "@/tests/support/database"
+import { makeChange } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { waitingLines } from "@/tests/support/untold"
 import { makeUser } from "@/tests/support/users"
@@ -367,8 +366,7 @@ it("a meeting that moves asks again whoever had promised to come, and tells thos
   const who = (await receiptOf("莫家骏")).participationId
   const happened = { what: "leave", who, scope: "event", reason: "防汛值班", approvedBy: "主任" }
   const change = changeInput.parse({ eventId, happened })
-  const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
-  valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+  valueIn(await makeChange(clerk, change, NOW))
 
   valueIn(await corrected(meetingId, { agenda: "听取汇报" }))
   expect(await standings()).toEqual(["attends", "attends", 0])
@@ -399,8 +397,7 @@ it("a clerk's late change of a meeting that nobody checks goes out at once, and 
     { what: "joins", name: "余志娟", category: "OBSERVER" },
   ]) {
     const change = changeInput.parse({ eventId, happened })
-    const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
-    valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+    valueIn(await makeChange(clerk, change, NOW))
     const { state, texts } = await deskOf(clerk, meetingId)
     expect([state, texts.length > 0]).toEqual(["sent", true])
     const copies = await db().noticeRecipient.findMany({
@@ -432,8 +429,7 @@ it("who attends a meeting of no body can send somebody, who takes that seat; a m
     const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, rank: 2 } })
     const happened = { what: "substitute", who, scope: "event", name: "马骏", post: "副局长" }
     const change = changeInput.parse({ eventId, happened })
-    const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
-    const code = codeOf(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+    const code = codeOf(await makeChange(clerk, change, NOW))
     return { code, before, after: await seated(), state: (await deskOf(clerk, meetingId)).state }
   }
   const { code, before, after, state } = await substituted("2027-06-03", "温正平、郑大勇、冯小梅、褚建军、蒋文斌")
@@ -514,9 +510,8 @@ it("leaves the seat of somebody on leave empty once the notice is out, and tells
     const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, person: { name } } })
     const happened = { what: "leave", who, scope: "event", reason: "因病", approvedBy: "主任" }
     const input = changeInput.parse({ eventId, happened, seats: method ? { [meetingId]: method } : {} })
-    const { shown } = (await changePageData(clerk, eventId, input, null, NOW)).preview
     await db().handMessage.deleteMany()
-    valueIn(await confirmChange(clerk, { ...input, shown, publish: true, ahead: "" }, NOW))
+    valueIn(await makeChange(clerk, input, NOW))
     return waitingLines(NOW)
   }
   const body = expect.stringMatching(/^5月18日.*预算审查座谈会，您无需到会。(?![\s\S]*入场)/)

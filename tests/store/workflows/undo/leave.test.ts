@@ -21,7 +21,7 @@ import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
 import { turnStep } from "@/tests/support/row-steps"
 import { makeUser } from "@/tests/support/users"
-import { atForm, busySession, EVERYTHING, NOTHING_HELD } from "../late-change/busy-session"
+import { atForm, busySession, EVERYTHING, ONLY_TASK } from "../late-change/busy-session"
 import { later } from "../late-change/desk"
 import { accepted, codeOf, NOW } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
@@ -81,15 +81,15 @@ test("an approval is taken back to the request, gives all back once, and is made
   expect((await rowStepsFor(organiser, "leave", eventId)).undo).toMatchObject([{ id: String(step.id), title: "李龚" }])
 
   const { asked, agree } = await atForm(() => turn(organiser, step))
-  expect(asked).toMatch(/房间安排已恢复.*请电话通知孙强、李龚、贺志刚。/s)
-  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  expect(asked).toMatch(/房间安排已恢复.*请电话通知李龚、贺志刚。/s)
+  expect(await busy.holds()).toEqual(ONLY_TASK)
   await agree()
   expect([await rowOf(presenceId), await busy.holds()]).toEqual([request, EVERYTHING])
   expect(JSON.stringify((await db().outboxMessage.findMany()).map(({ payload }) => payload))).toContain("待审批")
   expect(codeOf(await turn(organiser, step))).toBe("step_turned_already")
 
   accepted(await turn(organiser, step, true))
-  expect([await rowOf(presenceId), await busy.holds()]).toEqual([approval, NOTHING_HELD])
+  expect([await rowOf(presenceId), await busy.holds()]).toEqual([approval, ONLY_TASK])
   accepted(await editPlan(withdrawLeave)(delegate, presenceId, NOW))
   expect(await refusalOf(organiser, step)).toMatch(/李龚于.*撤回请假/)
   expect([await busy.holds(), await db().carRequest.count()]).toEqual([EVERYTHING, 1])
@@ -111,7 +111,7 @@ test("decisions through the API are taken back in their order, and only by those
   expect(codeOf(await turn(clerk, refusal))).toBe("no_such_step")
   expect(codeOf(await turn(organiser, approval))).toBe("step_overtaken")
   accepted(await turn(organiser, refusal))
-  expect([(await rowOf(presenceId)).decision, await busy.holds()]).toEqual(["APPROVED", NOTHING_HELD])
+  expect([(await rowOf(presenceId)).decision, await busy.holds()]).toEqual(["APPROVED", ONLY_TASK])
   accepted(await turn(organiser, approval))
   expect([(await rowOf(presenceId)).decision, await busy.holds()]).toEqual(["PENDING", EVERYTHING])
 })
@@ -161,7 +161,7 @@ test("when the desk has cleared the seat, undoing the approval has Today offer t
   const { presenceId } = await requested(busy)
   accepted(await decide(busy.organiser, presenceId, APPROVED, NOW))
   const input = busy.asked({ what: "leave", who: busy.id, scope: "event" }, { answers: busy.chairedBy("张三") })
-  const { changeId } = accepted(await busy.confirm(input, { publish: false }))
+  const { changeId } = accepted(await busy.confirm(input))
   const offered = async () => (await waitingFor(busy.organiser, NOW)).find(({ code }) => code === "comes_after_all")?.id
   expect(await offered()).toBeUndefined()
   accepted(await turn(busy.organiser, await stepIn("leave")))
@@ -176,7 +176,7 @@ test("an absence among the appointments, and its deletion, are taken back and ma
     (await db().presence.findMany({ where: { participationId: id, endedAt: null } })).map((row) => row.decidedByName),
     await busy.holds(),
   ]
-  const away = [1, ["主任"], NOTHING_HELD]
+  const away = [1, ["主任"], ONLY_TASK]
   const present = [0, [], EVERYTHING]
   const holdId = await sickDays(busy, organiser)
   const entered = await stepIn("bookings")
@@ -239,7 +239,7 @@ test("the undo of a bed that the desk has freed names who did that", async () =>
   accepted(await busy.confirm(busy.asked(happened, { answers: busy.chairedBy("张三") }), { publish: false }, colleague))
   const { presenceId } = await requested({ ...busy, id: busy.people.王伟 })
   accepted(await decide(busy.organiser, presenceId, REFUSED, NOW))
-  expect(await refusalOf(busy.organiser, placed)).toMatch(RegExp(`${colleague.name}于.*退掉床位“李龚”`))
+  expect(await refusalOf(busy.organiser, placed)).toMatch(RegExp(`${colleague.name}于.*请假.*“李龚”`))
 })
 
 test("the question before an undo or a redo says which it is", async () => {

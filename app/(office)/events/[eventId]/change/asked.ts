@@ -1,34 +1,39 @@
 import { z } from "zod"
-import { type ChangeInput, changeInput, WHATS } from "@/lib/workflows/late-change/schema"
-import { readEnteredPerson } from "./entered-person"
+import type { Entered } from "@/lib/workflows/late-change/queries/form"
+import { type ChangeInput, changeInput, isOfTimeOrRoom, WHATS } from "@/lib/workflows/late-change/schema"
+import type { Choices } from "./_components/types"
 
 type Search = Record<string, string | string[] | undefined>
 
-const choices = changeInput.pick({ seats: true, answers: true, prefer: true })
+const choices = changeInput.pick({ answers: true, prefer: true })
 
-/** What happened, as it stands in the address. Names and reasons are typed later and never stand there. */
+/** What happened, as it stands in the address. Names and reasons are typed, and never stand there. */
 const FIELDS = [
   "who",
   "scope",
   "requestId",
   "rank",
-  "name",
-  "sex",
-  "category",
   "groupId",
-  "post",
-  "phone",
-  "form",
+  "meetingId",
+  "day",
+  "from",
+  "roomId",
+  "hallId",
+  "seat",
+  "minutes",
+  "alone",
 ] as const
-const PLACES = ["meetingId", "day", "from", "roomId", "hallId", "seat", "minutes", "alone"] as const
 
-/**
- * What the address asks for; `ask` is null until enough is known to work it out. A substitute's name is typed later, and
- * `unnamed` stands for it until then.
- */
-export function askedFor(eventId: string, search: Search, unnamed: string, cookie = "") {
+type Asked = {
+  what: ChangeInput["happened"]["what"]
+  address: Record<string, string>
+  choices: Choices
+  entered: Entered
+}
+
+export function askedFor(eventId: string, search: Search): Asked {
   const what = z.enum(WHATS).catch("leave").parse(search.what)
-  const given = [...FIELDS, ...PLACES].flatMap((field) => {
+  const given = FIELDS.flatMap((field) => {
     const value = search[field]
     return typeof value === "string" && value.length <= 500 ? [[field, value] as const] : []
   })
@@ -38,15 +43,20 @@ export function askedFor(eventId: string, search: Search, unnamed: string, cooki
     ...Object.fromEntries(given),
   }
   const chosen = choices.parse(choices.safeParse(jsonOf(search.choices)).data ?? {})
-  const details = readEnteredPerson(cookie, address.form)
-  const happened = { ...address, details, ...(what === "substitute" ? { name: unnamed, post: "…" } : {}) }
-  const ask: ChangeInput | null = changeInput.safeParse({ eventId, happened, ...chosen }).data ?? null
-  const compared = typeof search.compared === "string" ? search.compared.slice(0, 64) : null
-  return { what, address, choices: chosen, ask, compared, details }
+  // Leave needs no more than the address holds, and a substitute differs from it only in what is typed.
+  const asked = changeInput.safeParse({
+    eventId,
+    happened: { ...address, what: what === "substitute" ? "leave" : what },
+    ...chosen,
+  }).data
+  const absence = asked?.happened.what === "leave" ? asked.happened : undefined
+  const entered: Entered = {
+    who: address.who,
+    absence: absence && { ...absence, what: what === "substitute" ? what : "leave", answers: chosen.answers },
+    moves: isOfTimeOrRoom(what) ? asked : undefined,
+  }
+  return { what, address, choices: chosen, entered }
 }
-
-export const isOfTimeOrRoom = (what: ChangeInput["happened"]["what"]): boolean =>
-  what === "time" || what === "hall" || what === "days"
 
 function jsonOf(text: string | string[] | undefined): unknown {
   try {

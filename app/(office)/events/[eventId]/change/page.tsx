@@ -1,4 +1,3 @@
-import { cookies } from "next/headers"
 import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
@@ -15,14 +14,14 @@ import { dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { type ChangePlaces, loadChangeForm } from "@/lib/workflows/late-change/queries/form"
 import { listOtherLastDays } from "@/lib/workflows/late-change/queries/last-day"
-import { type ChangePlaces, type ChangePreview, changePageData } from "@/lib/workflows/late-change/queries/page-data"
-import { findEditForm, goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
-import { ChangeDesk } from "./_components/change-desk"
-import type { Choice, PlaceChoices, PlaceWords } from "./_components/types"
-import { confirmChangeAction } from "./actions"
-import { askedFor, isOfTimeOrRoom } from "./asked"
-import { ENTERED_PERSON } from "./entered-person"
+import type { NewPlaces } from "@/lib/workflows/late-change/queries/places"
+import { isOfTimeOrRoom } from "@/lib/workflows/late-change/schema"
+import { findEditForm } from "@/lib/workflows/small-meetings/queries/meeting"
+import { ChangeForm } from "./_components/change-form"
+import type { Choice, PlaceChoices } from "./_components/types"
+import { askedFor } from "./asked"
 import { loadReturnable } from "./returnable"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, string | string[]>> }
@@ -35,35 +34,31 @@ export default async function ChangePage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const [t, people] = await Promise.all([getTranslations("lateChange"), getTranslations("people")])
-  const entered = (await cookies()).get(ENTERED_PERSON)?.value
-  const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"), entered)
+  const { entered, ...asked } = askedFor(eventId, await searchParams)
   const editForm = isOfTimeOrRoom(asked.what) ? await findEditForm(actor, eventId) : null
   if (editForm) redirect(editForm)
-  const pageData = await changePageData(actor, eventId, ask, compared, clock.now())
-  if (!pageData) notFound()
-  const { event, preview, published, waiting } = pageData
+  const form = await loadChangeForm(actor, eventId, entered, clock.now())
+  if (!form) notFound()
+  const { event, person, absence, moves, isPublished } = form
   return (
     <>
       <PageHead
         title={t("title")}
-        lead={t("lead")}
+        lead={t(isPublished ? "lead" : "notPublished")}
         actions={<LinkButton href={`/events/${eventId}/change/records`}>{t("records")}</LinkButton>}
       />
-      <ChangeDesk
-        {...{ eventId, zone: event.zone, ...asked, asked: ask !== null, preview, published, waiting }}
+      <ChangeForm
+        {...{ eventId, zone: event.zone, ...asked, person, absence, moves, isPublished }}
+        isUnknown={(entered.moves !== undefined && !moves) || (entered.absence !== undefined && !absence)}
         needsApprover={event.settings.leaveNeedsSecondPerson}
-        checkers={pageData.checkers}
-        said={await saidOf(event, preview)}
+        why={await whyOf(event, moves)}
         scopes={await scopesOf(event)}
         categories={offeredCategories(assemblyOf(event)).map((value) => ({
           value,
           label: categoryLabel(value, assemblyOf(event), people),
         }))}
-        groups={pageData.groups.map(({ id, name }) => ({ value: id, label: name }))}
-        unchecked={await goesOutUnchecked(actor, event)}
-        mayPublishAhead={event.settings.checkAfterwards}
-        places={await placesToChoose(event, pageData.places)}
-        confirm={confirmChangeAction}
+        groups={form.groups.map(({ id, name }) => ({ value: id, label: name }))}
+        places={await placesToChoose(event, form.places)}
         returnable={await loadReturnable(actor, event)}
       />
     </>
@@ -113,20 +108,16 @@ async function placesToChoose(
   }
 }
 
-/** The sentences about moving meetings in the user's language. */
-async function saidOf({ zone }: EventHead, preview: ChangePreview | null): Promise<PlaceWords> {
-  if (!preview || preview.lines.places.length === 0) return { why: {} }
-  const { places } = preview.lines
-  const locale = await currentLocale()
-  const ofArrangement = await getTranslations("arrangement")
-  const list = (parts: string[]) => listed(parts, locale)
-  const word = { locale, zone }
-  return {
-    why: Object.fromEntries(
-      places.map(({ meetingId, why }) => [
-        meetingId,
-        list(why.map((reason) => sentenceText(ofArrangement, reason, word))),
-      ]),
-    ),
-  }
+/** Why each meeting has to move, by its id, in the user's language. */
+async function whyOf({ zone }: EventHead, moves: NewPlaces | null): Promise<Record<string, string>> {
+  const [locale, t] = await Promise.all([currentLocale(), getTranslations("arrangement")])
+  return Object.fromEntries(
+    (moves?.places ?? []).map(({ meetingId, why }) => [
+      meetingId,
+      listed(
+        why.map((reason) => sentenceText(t, reason, { locale, zone })),
+        locale,
+      ),
+    ]),
+  )
 }

@@ -1,14 +1,11 @@
 "use client"
 
-import { useRouter } from "next/navigation"
-import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { KeptFields } from "@/components/core/people-form/kept-fields"
 import { PersonForm } from "@/components/core/people-form/person-form"
-import { useToast } from "@/components/ui/toasts"
 import type { KeptField } from "@/lib/core/people/rules/kept-fields"
 import type { GroupRow, ParticipantInput, RosterRow } from "@/lib/core/people/schema"
-import { handOverPerson } from "../change/entered-person"
+import { useReport } from "../change/_components/use-report"
 import { createParticipantAction, deleteParticipantsAction, updateParticipantAction } from "./actions"
 
 type Props = {
@@ -24,15 +21,24 @@ type Props = {
  * The person's form with this event's actions. Everybody who may edit people sees all fields (lib/core/events/policy.ts).
  */
 export function EditPerson({ eventId, person, groups, inUse, keptFields = [], offersPreview }: Props) {
-  const t = useTranslations("people")
-  const router = useRouter()
-  const toast = useToast()
+  const report = useReport()
   const [edited, setEdited] = useState<ReadonlyMap<string, string>>(new Map())
   const keptColumns = Array.from(edited, ([heading, text]) => ({ heading, text }))
-  const preview = (input: ParticipantInput): void => {
-    const address = handOverPerson(eventId, input)
-    if (address) router.push(address)
-    else toast(t("form.tooLongToPreview"), "refused")
+  const saveForReview = ({ name, sex, category, groupId, post, rank, ...details }: ParticipantInput): void => {
+    const { phone, email } = details
+    const happened = {
+      what: "joins",
+      name,
+      sex: sex ?? "",
+      category,
+      groupId,
+      post,
+      rank,
+      phone,
+      email,
+      details,
+    } as const
+    if (!report.busy) void report.run({ eventId, happened })
   }
   return (
     <PersonForm
@@ -45,7 +51,7 @@ export function EditPerson({ eventId, person, groups, inUse, keptFields = [], of
           ? createParticipantAction({ eventId, ...input }, editing)
           : updateParticipantAction({ eventId, id, patch: input, keptColumns }, editing)
       }
-      onPreview={offersPreview ? preview : undefined}
+      onPreview={offersPreview ? saveForReview : undefined}
       remove={deleteParticipantsAction}
     >
       <KeptFields fields={keptFields} edited={edited} onChange={setEdited} />

@@ -10,19 +10,22 @@ import { VersionHistory } from "@/components/session/itinerary/version-history"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { checkerChoices } from "@/lib/core/events/queries/checkers"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
-import { publishesDirectly } from "@/lib/core/events/schema"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { textIn } from "@/lib/kernel/worded"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { compareVersions, type PublishPageData, publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { countLeftOut, type ListedChange, listChanges } from "@/lib/workflows/review/queries/changes"
+import { loadCheckers } from "@/lib/workflows/review/queries/checkers"
+import { goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { SignUpWarning } from "../schedule/sign-up-warning"
 import { CheckTurnedOff, FollowUpLinks, NoMail, UpToDate } from "./_components/callouts"
 import { ChangesPanel } from "./_components/changes-panel"
+import { CheckStep } from "./_components/check-step"
 import { DraftFindings } from "./_components/draft-findings"
 import { Review, SubmittedMessages } from "./_components/review"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
@@ -125,9 +128,11 @@ async function Standing({ pageData, changes, lead, actorId }: StandingProps): Pr
 export default async function PublishPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
+  const [t, locale, query] = await Promise.all([getTranslations("publishing"), currentLocale(), searchParams])
+  const toCheck = Object.keys(query).length === 0 ? await changeToCheck(actor, eventId) : null
+  if (toCheck) return <CheckStep found={toCheck} />
   const pageData = await publishPageData(actor, eventId)
   if (!pageData) notFound()
-  const [t, locale, query] = await Promise.all([getTranslations("publishing"), currentLocale(), searchParams])
   const review = await getTranslations("review")
   const asked = pair.safeParse(query)
   const compared = asked.success ? await compareVersions(actor, eventId, asked.data.from, asked.data.to) : null
@@ -135,7 +140,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
   const { zone, draftRevision } = event
   const replaces = open && published && mayRun && (query.more ?? query.only) !== undefined ? open : null
   const changes = await listChanges(event, clock.now(), locale, replaces ? undefined : open?.id)
-  const isDirect = publishesDirectly(event)
+  const isDirect = await goesOutUnchecked(actor, event)
   const number = (published?.number ?? 0) + 1
   const isToReview = mayRun && (!open || replaces !== null) && (changes?.length !== 0 || query.again === String(number))
   const lead = published?.publishedAt
@@ -158,7 +163,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
           route={{
             isDirect,
             mayGoAhead: published !== null && event.settings.checkAfterwards,
-            checkers: isDirect ? [] : await checkerChoices(actor, eventId),
+            checkers: isDirect ? [] : await loadCheckers(actor, event),
           }}
           findings={<DraftFindings pageData={pageData} />}
           blockerCount={pageData.readiness.blockers.length}
@@ -177,7 +182,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
         {!compared && !(isToReview && published) && (open || !published || next.people.length > 0) ? (
           <ComparisonPanel comparison={next} zone={zone} />
         ) : null}
-        {published ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
+        {published && !isSmallMeeting(event) ? <ProgrammePanel actor={actor} eventId={eventId} /> : null}
         {isDirect ? null : <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />}
         {isDirect && pageData.history.length === 0 ? null : (
           <VersionHistory eventId={eventId} zone={zone} assembly={assemblyOf(event)} history={pageData.history} />

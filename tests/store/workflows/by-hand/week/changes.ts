@@ -1,7 +1,6 @@
 // What the office changes during the week, by the actions of its screens.
 
 import { saveRunsAction, seatRidersAction } from "@/app/(office)/events/[eventId]/buses/actions"
-import { confirmChangeAction, undoChangeAction } from "@/app/(office)/events/[eventId]/change/actions"
 import { saveShiftAction } from "@/app/(office)/events/[eventId]/duty/actions"
 import { moveGuestsAction } from "@/app/(office)/events/[eventId]/lodging/actions"
 import { saveSittingAction } from "@/app/(office)/events/[eventId]/meals/actions"
@@ -13,13 +12,13 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
+import { makeChangeOrReseat, undoAndReview } from "@/tests/support/late-change"
 import { publishDraft, publishUrgent, unseatAbsent } from "../../late-change/walk/publishing"
-import { fromPhone, press, send } from "../../late-change/walk/ways"
-import { accepted, codeOf } from "../../publishing/flow"
+import { fromPhone, press } from "../../late-change/walk/ways"
+import { accepted } from "../../publishing/flow"
 import { at } from "../../publishing/session"
 import * as cast from "./cast"
 import { bookCar, type Office, taskForm } from "./office"
@@ -74,16 +73,8 @@ const noteDraft = ({ plan }: Scene): void => void Object.assign(plan, { hasDraft
 export async function atDesk(scene: Scene, happened: object): Promise<void> {
   const { organiser, eventId, plan } = scene
   if (plan.hasDraft) await publish(scene)
-  const input = { eventId, happened }
-  const { preview } = await changePageData(organiser, eventId, changeInput.parse(input), null, clock.now())
-  const confirmed = { ...input, shown: preview.shown }
-  const outcome = await send(organiser, confirmChangeAction, confirmed)
-  if (codeOf(outcome) === "change_not_ready") {
-    // The change splits a delegation, so it is only saved, and the hall is arranged anew.
-    await press(organiser, confirmChangeAction, { ...confirmed, publish: false })
-    return publish(scene)
-  }
-  const { changeId } = accepted(outcome)
+  const input = changeInput.parse({ eventId, happened })
+  const { changeId } = accepted(await makeChangeOrReseat(organiser, input, clock.now()))
   await publishUrgent(scene)
   plan.undoable = [changeId]
 }
@@ -261,7 +252,7 @@ export const CHANGES = {
   },
   async undo(scene) {
     const changeId = scene.pick(scene.plan.undoable.splice(0))
-    await press(scene.organiser, undoChangeAction, { eventId: scene.eventId, changeId })
+    accepted(await undoAndReview(scene.organiser, { eventId: scene.eventId, changeId }, clock.now()))
     await publishUrgent(scene)
     return { what: "the last late change" }
   },

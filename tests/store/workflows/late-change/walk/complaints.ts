@@ -37,6 +37,9 @@ function falls(reading: Reading, holding: Omit<Holding, "sort" | "key" | "detail
   return from !== null && absence.from <= from && to <= absence.to
 }
 
+/** What is the absent person's own. Their roles wait for the review, which Today offers. */
+const FREED_AT_ONCE = ["bed", "bus", "car", "meal"]
+
 /** The codes of the lines that may stand in for freeing something. */
 function leftToPerson({ sort }: Holding, { why }: Absence): string[] {
   if (sort === "vote") return []
@@ -44,7 +47,10 @@ function leftToPerson({ sort }: Holding, { why }: Absence): string[] {
   if (sort === "stop of a visit") return ["visit_person_gone"]
   if (why === "mandate") return ["out_of_office_on_list"]
   if (why === "death") return sort === "seat" || sort === "chair" ? ["dead_on_list"] : []
-  return { seat: ["not_attending"], chair: ["speaker_not_there"] }[sort] ?? []
+  return (
+    { seat: ["not_attending"], chair: ["speaker_not_there"] }[sort] ??
+    (FREED_AT_ONCE.includes(sort) ? [] : ["seat_to_clear", "change_to_review"])
+  )
 }
 
 /** What is still held by somebody who is absent or gone, or for a meeting that does not take place. */

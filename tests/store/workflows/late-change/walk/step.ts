@@ -1,14 +1,13 @@
 // What a step of the walk is, and what its steps share.
 
-import { confirmChangeAction, undoChangeAction } from "@/app/(office)/events/[eventId]/change/actions"
 import type { ChangeKind } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
-import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { changeInput } from "@/lib/workflows/late-change/schema"
+import { makeChangeOrReseat, undoAndReview } from "@/tests/support/late-change"
+import { accepted } from "../../publishing/flow"
 import type { Office } from "./office"
 import type { Undo } from "./publishing"
 import type { Place, Reading } from "./reading"
-import { press } from "./ways"
 
 export const WAYS = ["desk", "form", "board", "import", "Today", "directory", "phone", "appointment", "API"] as const
 
@@ -65,17 +64,13 @@ export function busiest(scene: Scene, category: string, wanted: (place: Place) =
   return scene.pick(people.filter((place) => sortsOf(scene, place).size === most))
 }
 
-/** Works a change out at the desk, and confirms what it proposes. */
+/** Enters a late change, and submits what its review proposes. */
 export async function atDesk(scene: Scene, happened: Record<string, unknown>, who?: Place): Promise<Done> {
   const { organiser, eventId } = scene
-  const input = { eventId, happened: { ...happened, who: who?.id } }
-  const { preview } = await changePageData(organiser, eventId, changeInput.parse(input), null, clock.now())
-  const moves = happened.what === "hall" ? preview.lines.places : []
-  const places = Object.fromEntries(moves.map(({ meetingId, is }) => [meetingId, is]))
-  // What the desk says cannot be published is only saved, and the hall is then arranged anew.
-  const inDraft =
-    happened.what === "seat" && preview.lines.answers.some(({ lines }) => lines.some(({ tone }) => tone === "open"))
-  const confirmed = { ...input, places, shown: preview.shown, publish: !inDraft }
-  const { changeId } = await press(organiser, confirmChangeAction, confirmed)
-  return { about: [who?.personId], inDraft, undo: () => press(organiser, undoChangeAction, { eventId, changeId }) }
+  const input = changeInput.parse({ eventId, happened: { ...happened, who: who?.id } })
+  const { changeId } = accepted(await makeChangeOrReseat(organiser, input, clock.now()))
+  return {
+    about: [who?.personId],
+    undo: async () => accepted(await undoAndReview(organiser, { eventId, changeId }, clock.now())),
+  }
 }

@@ -1,6 +1,8 @@
 import { expect, vi } from "vitest"
+import { undoChangeAction } from "@/app/(office)/events/[eventId]/change/actions"
 import type { ChangeKind } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { pickerOf, randomOf } from "@/tests/support/random"
 import {
@@ -21,6 +23,7 @@ import type { Office } from "./office"
 import { inHistory, publishDraft, publishUrgent, type Undo, unseatAbsent } from "./publishing"
 import { lastMessage, messagesAfter, type Reading, readOffice } from "./reading"
 import type { Done, Step } from "./step"
+import { press } from "./ways"
 
 /** The complaints that stand: those that no finding of their event and no line on Today may excuse, or does. */
 async function unexcused(office: Office, complaints: readonly Complaint[]): Promise<string[]> {
@@ -102,14 +105,21 @@ export class Walk {
     const known = await lastMessage()
     await this.watch(name, async () => {
       const done = await take({ ...office, reading: before, pick: pickerOf(this.random), number: 10 + this.count++ })
-      // Only seats and chairs may wait for the version.
+      // Only seats and roles may wait for the version.
       if (done.isAway) await this.judge(heldInVain(await readOffice()))
 
       const reseat = await inHistory(office, async () => {
         if (done.isAway) await unseatAbsent(office, { isUndoable: !done.undoSeatsAgain })
         await this.publish(done)
       })
-      this.standing.push({ ...done, name, kind, before, reseat })
+      const arranged = done.isAway ? await db().lateChange.findMany({ where: { at: clock.now(), undoneAt: null } }) : []
+      const undo = async (): Promise<void> => {
+        await done.undo()
+        // What the review has passed on comes back with the undo of its record.
+        for (const { eventId, id: changeId } of arranged)
+          await press(office.organiser, undoChangeAction, { eventId, changeId })
+      }
+      this.standing.push({ ...done, undo, name, kind, before, reseat })
       return done.about ?? []
     })
     expect(SHOWS[kind](before, this.reading), `${name} has happened`).toBe(true)

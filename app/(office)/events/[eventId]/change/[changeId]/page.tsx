@@ -21,7 +21,6 @@ import { Grounds } from "../_components/grounds"
 import { ChangeProgress } from "../_components/progress"
 import { RecordAreas } from "../_components/record-areas"
 import { UndoButton } from "../_components/undo-button"
-import { undoChangeAction } from "../actions"
 
 type Props = { params: Promise<{ eventId: string; changeId: string }> }
 
@@ -34,9 +33,8 @@ export default async function ChangeRecordPage({ params }: Props) {
   const actor = await requireActor()
   const { eventId, changeId } = await params
   const found = await changesOf(actor, eventId, changeId)
-  // A checker who follows a link to the record has a page of their own.
-  if (!found && actor.role === "CHECKER" && (await eventFor(actor, eventId)))
-    redirect(`/events/${eventId}/change/check`)
+  // A checker who follows a link to the record reads it in the review.
+  if (!found && actor.role === "CHECKER" && (await eventFor(actor, eventId))) redirect(`/events/${eventId}/publish`)
   const [change] = found?.changes ?? []
   if (!found || !change) notFound()
   const [t, locale] = await Promise.all([getTranslations("lateChange"), currentLocale()])
@@ -81,7 +79,7 @@ export default async function ChangeRecordPage({ params }: Props) {
                 {t("record.papers")}
               </a>
             )}
-            {undoneAt ? null : <UndoButton {...{ eventId, changeId }} undo={undoChangeAction} />}
+            {undoneAt ? null : <UndoButton {...{ eventId, changeId }} />}
           </>
         }
       />

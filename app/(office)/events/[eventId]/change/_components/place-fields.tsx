@@ -7,10 +7,10 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { PreviewInputs } from "@/components/ui/preview-scope"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
-import { Options } from "./happened-fields"
-import type { Choice, PlaceChoices } from "./types"
+import { Options } from "./typed-fields"
+import type { Choice, PlaceChoices, Saving } from "./types"
 
-type Props = {
+type Props = Saving & {
   what: Extract<WhatHappened["what"], "seat" | "time" | "hall" | "days">
   /** As it stands in the address. */
   address: Readonly<Record<string, string>>
@@ -19,8 +19,8 @@ type Props = {
   onShow: (happened: Record<string, string>) => void
 }
 
-/** Which seat, meeting or room: the page works out the rest once it is known. */
-export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
+/** Which seat, meeting or room. Before meetings are moved, the page shows which. */
+export function PlaceFields({ what, address, places, scopes, footer, onShow, onSave }: Props) {
   const t = useTranslations("lateChange")
   const [first = { value: "" }] = what === "seat" ? places.halls : what === "time" ? places.meetings : places.rooms
   const findLine = (meetingId: string | undefined): PlaceChoices["meetings"][number] | undefined =>
@@ -61,7 +61,8 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
       className="grid items-end gap-3 sm:grid-cols-2 lg:grid-cols-5"
       onSubmit={(event) => {
         event.preventDefault()
-        onShow(own)
+        if (what === "seat") onSave(own)
+        else onShow(own)
       }}
     >
       <PreviewInputs current={valuesIn(own)} previewed={valuesIn(address)} />
@@ -113,11 +114,15 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
           {pick("scope", t("scope"), scopes)}
         </>
       ) : null}
-      <div>
-        <Button type="submit" disabled={!known}>
-          {t("joins.show")}
-        </Button>
-      </div>
+      {what === "seat" ? (
+        <div className="col-span-full">{footer(Boolean(known))}</div>
+      ) : (
+        <div>
+          <Button type="submit" disabled={!known}>
+            {t("place.show")}
+          </Button>
+        </div>
+      )}
     </form>
   )
 }

@@ -60,7 +60,7 @@ export function ChangeProgress({ eventId, changeId, lines, small }: Props) {
                 {line.by ? <span className="text-[14px] text-ink-2">{line.by}</span> : null}
                 {page ? (
                   <Link
-                    href={`/events/${eventId}/${page}`}
+                    href={`/events/${eventId}/${page}${page === "publish" ? `?only=${changeId}` : ""}`}
                     className="no-print min-h-7 text-[14px] text-blue underline sm:ml-auto"
                   >
                     {t(`progress.pages.${own ?? "other"}`)}

@@ -4,15 +4,15 @@ import { useLocale, useTranslations } from "next-intl"
 import { ApproverField } from "@/components/core/notices/approver-field"
 import { leaveWords, sinceWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf } from "@/lib/core/presence/rules/scope"
-import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
-import type { TypedWords } from "./happened-fields"
+import type { KnownAbsence } from "@/lib/workflows/late-change/queries/form"
+import type { TypedWords } from "./typed-fields"
 
 type Props = {
   eventId: string
   zone: string
   name: string
-  request: NonNullable<ChangePreview["request"]>
-  substitute: ChangePreview["substitute"]
+  request: NonNullable<KnownAbsence["request"]>
+  substitute: KnownAbsence["substitute"]
   words: TypedWords
   onWords: (words: TypedWords) => void
 }

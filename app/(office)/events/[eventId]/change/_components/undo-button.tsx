@@ -1,14 +1,19 @@
 "use client"
 
+import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
-import type { UndoAction } from "./types"
+import { undoChangeAction } from "../actions"
 
-/** Takes the whole change back. The store asks first, and says what that means and who is told. */
-export function UndoButton({ eventId, changeId, undo }: { eventId: string; changeId: string; undo: UndoAction }) {
+/** Takes the whole change back. The store asks first, and the review then publishes the correction. */
+export function UndoButton({ eventId, changeId }: { eventId: string; changeId: string }) {
   const t = useTranslations("lateChange")
-  const action = useAction(undo, { done: t("record.undoDone") })
+  const router = useRouter()
+  const action = useAction(undoChangeAction, {
+    done: t("record.undoDone"),
+    onDone: ({ needsReview }) => (needsReview ? router.push(`/events/${eventId}/publish?only=${changeId}`) : undefined),
+  })
   return (
     <Button busy={action.busy} onClick={() => action.run({ eventId, changeId })}>
       {t("record.undo")}

@@ -25,7 +25,8 @@ type Props = {
 function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { change: ListedChange }): ReactElement {
   const t = useTranslations("review")
   const list = useList()
-  const { key, sentences, more, isAnswer, byNames, stepId, changeId } = change
+  const { key, sentences, more, isAnswer, byNames, stepId } = change
+  const changeId = change.changeIds.at(-1)
   const [heading = "", ...others] = sentences
   const isHeld = held.includes(key)
   const notes = [

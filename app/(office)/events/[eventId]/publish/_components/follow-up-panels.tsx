@@ -6,10 +6,11 @@ import { Panel } from "@/components/ui/panel"
 import type { AnswerLine } from "@/lib/core/contracts/change"
 import { textIn } from "@/lib/kernel/worded"
 import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
-import type { Decisions, FollowUp, ReviewChoices, ReviewPreview } from "@/lib/workflows/review/schema"
+import type { Decisions } from "@/lib/workflows/late-change/schema"
+import type { FollowUp, ReviewChoices, ReviewPreview } from "@/lib/workflows/review/schema"
 import { Line } from "../../change/_components/answer-areas"
 import { PlaceLines } from "../../change/_components/place-lines"
-import { SeatsRow } from "../../change/_components/seats-area"
+import { SeatsRow } from "./seats-row"
 
 const ROW = "border-line-2 border-b px-4 py-2 last:border-b-0"
 
@@ -61,9 +62,7 @@ export function DecisionsPanel({ preview, zone, decisions, onDecide, onCompare }
         )),
       ...followUp.seats.map((line) => (
         <li key={`${followUp.key} ${line.meetingId}`} className={ROW}>
-          <p className="m-0 text-[14px] text-ink-2">
-            {followUp.name ? t("seatOf", { name: followUp.name }) : t("newSeats")}
-          </p>
+          <p className="m-0 text-[14px] text-ink-2">{t("seatOf", { name: followUp.name, what: followUp.what })}</p>
           <SeatsRow line={line} zone={zone} onMethod={seatBy} onCompare={onCompare} />
         </li>
       )),

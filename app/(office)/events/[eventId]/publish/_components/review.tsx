@@ -9,7 +9,7 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { ZonedDayAndTimeField } from "@/components/ui/zoned-time-field"
 import { instantOfField } from "@/lib/kernel/zoned"
 import type { ListedChange } from "@/lib/workflows/review/queries/changes"
-import { holdingBack, releasing } from "@/lib/workflows/review/rules/needs"
+import { heldAtFirst } from "@/lib/workflows/review/rules/offers"
 import type { ReviewChoices } from "@/lib/workflows/review/schema"
 import { ChangesPanel } from "./changes-panel"
 import { DecisionsPanel, WorkPanel } from "./follow-up-panels"
@@ -23,7 +23,7 @@ type Props = {
   lead: string
   /** Null before the first version. */
   changes: readonly ListedChange[] | null
-  /** The meeting or returning person for whom the user comes. Other changes begin held back, unless they are submitted already. */
+  /** The meeting, returning person or late change for which the user comes. Other changes begin held back, unless they are submitted already. */
   only?: string
   route: Route
   /** The problems of the draft, of which `blockerCount` block publishing. The follow-ups may solve some. */
@@ -34,16 +34,6 @@ type Props = {
 }
 
 const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
-
-function heldAtFirst(changes: readonly ListedChange[], only?: string): string[] {
-  const isHeld = ({ isSubmitted, meetingIds, returningIds, wasHeld }: ListedChange): boolean =>
-    !isSubmitted && (only ? !meetingIds.includes(only) && (wasHeld || !returningIds.includes(only)) : wasHeld)
-  const keysOf = (some: readonly ListedChange[]): string[] => some.map(({ key }) => key)
-  const heldKeys = keysOf(changes.filter(isHeld))
-  return only
-    ? releasing(changes, heldKeys, keysOf(changes.filter((change) => !isHeld(change))))
-    : holdingBack(changes, heldKeys)
-}
 
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
 export function Review({
@@ -83,11 +73,15 @@ export function Review({
     onDecide: (key: string, own: ReviewChoices["decisions"][string]) =>
       setChosen({ ...choices, decisions: { ...choices.decisions, [key]: own } }),
   }
+  const isForRecord = changes?.some(
+    ({ key, changeIds }) => changeIds.includes(only ?? "") && !choices.held.includes(key),
+  )
   const buttons = (
     <SubmitButtons
       {...route}
       draft={{ ...draft, answerBy }}
       review={isCurrent && preview && messages ? { ...choices, shown: preview.shown } : null}
+      next={isForRecord ? `/events/${draft.eventId}/change/${only}` : undefined}
       people={messages?.people ?? 0}
       reached={messages ? messages.people - messages.byHand : 0}
       onOutdated={() => {

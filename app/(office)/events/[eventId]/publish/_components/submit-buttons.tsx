@@ -23,6 +23,8 @@ type Props = Route & {
   draft: { eventId: string; draftRevision: number; number: number; answerBy: Date | null }
   /** Null while there is no current preview that can be published. */
   review: Reviewed | null
+  /** Where the user goes afterwards. */
+  next?: string
   people: number
   /** How many of them a channel reaches. Mail that is queued without a mail server reaches nobody. */
   reached: number
@@ -33,6 +35,7 @@ type Props = Route & {
 export function SubmitButtons({
   draft,
   review,
+  next,
   people,
   reached,
   isDirect,
@@ -51,12 +54,12 @@ export function SubmitButtons({
     onDone: () => {
       close()
       // An address that names a change would go on showing the draft, and not the submitted version.
-      router.replace(`/events/${draft.eventId}/publish`)
+      router.replace(next ?? `/events/${draft.eventId}/publish`)
     },
   })
   const publish = useAction(publishDraftAction, {
     done: ({ number, affected, mails }) => t("published", { number, affected, mails: Math.min(mails, reached) }),
-    onDone: close,
+    onDone: () => (next ? router.replace(next) : close()),
   })
   const afterwards = (outcome: Outcome<unknown> | null): void => {
     if (outcome?.ok !== false) return

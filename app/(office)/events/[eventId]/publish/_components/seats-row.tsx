@@ -7,34 +7,18 @@ import { dayLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { ChangeInput } from "@/lib/workflows/late-change/schema"
 import type { SeatsLine } from "@/lib/workflows/late-change/schema/lines"
-import { Area } from "./area"
-import { StripView } from "./row-strip"
+import { StripView } from "../../change/_components/row-strip"
 
 type Props = {
-  lines: readonly SeatsLine[]
+  line: SeatsLine
   zone: string
-  /** Undefined: as the desk proposes. */
+  /** Undefined: as proposed. */
   onMethod: (meetingId: string, method?: ChangeInput["seats"][string]) => void
   onCompare: (meetingId: string) => void
 }
 
-/** The seats of every meeting: a tick, the cards, the row before and after, and other ways of changing them. */
-export function SeatsArea({ lines, zone, onMethod, onCompare }: Props) {
-  const t = useTranslations("lateChange")
-  return (
-    <Area title={t("areas.seats")} count={lines.length}>
-      <ul className="m-0 list-none p-0">
-        {lines.map((line) => (
-          <li key={line.meetingId} className="py-1.5">
-            <SeatsRow {...{ line, zone, onMethod, onCompare }} />
-          </li>
-        ))}
-      </ul>
-    </Area>
-  )
-}
-
-export function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omit<Props, "lines">) {
+/** The seats of one meeting: a tick, the cards, the row before and after, and other ways of changing them. */
+export function SeatsRow({ line, zone, onMethod, onCompare }: Props) {
   const t = useTranslations("lateChange")
   const change = useTranslations("seatChange")
   const seatNames = useTranslations("changes")

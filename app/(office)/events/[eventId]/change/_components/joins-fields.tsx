@@ -1,0 +1,89 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { type ReactElement, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
+import { SelectField, TextField } from "@/components/ui/field"
+import { SEXES } from "@/lib/core/people/schema/fields"
+import { NO_WORDS, Options, TypedFields, typedFor } from "./typed-fields"
+import type { ChangeFormProps, Saving } from "./types"
+
+/** Who joins. A guest is offered the rostrum. */
+export function JoinsFields({
+  eventId,
+  needsApprover,
+  categories,
+  groups,
+  footer,
+  onSave,
+}: ChangeFormProps & Saving): ReactElement {
+  const t = useTranslations("lateChange")
+  const people = useTranslations("people")
+  const assembly = useAssembly()
+  const category = categories.find(({ value }) => value === "DEPUTY")?.value ?? categories[0]?.value ?? ""
+  const [own, setOwn] = useState({ name: "", sex: "", category, groupId: "", post: "", rank: "" })
+  const [words, setWords] = useState(NO_WORDS)
+  const guest = own.category === "INVITED"
+  const text = (field: "name" | "post", max: number) => (
+    <TextField
+      autoFocus={field === "name"}
+      label={t(`joins.${field}`)}
+      value={own[field]}
+      maxLength={max}
+      required={field === "name"}
+      onChange={(event) => setOwn({ ...own, [field]: event.target.value })}
+    />
+  )
+  return (
+    <form
+      className="grid items-start gap-3 sm:grid-cols-3"
+      onSubmit={(event) => {
+        event.preventDefault()
+        onSave({ ...own, rank: guest ? own.rank : "", ...typedFor("joins", words) })
+      }}
+    >
+      {text("name", 50)}
+      {assembly === "congress" ? (
+        <SelectField
+          label={people("fields.sex")}
+          value={own.sex}
+          onChange={(event) => setOwn({ ...own, sex: event.target.value })}
+        >
+          <option value="">—</option>
+          <Options choices={SEXES.map((value) => ({ value, label: people(`sex.${value}`) }))} />
+        </SelectField>
+      ) : null}
+      <SelectField
+        label={t("joins.category")}
+        value={own.category}
+        onChange={(event) => setOwn({ ...own, category: event.target.value })}
+      >
+        <Options choices={categories} />
+      </SelectField>
+      {guest ? (
+        <TextField
+          type="number"
+          min={1}
+          max={9999}
+          label={t("joins.rank")}
+          placeholder={t("joins.noRank")}
+          value={own.rank}
+          onChange={(event) => setOwn({ ...own, rank: event.target.value })}
+        />
+      ) : null}
+      {assembly === "congress" || groups.length > 0 ? (
+        <SelectField
+          label={t("joins.group", { assembly })}
+          value={own.groupId}
+          onChange={(event) => setOwn({ ...own, groupId: event.target.value })}
+        >
+          <option value="">{t("joins.noGroup")}</option>
+          <Options choices={groups} />
+        </SelectField>
+      ) : null}
+      {text("post", 100)}
+      <TypedFields {...{ eventId, needsApprover, words }} what="joins" onChange={setWords} />
+      <div className="col-span-full">{footer(own.name.trim() !== "")}</div>
+    </form>
+  )
+}
