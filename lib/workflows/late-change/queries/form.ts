@@ -9,6 +9,7 @@ import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import type { GroupRow } from "@/lib/core/people/schema"
+import { withoutBars } from "@/lib/core/presence/rules/bars"
 import type { Bar } from "@/lib/core/presence/schema"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
@@ -32,7 +33,7 @@ import { stateOf } from "./work-out"
 export type KnownAbsence = {
   /** The person's meetings to come that it covers. */
   readonly meetings: readonly MeetingTouched[]
-  /** What saving gives up at once unless the user clears its tick, such as a bed. */
+  /** What saving frees at once, such as a bed. */
   readonly offers: readonly AnswerPart[]
   /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
   readonly isOnLeave: boolean
@@ -89,12 +90,13 @@ async function loadKnownAbsence(
   const { scope, meetings, standingLeaveId, substitute, bar, request } = entered
   const { state, now } = reading
   const person = listedAs(state.participants, happened.who)
+  const before = { ...state, presence: withoutBars(state.presence, bar ? [happened.who] : []) }
   const absent = person && {
     person,
     scope,
     substituteId: null,
-    before: state,
-    after: withLeave(state, person.id, scope, now),
+    before,
+    after: withLeave(before, person.id, scope, now),
     answers: happened.answers,
   }
   const isAsked = absent && happened.what === "leave" && standingLeaveId === null
@@ -104,7 +106,7 @@ async function loadKnownAbsence(
       .map(({ by, responder, lines }) => ({
         by,
         title: responder.title(),
-        lines: lines.filter(({ ticked }) => ticked !== undefined),
+        lines,
       }))
       .filter(({ lines }) => lines.length > 0),
     meetings: meetings.map(touchedOf),

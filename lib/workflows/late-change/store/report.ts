@@ -7,6 +7,7 @@ import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit } from "@/lib/platform/db"
+import { collectConsequences } from "@/lib/platform/editing"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import { draftFindings } from "@/lib/workflows/readiness/queries/stream"
 import { brokenSeat } from "../queries/broken-seat"
@@ -69,6 +70,8 @@ export const reportChange = (actor: UserActor, input: ChangeInput, now: Date): P
     if ((await closedOf(event.id, tx)).isAdjourned) return refuse({ code: "meeting_closed", title: event.title })
     // It is undone as a whole, by its record.
     keepNoSteps(tx)
+    // The form lists what leave frees, so nobody is asked again.
+    if (input.happened.what === "leave") collectConsequences(tx)
     const { read, state } = await stateOf(event, tx)
     const isPublished = (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) > 0
     const blockers = isPublished ? readinessOf(await draftFindings(event, tx, read)).blockers : []

@@ -34,6 +34,7 @@ export function PersonFields(props: Props): ReactElement {
   }
   const offers = absence?.offers.length ? (
     <div className="col-span-full overflow-hidden rounded-lg border border-line">
+      <p className="m-0 border-line-2 border-b px-4 py-2 text-[14px] text-ink-2">{t("atOnce.lead")}</p>
       <AnswerAreas
         answers={absence.offers}
         onChoose={(key, value) => props.onChoose({ answers: { ...props.choices.answers, [key]: value } })}

@@ -23,7 +23,7 @@ type Props = Route & {
   draft: { eventId: string; draftRevision: number; number: number; answerBy: Date | null }
   /** Null while there is no current preview that can be published. */
   review: Reviewed | null
-  /** Where the user goes afterwards. */
+  /** The page of the late change for which the user has come. */
   next?: string
   people: number
   /** How many of them a channel reaches. Mail that is queued without a mail server reaches nobody. */
@@ -69,6 +69,11 @@ export function SubmitButtons({
   const publishNow = (reason?: string): void => {
     if (review) void publish.run({ ...draft, review, ahead: reason }).then(afterwards)
   }
+  // A late change is in a hurry, so it goes to the event's checkers without a note.
+  const submit = (): void => {
+    if (!review || !next || !checkers.some(({ isMember }) => isMember)) setDialog("propose")
+    else void propose.run({ eventId: draft.eventId, review, note: "" }).then(afterwards)
+  }
   if (isDirect)
     return (
       <Button tone="primary" busy={publish.busy} disabled={!review} onClick={() => publishNow()}>
@@ -82,7 +87,7 @@ export function SubmitButtons({
           {ahead("button")}
         </Button>
       ) : null}
-      <Button tone="primary" disabled={!review} onClick={() => setDialog("propose")}>
+      <Button tone="primary" disabled={!review} busy={propose.busy} onClick={submit}>
         {t("propose")}
       </Button>
       {review && dialog === "propose" ? (
