@@ -30,7 +30,7 @@ export type Cell = {
   readonly tables?: string
 } & (
   | {
-      /** Keys of the noun's `onChange`. The desk asks them for these kinds and for no others. */ readonly answeredBy: readonly string[]
+      /** Keys of the noun's `onChange`. They are asked for these kinds and for no others. */ readonly answeredBy: readonly string[]
     }
   | { /** Codes of the checks that name what the change leaves wrong. */ readonly namedBy: readonly string[] }
   | {

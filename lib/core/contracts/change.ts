@@ -71,7 +71,7 @@ export type Change = {
   /** The new last day of the event, if that changes. `event` has the old one. */
   readonly lastDay?: string
   readonly now: Date
-  /** It does not come from the desk, and no version carries what its answers tell: they tell people themselves. */
+  /** It does not come from a review, and no version carries what its answers tell: they tell people themselves. */
   readonly atOnce?: true
   /** A version is being published, and `before` has the hours of the last one. Its moves may have been answered when they were made. */
   readonly isPublishing?: boolean

@@ -50,38 +50,28 @@ describe("a preview is void once a field changes", () => {
     })
     await page.route(/from=03/, (route) => held.then(() => route.continue()).catch(() => {}))
     await from.fill("3:00")
-    await button(page, "查看影响").click()
+    await button(page, "查看涉及的会议").click()
     await from.fill("15:00")
     answer()
     await page.waitForURL(/from=03/)
     await page.locator("main [aria-busy=false]").waitFor()
-    await expectVoid(page, button(page, "确认并送审"))
+    await expectVoid(page, button(page, "保存并核对"))
   })
 
   test("a late change is saved with the corrected time, after a new preview", async () => {
     const { page, meetingId, from } = await openMove()
-    const confirm = button(page, "确认并送审")
+    const confirm = button(page, "保存并核对")
     await from.fill("3:00")
-    await button(page, "查看影响").click()
+    await button(page, "查看涉及的会议").click()
     await confirm.waitFor()
     await from.fill("9:05")
     await expectVoid(page, confirm)
-    await button(page, "查看影响").click()
+    await button(page, "查看涉及的会议").click()
     await confirm.click()
-    await page.waitForURL(/change\/[\w-]+$/)
+    await page.waitForURL(/publish\?only=/)
     expect(await rows(`select "startsAt" from "Meeting" where id = $1`, [meetingId])).toEqual([
       { startsAt: new Date("2027-01-14T09:05+08:00") },
     ])
-  })
-
-  test("a new attendee cannot be confirmed under a name that has been corrected since", async () => {
-    const page = await openEvent("change?what=joins&name=欧阳晓燕&category=DEPUTY")
-    const confirm = button(page, "确认并送审")
-    await confirm.waitFor()
-    await page.getByLabel("姓名", { exact: true }).fill("欧阳小燕")
-    await expectVoid(page, confirm)
-    await page.getByLabel("姓名", { exact: true }).fill("欧阳晓燕")
-    await confirm.waitFor()
   })
 
   test("a duty roster cannot be adopted for days that the form no longer shows", async () => {

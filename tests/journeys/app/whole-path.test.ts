@@ -2,6 +2,7 @@ import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
 import { openTab } from "@/tests/journeys/steps/look"
 import { pick } from "@/tests/journeys/steps/pick"
+import { saveForReview, submitReview } from "@/tests/journeys/steps/read-back"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
@@ -276,10 +277,10 @@ test("an office with its own spreadsheets: from the files to a published session
   await page.goto(`${event}/notices`)
   await page.getByText("请假：赴省里参加培训").waitFor()
   await axe(page)
-  // The deputy has a seat, so the request is approved at the desk.
+  // The deputy has a seat, so the request is approved as a late change.
   await page.getByRole("link", { name: `同意: ${DEPUTY}`, exact: true }).click()
-  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
-  await page.getByText("草稿已更新").waitFor()
+  await saveForReview(page)
+  await submitReview(page)
   const change = page.url()
   await page.goto(`${event}/notices?tab=receipts`)
   await page.getByText("请假 1 人").waitFor()

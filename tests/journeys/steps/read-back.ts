@@ -62,13 +62,26 @@ export async function checkOnPhone(heading: string | RegExp): Promise<void> {
   expect(await page.getByText("草稿中的其他修改").count(), "people whom the change does not explain").toBe(0)
   await page.mouse.wheel(0, 20_000)
   await page.getByRole("button", { name: /^核对无误，发布/ }).click()
-  await page.getByText("该变动已处理。").waitFor()
+  await page.getByRole("heading", { level: 1, name: "核对并通知" }).waitFor()
 }
 
-/** Confirms the change on the desk and has it published. Its open page follows by itself. */
+/** Saves the form of a late change, and waits until its review is ready. */
+export async function saveForReview(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "保存并核对" }).click()
+  await page.waitForURL(/publish\?only=/)
+  await page.getByRole("button", { name: "送审", exact: true, disabled: false }).waitFor()
+}
+
+/** Submits the review that is open, which leads to the page of its late change. */
+export async function submitReview(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "送审", exact: true }).click()
+  await page.getByText("等待核对").waitFor()
+}
+
+/** Saves a late change unless its review is open, and has it published. Its open page follows by itself. */
 export async function sendAndCheck(desk: Page, heading: string | RegExp): Promise<void> {
-  await desk.getByRole("button", { name: "确认并送审" }).click()
-  await desk.getByText("等待核对").waitFor()
+  if (!desk.url().includes("/publish")) await saveForReview(desk)
+  await submitReview(desk)
   await checkOnPhone(heading)
   await desk.getByText(/^已发布第 \d+ 版/).waitFor()
 }

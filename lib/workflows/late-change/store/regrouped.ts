@@ -61,7 +61,7 @@ async function seatAsBefore(writing: Writing, moves: readonly Regrouping[]): Pro
   return restored.ok ? [say((t) => t("regrouped.seatsBack"))] : null
 }
 
-/** Seats these people with their new delegations, as the desk proposes it. */
+/** Seats these people with their new delegations, as a review would propose it. */
 async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: EventState): Promise<Worded[]> {
   const { tx, actor, event, now } = writing
   const left = new Map(moves.map(({ id, from }) => [id, from]))

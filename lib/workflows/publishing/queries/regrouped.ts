@@ -66,7 +66,7 @@ type Compared = {
   readonly changeIds: readonly string[]
 }
 
-/** Those whom a plan gives another delegation than the published one, as far as the desk has not answered that. Callers check permissions. */
+/** Those whom a plan gives another delegation than the published one, as far as a late change has not answered that. Callers check permissions. */
 export async function regroupedIn(
   tx: Tx,
   event: EventHead,

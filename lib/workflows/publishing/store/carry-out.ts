@@ -42,7 +42,7 @@ export async function attempt<T>(tx: Tx, work: () => Promise<Outcome<T>>): Promi
 }
 
 /**
- * Does what the answers propose, away from the desk. Nobody can choose otherwise there, so an answer that is refused does not stop the
+ * Does what the answers propose, outside a review. Nobody can choose otherwise there, so an answer that is refused does not stop the
  * change: it is left undone, and says so.
  */
 export async function carryOut(writing: Writing, answers: readonly NamedAnswer[]): Promise<CarriedOut> {

@@ -110,10 +110,12 @@ export async function listChanges(
     const offer = offerOf(change)
     const own = steps.filter(({ touches }) => parts.some(touches))
     const [only, another] = own
+    // A late change says who is absent.
+    const named = parts.filter(({ kind }) => kind !== "absence" || offer.changeIds.length === 0)
     return {
       ...offer,
-      sentences: parts.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
-      more: Math.max(0, parts.length - NAMED),
+      sentences: named.slice(0, NAMED).map((part) => describePart(pair, part, wording)),
+      more: Math.max(0, named.length - NAMED),
       wasHeld: parts.some((part) => !isAnswer(part) && heldKeys.includes(keyOf(part.kind, part.id))),
       isSubmitted: parts.some(({ kind, id }) => submittedKeys?.has(keyOf(kind, id)) ?? true),
       byNames: [...new Set([...authorsOf(offer.changeIds), ...own.map(({ byName }) => byName)])],

@@ -3,6 +3,7 @@ import { reportToken } from "@/lib/platform/channels/open"
 import { closeDb, db } from "@/lib/platform/db"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, openTab, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { saveForReview, submitReview } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf } from "@/tests/journeys/steps/staff"
 import { startMailServer } from "@/tests/store/core/notices/mail/mail-server"
@@ -78,8 +79,8 @@ test("a change on the eve reaches its nine by three channels and nobody else, th
   const { phone, path } = await phoneOf(eventId, nine[0]?.id ?? "")
 
   await page.goto(`/events/${eventId}/change?what=time&meetingId=${meetingId}&day=2027-01-12&from=21:15`)
-  await pressButton(page, "确认并送审")
-  await seeText(page, "等待核对")
+  await saveForReview(page)
+  await submitReview(page)
   await pressButton(await signedIn("shenhe", `/events/${eventId}/change/check`), /核对无误/)
   await seeText(page, /已发布第 \d+ 版/)
   await page.goto(`/events/${eventId}/notices/deliveries`)

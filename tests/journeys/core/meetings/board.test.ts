@@ -205,7 +205,7 @@ test("the sample's faults: one by dragging, the others by what is offered; after
   await move.getByText(/\d+ 人的日程/).click()
   await axe(page)
   const board = page.url()
-  await move.getByRole("button", { name: "预览并通知" }).click()
+  await move.getByRole("button", { name: "保存并核对" }).click()
   await page.waitForURL(/\/publish\?only=/)
   await page.getByText(qingxi).first().waitFor()
   await page.goto(board)

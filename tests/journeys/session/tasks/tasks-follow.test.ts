@@ -89,7 +89,7 @@ test("a meeting is moved late: the desk names whose deadlines move, they move, a
   const meetingForm = page.getByRole("dialog", { name: "修改会议" })
   await meetingForm.getByLabel("开始", { exact: true }).fill("09:00")
   await meetingForm.getByLabel("结束", { exact: true }).fill("11:30")
-  await meetingForm.getByRole("button", { name: "预览并通知" }).click()
+  await meetingForm.getByRole("button", { name: "保存并核对" }).click()
   // The key tasks of the plenary keep their time of day, and a working day before it is still the same day.
   await seeText(page, "2 项任务的期限随会议时间调整")
   const owners = page.getByText(/涉及负责人/)

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { pick } from "@/tests/journeys/steps/pick"
-import { sendAndCheck } from "@/tests/journeys/steps/read-back"
+import { saveForReview, sendAndCheck } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
@@ -45,7 +45,7 @@ async function paperBehind(page: Page, link: string): Promise<string> {
     .replace(/\s/g, "")
 }
 
-test("a late name is complete in six clicks, her absence leaves nothing behind, and the handbook gets its slip", async () => {
+test("a late name is complete in seven clicks, her absence leaves nothing behind, and the handbook gets its slip", async () => {
   const event = `/events/${await sample.eventId()}`
   const page = await signedIn("zuzhi", `${event}/handbook`)
   await lookInBoth(page, "handbook")
@@ -58,11 +58,11 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   await page.getByLabel("姓名", { exact: true }).fill("韩雪梅")
   await choose(page.getByLabel("代表团、工作组"), { index: 3 })
   await choose(page.getByLabel("性别"), "FEMALE")
-  await pressButton(page, "查看影响")
+  await saveForReview(page)
   await seeText(page, /韩雪梅.*云溪宾馆/)
   await lookAt(page, "late-name")
   await sendAndCheck(page, "韩雪梅：新增人员")
-  expect(await clicks()).toBeLessThanOrEqual(6)
+  expect(await clicks()).toBeLessThanOrEqual(7)
   expect(await holdings("韩雪梅")).toEqual([true, true])
   await page.goto(`${event}/coverage`)
   await lookAt(page, "coverage-after-change")

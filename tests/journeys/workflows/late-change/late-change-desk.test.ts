@@ -4,7 +4,16 @@ import { rows, sample } from "@/tests/journeys/steps/database"
 import { storedSeats } from "@/tests/journeys/steps/late-change"
 import { lookAt, lookInBoth, openTab } from "@/tests/journeys/steps/look"
 import { pick } from "@/tests/journeys/steps/pick"
-import { checkOnPhone, ownPage, paperText, phoneOf, sendAndCheck, signInSheet } from "@/tests/journeys/steps/read-back"
+import {
+  checkOnPhone,
+  ownPage,
+  paperText,
+  phoneOf,
+  saveForReview,
+  sendAndCheck,
+  signInSheet,
+  submitReview,
+} from "@/tests/journeys/steps/read-back"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -12,8 +21,8 @@ import { countClicks } from "@/tests/support/clicks"
 
 useBrowser()
 
-/** What a change on the eve may cost the organiser. */
-const MOST_CLICKS = 6
+/** What a change on the eve may cost the organiser: six in the form, and one in the review. */
+const MOST_CLICKS = 7
 
 /** As a user types: a field that does not have the focus costs a click first. */
 async function type(field: Locator, text: string): Promise<void> {
@@ -53,9 +62,14 @@ async function nameWho(page: Page, name: string): Promise<void> {
   await page.waitForURL(/who=/)
 }
 
-/** The seats of a small change are folded. */
-const seeSeats = (page: Page) =>
-  page.getByRole("heading", { name: /^座次与桌牌/, includeHidden: true }).waitFor({ state: "attached" })
+/** Saves the form. The review offers the seats as a decision. */
+async function seeSeats(page: Page): Promise<void> {
+  await saveForReview(page)
+  await page
+    .getByText(/^(移动|重新制作桌牌) \d+ 张/)
+    .first()
+    .waitFor()
+}
 
 type Person = { id: string; name: string }
 
@@ -85,7 +99,7 @@ const told = (number: number) =>
     [eventId, number],
   )
 
-test("one of the rostrum is away for the whole session: six clicks, and every place agrees", async () => {
+test("one of the rostrum is away for the whole session: seven clicks, and every place agrees", async () => {
   const gone = await onRostrum(5)
   const seated = await plans()
   const before = new Map(await Promise.all(seated.map(async ({ id }) => [id, await storedSeats(id)] as const)))
@@ -103,17 +117,17 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
 
   const { page, expectFewClicks } = await deskFor("请假")
   await nameWho(page, gone.name)
-  await seeSeats(page)
-  const promised = Number((await page.getByText(/^\d+ 人的安排有变/).textContent())?.match(/\d+/)?.[0])
   await type(page.getByLabel("原因"), "因病住院")
   await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-leave")
-  await page.getByRole("button", { name: "确认并送审" }).first().click()
-  await page.getByText("等待核对").waitFor()
+  await seeSeats(page)
+  await lookInBoth(page, "review-leave", "main li input[type=checkbox]")
+  await submitReview(page)
   await lookAt(page, "change-record")
 
   const checker = await signedIn("shenhe", `/events/${eventId}/change/check`, { viewport: PHONE })
   await checker.getByRole("heading", { name: `${gone.name}：请假` }).waitFor()
+  const promised = Number((await checker.getByText(/\d+ 人的安排有变，其余/).textContent())?.match(/\d+/)?.[0])
   await axe(checker)
   await fitsWidth(checker)
   await checker.mouse.wheel(0, 20_000)
@@ -121,7 +135,6 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
     .getByRole("button", { name: `核对无误，发布第 ${number} 版` })
     .first()
     .click()
-  await checker.getByText("该变动已处理。").waitFor()
   await page.getByText(`已发布第 ${number} 版`).waitFor()
   await expectFewClicks()
 
@@ -186,8 +199,9 @@ test("it is taken back with one press, and everybody sits as before", async () =
   await page.getByLabel("原因").fill("出差")
   await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-leave-phone")
-  await page.getByRole("button", { name: "确认并送审" }).click()
-  await page.getByText(/^等待核对：/).waitFor()
+  await saveForReview(page)
+  await lookAt(page, "review-leave-phone")
+  await submitReview(page)
   expect((await storedSeats(first?.id ?? "")).has(gone.id)).toBe(false)
   await page.getByRole("button", { name: "撤销本次变动" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "确认撤销" }).click()
@@ -199,9 +213,10 @@ test("somebody new at ten at night gets a seat in every meeting that is for them
   const { page, expectFewClicks } = await deskFor("新增人员")
   await type(page.getByLabel("姓名", { exact: true }), "欧阳晓燕")
   await choose(page.getByLabel("代表团、工作组"), { index: 1 })
-  await page.getByRole("button", { name: "查看影响" }).click()
+  await lookAt(page, "change-joins")
+  await saveForReview(page)
   await page
-    .getByText(/^新增欧阳晓燕，.+其他人员座位不变/)
+    .getByText(/^移动 0 张，新制 1 张/)
     .first()
     .waitFor()
   await axe(page)
@@ -236,7 +251,6 @@ test("an observer is represented: the substitute has the seat, a line on the lis
   const before = await storedSeats(observer.meeting)
   const { page, expectFewClicks } = await deskFor("委托出席")
   await nameWho(page, observer.name)
-  await seeSeats(page)
   await page.getByLabel("受委托人姓名").click()
   for (const text of ["司马长青", "副局长", "", "sima@example.cn", "出差"]) {
     await page.keyboard.insertText(text)
@@ -269,7 +283,7 @@ test("the hall is lost for a morning: its meeting moves with its seats, and ever
   const { page, expectFewClicks } = await deskFor("会场停用")
   await choose(page.getByLabel("停用的会场"), opening.room)
   await choose(page.getByLabel("范围"), "morning:2027-01-14")
-  await page.getByRole("button", { name: "查看影响" }).click()
+  await page.getByRole("button", { name: "查看涉及的会议" }).click()
   await page.getByRole("heading", { name: /^时间与会场/ }).waitFor()
   await axe(page)
   await sendAndCheck(page, /：会场停用$/)
@@ -283,6 +297,8 @@ test("the hall is lost for a morning: its meeting moves with its seats, and ever
   expect({ ...moved }).not.toEqual({ room: opening.room, from: opening.from })
   await page.getByRole("button", { name: "撤销本次变动" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "确认撤销" }).click()
+  await page.waitForURL(/publish\?only=/)
+  await submitReview(page)
   await page.getByText(/^已于.+撤销$/).waitFor()
   await checkOnPhone(/^撤销“.+：会场停用”$/)
   expect(await placed()).toEqual([{ room: opening.room, from: opening.from }])
@@ -295,7 +311,6 @@ test("a new rank moves the cards between the old place and the new one, in every
   const { page, expectFewClicks } = await deskFor("调整排名")
   await nameWho(page, sixth.name)
   await type(page.getByLabel("新的排名"), "3")
-  await page.keyboard.press("Enter")
   await seeSeats(page)
   await sendAndCheck(page, `${sixth.name}：调整排名`)
   await expectFewClicks()
@@ -313,16 +328,15 @@ test("a new rank moves the cards between the old place and the new one, in every
   expect(papers.headers()["content-type"]).toBe("application/pdf")
 })
 
-/** Confirms a change, and leaves it waiting for its check. */
+/** Saves a change and submits its review. */
 async function confirm(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "确认并送审" }).click()
-  await page.getByText("等待核对").waitFor()
+  await saveForReview(page)
+  await submitReview(page)
 }
 
 test("a new post and a broken seat take no more clicks", async () => {
   const details = await deskFor("姓名、职务变更")
   await nameWho(details.page, (await onRostrum(2)).name)
-  await seeSeats(details.page)
   await type(details.page.getByLabel("新的单位及职务"), "县政协主席")
   await confirm(details.page)
   await details.expectFewClicks()
@@ -330,8 +344,6 @@ test("a new post and a broken seat take no more clicks", async () => {
   const { page, expectFewClicks } = await deskFor("座位停用")
   await choose(page.getByLabel("会场", { exact: true }), { label: "人民会堂·大礼堂" })
   await type(page.getByLabel("座位", { exact: true }), "7排5座")
-  await page.keyboard.press("Enter")
-  await seeSeats(page)
   await confirm(page)
   await expectFewClicks()
 })
@@ -347,9 +359,9 @@ test("a plenary of the second day is put off, and the presidium right after it m
   await choose(page.getByLabel("会议", { exact: true }), plenary?.id ?? "")
   expect(await page.getByLabel("新的日期").inputValue()).toBe("2027-01-14")
   await type(page.getByLabel("新的开始时间"), "09:00")
-  await page.getByRole("button", { name: "查看影响" }).click()
+  await page.getByRole("button", { name: "查看涉及的会议" }).click()
   expect(await page.getByRole("checkbox", { name: "主席团第三次会议一并调整" }).isChecked()).toBe(true)
-  await lookInBoth(page, "change-time", "aside[aria-label] dl")
+  await lookInBoth(page, "change-time", "main ins")
   await confirm(page)
   await expectFewClicks()
   expect(await rows(`select "startsAt" from "Meeting" where ${presidium}`, [eventId])).toEqual([
@@ -406,9 +418,9 @@ test("the session is made a day longer, and its closing meeting moves to the new
   ])
   const { page, expectFewClicks } = await deskFor("调整会期")
   expect(await page.getByLabel("新的结束日期").inputValue()).toBe("2027-01-16")
-  await page.getByRole("button", { name: "查看影响" }).click()
+  await page.getByRole("button", { name: "查看涉及的会议" }).click()
   await page.getByText("会期延长一天").first().waitFor()
-  await lookInBoth(page, "change-days", "aside[aria-label] dl")
+  await lookInBoth(page, "change-days", "main ins")
   await confirm(page)
   await expectFewClicks()
   expect(

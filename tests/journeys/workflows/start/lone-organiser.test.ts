@@ -82,7 +82,7 @@ async function announceMoves(page, overview) {
   await moveSession(page, `${overview}/schedule?day=2027-03-14`, "Business meeting", "10:00", "Move")
   await bar.getByText("1 change is not published.").waitFor()
   await lookAt(page, "lone-bar")
-  await moveSession(page, `${overview}/schedule?day=2027-03-13`, "Opening session", "09:30", "Preview and notify")
+  await moveSession(page, `${overview}/schedule?day=2027-03-13`, "Opening session", "09:30", "Save and review")
   const other = page.getByRole("checkbox", { name: /^Business meeting on .* moves/ })
   await seeText(page, "1 of 2 changes will be published.")
   await other.press("Space")

@@ -3,6 +3,7 @@ import { expect, test } from "vitest"
 import { BEFORE_OPENING } from "@/tests/journeys/steps/check-in"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
+import { saveForReview, submitReview } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
 
@@ -11,7 +12,7 @@ useBrowser({ clock: BEFORE_OPENING })
 const menuOf = (page: Page) => page.getByRole("navigation", { name: "主导航" })
 const heightOf = (page: Page) => page.evaluate(() => document.documentElement.scrollHeight)
 
-test("the first screen shows the day, and its request for leave is approved at the desk with one confirmation", async () => {
+test("the first screen shows the day, and its request for leave is approved as a late change", async () => {
   const eventId = await sample.eventId()
   const deputy = await sample.participationId(eventId, "欧阳志远")
   await rows(
@@ -27,10 +28,10 @@ test("the first screen shows the day, and its request for leave is approved at t
     .waitFor()
   await lookInBoth(page, "today")
   await page.getByRole("link", { name: /^批准 · 欧阳志远请假/ }).click()
-  await seeText(page, "确认后即批准该申请，并办理以下各项。")
+  await seeText(page, "保存后即批准该申请。")
   await lookAt(page, "change-request")
-  await pressButton(page, "确认并送审")
-  await seeText(page, "等待核对")
+  await saveForReview(page)
+  await submitReview(page)
   expect(await rows(`select decision from "Presence" where "participationId" = $1`, [deputy])).toEqual([
     { decision: "APPROVED" },
   ])
@@ -44,8 +45,9 @@ test("the first screen shows the day, and its request for leave is approved at t
 
   // Leave that nobody has asked for needs an approver.
   await page.goto(new URL(`/events/${eventId}/change?what=leave&who=${deputy}`, page.url()).href)
-  await pressButton(page, "确认并送审")
-  await page.getByRole("combobox", { name: "批准人" }).and(page.locator("[aria-invalid]")).waitFor()
+  await page.getByLabel("原因").fill("住院")
+  await pressButton(page, "保存并核对")
+  await page.getByRole("combobox", { name: "批准人" }).and(page.locator(":focus")).waitFor()
   await lookAt(page, "field-error")
 })
 

@@ -3,14 +3,18 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { updateParticipant } from "@/lib/core/people/store/edit"
 import { leaveFields } from "@/lib/core/presence/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { applyMoves } from "@/lib/seating/store/move"
 import { loadNoticeChanges } from "@/lib/session/itineraries/queries/notice-changes"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { listChanges } from "@/lib/workflows/review/queries/changes"
 import { previewInput } from "@/lib/workflows/review/schema"
@@ -18,7 +22,7 @@ import { previewReview } from "@/lib/workflows/review/store/preview"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { calendarOf } from "@/lib/workflows/today/queries/calendar"
 import { freshDatabase } from "@/tests/support/database"
-import { formFor } from "@/tests/support/late-change"
+import { formFor, undoAndReview } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 import { type LateDesk, lateDesk, later } from "../late-change/desk"
 import { accepted, NOW } from "../publishing/flow"
@@ -182,4 +186,71 @@ test("a notice of changes lists those of its own version, for its receiver only"
   expect(await loadNoticeChanges({ participationId }, first.id)).toEqual([])
   expect(await loadNoticeChanges({ participationId }, second.id)).toMatchObject([{ code: "time_changed" }])
   expect(await loadNoticeChanges({ participationId: late.idOf("李龚") }, second.id)).toEqual([])
+})
+
+const publishedSeats = async () => {
+  const { seating, people } = (await latestPublished(db(), late.session.eventId)).snapshot
+  const nameOf = (id: string) => people.find((person) => person.id === id).name
+  return Object.fromEntries(seating[0].seats.map(({ participationId, seatId }) => [nameOf(participationId), seatId]))
+}
+
+async function draftSeat(name: string, to: string): Promise<void> {
+  const { organiser, eventId, planId } = late.session
+  const moves = [{ participationId: late.idOf(name), from: (await late.seats())[name], to, reason: null }]
+  accepted(await editPlan(applyMoves)(organiser, { eventId, planId, moves }))
+}
+
+test("a dropout and its undo publish no seat that somebody has changed in the draft", async () => {
+  const { organiser, eventId } = late.session
+  const { 王伟: _, ...others } = await publishedSeats()
+  const before = await publishedSeats()
+  await draftSeat("赵四", "0/1/3")
+  const leave = { what: "leave", who: late.idOf("王伟"), scope: "event", reason: "住院", approvedBy: "主任" }
+  const { changeId } = accepted(await late.confirm(late.asked(leave)))
+  expect(await publishedSeats()).toEqual(others)
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(7)))
+  expect([await publishedSeats(), (await late.seats()).赵四]).toEqual([before, "0/1/3"])
+})
+
+test("a newcomer's seat that is free only in the draft goes out with that edit, or not at all", async () => {
+  const { organiser, eventId, planId } = late.session
+  const before = await publishedSeats()
+  await draftSeat("赵四", "0/1/3")
+  const joins = late.asked({ what: "joins", name: "孙立", category: "DEPUTY" })
+  const { changeId } = accepted(await late.confirm(joins, { publish: false }))
+  const { id: participationId } = await db().participation.findFirstOrThrow({
+    where: { eventId, person: { name: "孙立" } },
+  })
+  const moves = [{ participationId, from: null, to: before.赵四, reason: null }]
+  accepted(await editPlan(applyMoves)(organiser, { eventId, planId, moves }))
+  const { event } = await eventFor(organiser, eventId)
+  const [change, ...others] = await listChanges(event, later(6), "zh-CN")
+  expect([change.changeIds, change.sentences.join(), others]).toEqual([[changeId], expect.stringContaining("座次"), []])
+})
+
+test("a time that is corrected before its review leaves one change, from the published time", async () => {
+  const { debate, eventId, organiser } = late.session
+  const { startsAt } = await publishedAs(debate)
+  for (const from of ["03:00", "15:00"])
+    accepted(
+      await late.confirm(late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from }), { publish: false }),
+    )
+  const [standing, ...others] = (await changesOf(organiser, eventId)).changes.filter(({ undoneAt }) => !undoneAt)
+  expect([standing.record.places[0].was.from, others]).toEqual([toMinutes(new Date(startsAt)), []])
+  expect(await waitingFor(organiser, NOW)).toContainEqual(
+    expect.objectContaining({ code: "change_to_review", id: standing.id }),
+  )
+})
+
+test("a name that is corrected on the list reaches the agenda with its version", async () => {
+  const { opening, eventId, organiser } = late.session
+  const { id } = await db().agendaItem.create({
+    data: { meetingId: opening, position: 0, title: "报告", speaker: "王伟" },
+  })
+  accepted(await editPlan(updateParticipant)(organiser, { eventId, id: late.idOf("王伟"), patch: { name: "王玮" } }))
+  const { draftRevision } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
+  const number = (await latestPublished(db(), eventId)).number + 1
+  accepted(await publishDraft(organiser, { eventId, draftRevision, number, answerBy: null }, later(6)))
+  expect(await db().agendaItem.findUnique({ where: { id } })).toMatchObject({ speaker: "王玮" })
+  expect((await publishedAs(opening)).agenda).toMatchObject([{ speaker: "王玮" }])
 })

@@ -27,7 +27,8 @@ import { CheckTurnedOff, FollowUpLinks, NoMail, UpToDate } from "./_components/c
 import { ChangesPanel } from "./_components/changes-panel"
 import { CheckStep } from "./_components/check-step"
 import { DraftFindings } from "./_components/draft-findings"
-import { Review, SubmittedMessages } from "./_components/review"
+import { Review } from "./_components/review"
+import { SubmittedMessages } from "./_components/submitted-messages"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "./actions"
 import { ProgrammePanel } from "./programme-panel"
 

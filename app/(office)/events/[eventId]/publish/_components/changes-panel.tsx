@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ReactElement } from "react"
+import type { ReactElement, ReactNode } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
@@ -38,8 +38,8 @@ function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { ch
     byNames.length > 0 ? t("changedBy", { names: list(byNames) }) : "",
   ].filter(Boolean)
   return (
-    <li className="flex items-start gap-3 border-line-2 border-b px-4 py-2.5 last:border-b-0">
-      <div className="min-w-0 flex-1 break-words">
+    <li className="flex flex-wrap items-start justify-end gap-x-3 border-line-2 border-b px-4 py-2.5 last:border-b-0">
+      <div className="min-w-0 grow basis-64 break-words">
         {onHold ? (
           <label className="flex items-start gap-3 font-medium">
             <input
@@ -113,12 +113,18 @@ function ChangeRow({ eventId, changes, change, held = [], onHold }: Props & { ch
   )
 }
 
-export function ChangesPanel({ changes, ...rest }: Props): ReactElement {
+/** `rows`: those of the changes that this panel lists. */
+export function ChangesPanel({
+  changes,
+  rows = changes,
+  title,
+  ...rest
+}: Props & { rows?: readonly ListedChange[]; title?: string }): ReactNode {
   const t = useTranslations("review")
-  return (
-    <Panel title={t("changes")}>
+  return rows.length === 0 ? null : (
+    <Panel title={title ?? t("changes")}>
       <ul className="m-0 list-none p-0">
-        {changes.map((change) => (
+        {rows.map((change) => (
           <ChangeRow key={change.key} changes={changes} change={change} {...rest} />
         ))}
       </ul>

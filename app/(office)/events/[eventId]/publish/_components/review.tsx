@@ -15,7 +15,7 @@ import { ChangesPanel } from "./changes-panel"
 import { DecisionsPanel, WorkPanel } from "./follow-up-panels"
 import { MessagesPanel } from "./messages-panel"
 import { type Route, SubmitButtons } from "./submit-buttons"
-import { usePreview } from "./use-preview"
+import { NO_CHOICES, usePreview } from "./use-preview"
 
 type Props = {
   draft: { eventId: string; draftRevision: number; number: number }
@@ -33,8 +33,6 @@ type Props = {
   children: ReactNode
 }
 
-const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
-
 /** The changes, their decisions, the work that follows and the messages, with the button that publishes exactly these. */
 export function Review({
   draft,
@@ -51,7 +49,8 @@ export function Review({
   const publishing = useTranslations("publishing")
   const refusalWords = useRefusalWords()
   const router = useRouter()
-  const [chosen, setChosen] = useState({ ...NO_CHOICES, held: heldAtFirst(changes ?? [], only) })
+  const [firstHeld] = useState(() => heldAtFirst(changes ?? [], only))
+  const [chosen, setChosen] = useState({ ...NO_CHOICES, held: firstHeld })
   const [deadline, setDeadline] = useState("")
   const [name, setName] = useState("")
   const [tries, setTries] = useState(0)
@@ -76,6 +75,15 @@ export function Review({
   const isForRecord = changes?.some(
     ({ key, changeIds }) => changeIds.includes(only ?? "") && !choices.held.includes(key),
   )
+  // What the user has not come for stands below the decisions, which it would push out of sight.
+  const isAside = ({ key }: ListedChange): boolean =>
+    firstHeld.includes(key) && keys.some((own) => !firstHeld.includes(own))
+  const listing = {
+    eventId: draft.eventId,
+    changes: changes ?? [],
+    held: choices.held,
+    onHold: (heldKeys: string[]) => setChosen({ ...choices, held: heldKeys }),
+  }
   const buttons = (
     <SubmitButtons
       {...route}
@@ -111,18 +119,12 @@ export function Review({
         ) : null}
         <div className="grid items-start gap-4 lg:grid-cols-2">
           <div className="flex min-w-0 flex-col gap-4">
-            {changes?.length ? (
-              <ChangesPanel
-                eventId={draft.eventId}
-                changes={changes}
-                held={choices.held}
-                onHold={(heldKeys) => setChosen({ ...choices, held: heldKeys })}
-              />
-            ) : null}
+            <ChangesPanel {...listing} rows={listing.changes.filter((change) => !isAside(change))} />
             {deciding ? (
               <DecisionsPanel {...deciding} onCompare={(compared) => setChosen({ ...choices, compared })} />
             ) : null}
             {deciding ? <WorkPanel {...deciding} /> : null}
+            <ChangesPanel {...listing} rows={listing.changes.filter(isAside)} title={t("otherChanges")} />
             {(isBlocked ? !changes?.length : blockerCount === 0) ? findings : null}
           </div>
           <div className="flex min-w-0 flex-col gap-4">
@@ -148,17 +150,4 @@ export function Review({
       </div>
     </>
   )
-}
-
-/** The messages of a version that is submitted already. */
-export function SubmittedMessages({ eventId, versionId }: { eventId: string; versionId: string }): ReactElement {
-  const t = useTranslations("review")
-  const refusalWords = useRefusalWords()
-  const [name, setName] = useState("")
-  const { preview, refusal } = usePreview(
-    { ...NO_CHOICES, eventId, name, answerBy: null, ofSubmitted: true },
-    versionId,
-  )
-  const instead = refusal ? refusalWords(refusal) : t("working")
-  return <MessagesPanel messages={preview?.messages ?? null} instead={instead} name={name} onName={setName} />
 }

@@ -3,11 +3,13 @@
 import { useEffect, useRef, useState } from "react"
 import { useFailure } from "@/components/ui/upgrade/use-failure"
 import type { Refusal } from "@/lib/kernel/outcome"
-import type { PreviewInput, ReviewPreview } from "@/lib/workflows/review/schema"
+import type { PreviewInput, ReviewChoices, ReviewPreview } from "@/lib/workflows/review/schema"
 import { previewReviewAction } from "../actions"
 
 /** Milliseconds without a further choice, after which the server is asked. */
 const QUIET = 300
+
+export const NO_CHOICES: ReviewChoices = { held: [], decisions: {}, compared: null }
 
 type Answer = { readonly asked: string; readonly preview: ReviewPreview | null; readonly refusal: Refusal | null }
 
