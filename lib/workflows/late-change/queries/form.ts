@@ -131,7 +131,7 @@ export async function loadChangeForm(
   if (!access || !mayRunEvent(actor, access.membership)) return null
   const { event } = access
   const tx = db()
-  const state = entered.who || entered.moves ? (await stateOf(event, tx)).state : null
+  const { state, read } = entered.who || entered.moves ? await stateOf(event, tx) : {}
   const person = state?.participants.find((listed) => listed.id === entered.who && !hasLeftList(listed))
   return {
     event,
@@ -143,7 +143,7 @@ export async function loadChangeForm(
       state && person && entered.absence
         ? await loadKnownAbsence(actor, { tx, event, now, state }, entered.absence)
         : null,
-    moves: state && entered.moves ? await newPlaces({ ...state, event }, entered.moves, now, tx) : null,
+    moves: state && entered.moves ? await newPlaces({ ...state, event }, entered.moves, now, tx, read) : null,
   }
 }
 

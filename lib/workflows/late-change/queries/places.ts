@@ -1,5 +1,6 @@
 import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
 import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
@@ -13,15 +14,16 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
-import { type Before, beforeMoves } from "../rules/before"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { Before } from "../rules/before"
 import { withFollowers } from "../rules/followers"
 import { placeText } from "../rules/place-text"
-import { touchedOf } from "../rules/touched"
+import { touchedOf, withMeetings } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
 import type { AnswerPart, MeetingTouched, PlaceLine } from "../schema/lines"
 import { loadKnownPlaces } from "./known-places"
 import { LAST_DAY, supposeLastDay } from "./last-day"
-import { loadUnarranged } from "./unpublished"
+import { clashesOf } from "./problems"
 
 const search = runAside("lib/schedule/arrangement/queries/without-room", { rearrangedWithoutRoom })
 
@@ -34,8 +36,8 @@ export type NewPlaces = {
   readonly cancelled: readonly MeetingTouched[]
   /** The choice of the meetings that move along, or of what a new last day means for each. */
   readonly offers: AnswerPart
-  /** The unpublished moves that are replaced. */
-  readonly replaced: readonly AnswerLine[]
+  /** The clashes with the published schedule, and the unpublished moves that are replaced. */
+  readonly warnings: readonly AnswerLine[]
 }
 type Moved = {
   readonly meetings: readonly MeetingPlan[]
@@ -55,22 +57,31 @@ export const FOLLOWERS = { noun: "late-change", title: () => say((t) => t("follo
 
 /**
  * Where meetings go when one gets another time, a room is lost or the event ends on another day.
- * Null when there is no such meeting, room or day.
+ * Null when there is no such meeting, room or day. With `read`, it also looks for clashes.
  */
-export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<NewPlaces | null> {
+export async function newPlaces(
+  before: Before,
+  input: ChangeInput,
+  now: Date,
+  tx: Tx,
+  read?: KnownPlan,
+): Promise<NewPlaces | null> {
   const { meetings: plans } = before
   const rooms = await plainRooms(tx)
   const subject = subjectOf(input.happened, before, rooms)
   const known = await loadKnownPlaces(tx, before.event.id)
-  // A time that is corrected before its review starts again from where its meetings were.
-  const corrected = (await loadUnarranged(tx, before.event.id)).filter(
-    ({ record }) => record.what === "time" && record.subject.id === subject?.id,
+  const published = (await latestPublished(tx, before.event.id))?.snapshot.meetings
+  const start = { ...before, meetings: plans.map(known) }
+  const searched = published && start.meetings.filter(({ id }) => published.some((meeting) => meeting.id === id))
+  const found = subject && (await movedBy(start, input, now, searched))
+  // The parts of a meeting go back with it from where only the draft has them.
+  const parts = plans.filter(
+    (old) =>
+      known(old) !== old &&
+      found?.meetings.some(({ id }) => id === old.parentId) &&
+      found.meetings.every(({ id }) => id !== old.id),
   )
-  const start = beforeMoves(
-    before,
-    corrected.flatMap(({ record }) => record.places),
-  )
-  const moved = subject && (await movedBy({ ...before, ...start }, input, now, known))
+  const moved = found && { ...found, meetings: [...found.meetings, ...parts.map(known)] }
   if (!subject || !moved) return null
   const roomOf = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
@@ -78,7 +89,16 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     const old = plans.find(({ id }) => id === meeting.id)
     if (!old) return []
     const why = moved.why.get(meeting.id) ?? []
-    return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(known(old)), is: placeOf(meeting), why }]
+    return [
+      {
+        ...touchedOf(meeting),
+        revision: old.revision,
+        was: placeOf(known(old)),
+        is: placeOf(meeting),
+        why,
+        ...(known(old) !== old && { drafted: placeOf(old) }),
+      },
+    ]
   })
   const replaced = plans
     .filter((old) => known(old) !== old && moved.meetings.some(({ id }) => id === old.id))
@@ -96,6 +116,11 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     )
   const { by, title } =
     input.happened.what === "days" ? LAST_DAY : { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title }
+  const after = { ...start, meetings: withMeetings(start.meetings, [...moved.meetings, ...(moved.cancelled ?? [])]) }
+  const { happened } = input
+  const lastDay = happened.what === "days" ? happened.day : undefined
+  const change = { event: before.event, before: start, after, moved: moved.meetings, what: happened.what, lastDay }
+  const warnings = [...(read ? await clashesOf(change, read, tx) : []), ...replaced]
   const offers = { by, title: title(), lines: moved.offers ?? [] }
   return {
     subject,
@@ -103,7 +128,7 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     nowhere: moved.nowhere,
     cancelled: (moved.cancelled ?? []).map(touchedOf),
     offers,
-    replaced,
+    warnings,
   }
 }
 
@@ -121,7 +146,7 @@ async function movedBy(
   before: Before,
   input: ChangeInput,
   now: Date,
-  known: (meeting: MeetingPlan) => MeetingPlan,
+  published: readonly MeetingPlan[] | undefined,
 ): Promise<Moved | null> {
   const { event, meetings: plans } = before
   const { happened, places, prefer } = input
@@ -130,9 +155,8 @@ async function movedBy(
     const start = resolveLocalTime(happened.day, happened.from, event.zone)
     if (!meeting || !start.ok || meeting.from === null || meeting.to === null) return null
     const from = start.value
-    const was = known(meeting)
-    const roomId = happened.roomId || was.roomId
-    const to = from + (happened.minutes ?? (was.to ?? meeting.to) - (was.from ?? meeting.from))
+    const roomId = happened.roomId || meeting.roomId
+    const to = from + (happened.minutes ?? meeting.to - meeting.from)
     const move = { meetingId: meeting.id, from, to, roomId, family: !happened.alone }
     const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
     const { moved, offered } = withFollowers(before, { ...move, slot: move.family && wanted(WHOLE_SLOT) }, wanted)
@@ -165,7 +189,7 @@ async function movedBy(
     return place ? { ...meeting, ...place } : []
   })
   if (shown.length > 0) return { meetings: shown, why: new Map(), nowhere: [] }
-  const found = await search(event, { roomId: happened.roomId, title: "", ...lost }, now, prefer)
+  const found = await search(event, { roomId: happened.roomId, title: "", ...lost }, now, prefer, published)
   if (!found.ok) {
     const nowhere = plans.filter(({ id }) => found.meetingIds.includes(id)).map(touchedOf)
     return { meetings: [], why: new Map(), nowhere }

@@ -29,7 +29,14 @@ export type SeatProblems = { readonly worse: readonly SeatedMeeting[]; readonly 
 
 /** What the ordinary checks of the schedule find after the change and not before. */
 async function ofSchedule(
-  { event, before, after, moved, what, lastDay }: Asked,
+  {
+    event,
+    before,
+    after,
+    moved,
+    what,
+    lastDay,
+  }: Pick<Asked, "event" | "before" | "after" | "moved" | "what" | "lastDay">,
   read: KnownPlan,
   tx: Tx,
 ): Promise<Finding[]> {
@@ -91,4 +98,14 @@ export async function problemsOf(
     ...excused.map((finding, at) => lineOf(finding, NAMED + at, zone, true)),
   ]
   return { part: { by: PROBLEMS, title: say((t) => t("problems.title")), lines }, excused }
+}
+
+/** What would block publishing if meetings moved so. Writes nothing. */
+export async function clashesOf(
+  change: Parameters<typeof ofSchedule>[0],
+  read: KnownPlan,
+  tx: Tx,
+): Promise<AnswerLine[]> {
+  const found = (await ofSchedule(change, read, tx)).filter(blocksPublishing).slice(0, NAMED)
+  return found.map((finding, at) => lineOf(finding, at, change.event.zone, false))
 }

@@ -48,6 +48,8 @@ export type PlaceLine = MeetingTouched & {
   readonly revision: number
   readonly was: PlaceOf
   readonly is: PlaceOf
+  /** Its unpublished place in the draft, which this move replaces. */
+  readonly drafted?: PlaceOf
   /** Why it has to move; empty for the meeting that was asked to. */
   readonly why: readonly Sentence[]
 }

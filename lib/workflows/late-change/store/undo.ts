@@ -61,7 +61,8 @@ export const undoChange = (
     if (!undo.ok) return undo
     // The end of leave tells its own differences.
     if (record.presenceId) undo.value.told.push(...(await differences()))
-    const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
+    const places = open.places.map((line) => ({ ...line, was: (!published && line.drafted) || line.was }))
+    const moved = await movePlacesBack(tx, actor, eventId, { ...open, places }, change.before)
     if (!moved.ok) return moved
     const days = await restoreDays(writing, record.days)
     if (!days.ok) return days

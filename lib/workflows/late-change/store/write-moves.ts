@@ -6,6 +6,7 @@ import { lostTime, newPlaces } from "../queries/places"
 import { loadUnarranged } from "../queries/unpublished"
 import type { Facts } from "../rules/record"
 import type { ChangeInput } from "../schema"
+import type { PlaceLine } from "../schema/lines"
 import { storedOwnParts } from "./answers"
 import { dropRecords } from "./records"
 import { writeDays } from "./write-days"
@@ -46,13 +47,17 @@ export async function writeMoves(
     writing,
     corrected.map(({ id }) => id),
   )
+  const draftedOf = ({ meetingId, drafted }: Omit<PlaceLine, "why">): PlaceLine["drafted"] => {
+    const earlier = corrected.flatMap(({ record }) => record.places).find((old) => old.meetingId === meetingId)
+    return earlier ? earlier.drafted : drafted
+  }
   const lostRoom = happened.what === "hall" ? lostTime(before, happened, now) : null
   return accept({
     what: happened.what,
     subject,
     ...(days && { days }),
     // A meeting that has moved once has the next revision.
-    places: places.map(({ why: _, ...line }) => ({ ...line, revision: line.revision + 1 })),
+    places: places.map(({ why: _, ...line }) => ({ ...line, drafted: draftedOf(line), revision: line.revision + 1 })),
     meetings: [...places, ...cancelled].map(({ meetingId, title, startsAt }) => ({ meetingId, title, startsAt })),
     answers: storedOwnParts([offers]),
     toArrange: lostRoom ? { lostRoom } : {},

@@ -49,7 +49,9 @@ async function loadOpenLeaves(tx: Tx, pair: PlanPair, absences: readonly OpenAns
     SELECT coalesce(record->>'presenceId', record->>'standingLeaveId') AS id FROM "LateChange"
     WHERE "eventId" = ${pair.is.event.id} AND "undoneAt" IS NULL AND record->'toArrange' IS NULL`
   const covers = (scope: PresenceScope, meetingId: string): boolean =>
-    scopeCovers(scope, { meetingId, startsAt: new Date(pair.meetings.is.get(meetingId)?.startsAt ?? 0) })
+    [pair.meetings.is, pair.meetings.was].some((meetings) =>
+      scopeCovers(scope, { meetingId, startsAt: new Date(meetings.get(meetingId)?.startsAt ?? 0) }),
+    )
   return rows
     .filter((row) => arranged.every(({ id }) => id !== row.id))
     .map((row) => ({
@@ -88,7 +90,7 @@ export async function loadPending(
   const pair = new PlanPair(published.snapshot, next)
   const { closedIds } = await closedOf(event.id, tx)
   const coming = pair.is.meetings.filter((meeting) => isComing(meeting, now) && !closedIds.includes(meeting.id))
-  const seated = findAbsences(pair, coming)
+  const seated = findAbsences(pair, coming, presence)
   const leaves = submitted ? [] : await loadOpenLeaves(tx, pair, seated)
   const absences = seated.filter(({ id }) => leaves.some(({ participationId }) => participationId === id))
   const returns = findReturns(pair, coming)

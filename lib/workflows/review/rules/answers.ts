@@ -1,3 +1,4 @@
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { sitsOrSpeaks } from "@/lib/workflows/late-change/rules/sits-or-speaks"
@@ -17,14 +18,26 @@ const byPerson = (pairs: readonly { id: string; meetingId: string }[]): OpenAnsw
     ([id, own]) => ({ id, meetingIds: own.map(({ meetingId }) => meetingId) }),
   )
 
-/** Absent people who still have a seat, chair or speak in the draft. */
-export const findAbsences = ({ is: draft }: PlanPair, coming: readonly SnapshotMeeting[]): OpenAnswer[] =>
+/** Absent people who still have a seat, chair or speak in the draft. They may miss a meeting only at its published time. */
+export const findAbsences = (
+  { is: draft, meetings }: PlanPair,
+  coming: readonly SnapshotMeeting[],
+  presence: Presence,
+): OpenAnswer[] =>
   byPerson(
-    coming.flatMap((meeting) =>
-      awayFrom(meeting)
+    coming.flatMap((meeting) => {
+      const { id: meetingId, attend, chair, speak } = meeting
+      const known = meetings.was.get(meetingId)?.startsAt
+      const atKnownTime =
+        known && known !== meeting.startsAt
+          ? absentOf([...attend, ...chair, ...speak], presence, { meetingId, startsAt: new Date(known) })
+          : []
+      const excused = awayFrom(meetings.was.get(meetingId))
+      const missing = atKnownTime.map(({ participationId }) => participationId).filter((id) => !excused.includes(id))
+      return [...new Set([...awayFrom(meeting), ...missing])]
         .filter((id) => sitsOrSpeaks(draft, meeting, id))
-        .map((id) => ({ id, meetingId: meeting.id })),
-    ),
+        .map((id) => ({ id, meetingId }))
+    }),
   )
 
 /** People whom the published plan excuses from a meeting to which they now come. */

@@ -1,16 +1,41 @@
 import { peopleNamed } from "@/lib/workflows/late-change/rules/record"
 import { isOfTimeOrRoom } from "@/lib/workflows/late-change/schema"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
+import type { OpenAnswer } from "./answers"
 import type { Chart, PlanPair } from "./compare"
 
 // A dropout must not wait for other work on the same chart, nor publish it. So the seats of a late change can go out without the rest.
 
-/** By the id of each meeting, the people whose seats these late changes may have given, moved or taken away. */
-export function findLateSeats(records: readonly ChangeRecord[]): Map<string, Set<string>> {
+/** The person, whoever they have displaced from a published seat, whoever that one has displaced, and so on. */
+function withDisplaced({ charts }: PlanPair, meetingId: string, id: string): Set<string> {
+  const was = charts.was.get(meetingId)
+  const is = charts.is.get(meetingId)
+  const ids = new Set([id])
+  for (const who of was?.hallId === is?.hallId ? ids : []) {
+    const seat = is?.seats.find(({ participationId }) => participationId === who)
+    const displaced = seat && was?.seats.find(({ seatId }) => seatId === seat.seatId)
+    if (displaced) ids.add(displaced.participationId)
+  }
+  return ids
+}
+
+/** By the id of each meeting, the people whose seats these late changes and returns may have given, moved or taken away. */
+export function findLateSeats(
+  pair: PlanPair,
+  records: readonly ChangeRecord[],
+  returns: readonly OpenAnswer[],
+): Map<string, Set<string>> {
   const seats = new Map<string, Set<string>>()
+  const add = (meetingId: string, ids: Iterable<string>): unknown =>
+    seats.set(meetingId, new Set([...(seats.get(meetingId) ?? []), ...ids]))
   for (const record of records.filter(({ what }) => what !== "details" && !isOfTimeOrRoom(what)))
-    for (const { meetingId } of record.meetings)
-      seats.set(meetingId, new Set([...(seats.get(meetingId) ?? []), ...peopleNamed(record)]))
+    for (const { meetingId } of record.meetings) {
+      // A chart that shares another's hall has no cards of its own.
+      const own = record.seats.filter((line) => line.meetingId === meetingId)
+      add(meetingId, peopleNamed(own.length > 0 ? { ...record, seats: own } : record))
+    }
+  for (const { id, meetingIds } of returns)
+    for (const meetingId of meetingIds) add(meetingId, withDisplaced(pair, meetingId, id))
   return seats
 }
 

@@ -8,10 +8,7 @@ import type { PlanPair } from "./compare"
 import { type Late, movesChart, type Tie } from "./dependencies"
 import { findLateSeats, withSeatsOf } from "./late-seats"
 
-/**
- * An answer goes with the roles that it will change, and with a new meeting or time that has caused it. A return also goes with the
- * chart that seats the person again, but never with a move to another room.
- */
+/** An answer goes with the roles that it will change, and with a new meeting or time that has caused it. */
 const tieOfAnswer = (
   pair: PlanPair,
   presence: Presence,
@@ -25,7 +22,6 @@ const tieOfAnswer = (
     const startsAt = was?.startsAt ? new Date(was.startsAt) : null
     const isByMove = !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
     return [
-      ...(kind === "return" && !movesChart(pair, meetingId) ? [keyOf("seats", meetingId)] : []),
       ...(is && chairsOrSpeaks(pair.is, is, id) ? [keyOf("roles", meetingId)] : []),
       ...(isByMove ? [keyOf("place", meetingId)] : []),
     ]
@@ -61,18 +57,26 @@ type Happened = {
 }
 
 /**
- * How late changes and answers belong to the other parts. A chart goes with the late changes that have moved people in it, unless it
- * has further changes that can wait. Those then need the late changes.
+ * How late changes and answers belong to the other parts. A chart goes with those that have moved people in it, unless it
+ * has further changes that can wait. Those then need them.
  */
 export function findLateTies(pair: PlanPair, { records, absences, returns, substituteIds, presence }: Happened): Late {
-  const all = findLateSeats(records.map(({ record }) => record))
-  const charts = records.flatMap(({ id, record }) =>
-    [...findLateSeats([record])].flatMap(([meetingId, ids]) => {
+  const all = findLateSeats(
+    pair,
+    records.map(({ record }) => record),
+    returns,
+  )
+  const each = [
+    ...records.map(({ id, record }) => ({ key: keyOf("record", id), seats: findLateSeats(pair, [record], []) })),
+    ...returns.map((answer) => ({ key: keyOf("return", answer.id), seats: findLateSeats(pair, [], [answer]) })),
+  ]
+  const charts = each.flatMap(({ key, seats }) =>
+    [...seats].flatMap(([meetingId, ids]) => {
       const reseated = pair.reseatedAt(meetingId)
       if (movesChart(pair, meetingId) || !reseated.some((who) => ids.has(who))) return []
       const lateIds = all.get(meetingId) ?? ids
       const isWhole = reseated.every((who) => lateIds.has(who)) || withSeatsOf(pair, meetingId, lateIds) === null
-      return { keys: [keyOf("seats", meetingId), keyOf("record", id)] as const, isWhole }
+      return { keys: [keyOf("seats", meetingId), key] as const, isWhole }
     }),
   )
   return {

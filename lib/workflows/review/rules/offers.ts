@@ -51,5 +51,8 @@ export function heldAtFirst(changes: readonly Offered[], only?: string): string[
     change.isSubmitted ||
     [...change.meetingIds, ...change.changeIds].includes(only) ||
     (!change.wasHeld && goesAlong(change))
-  return releasing(changes, keysOf(changes), keysOf(changes.filter(isWanted)))
+  // A late change that needs an edit of the draft waits until the user ticks that.
+  return isForPlan
+    ? releasing(changes, keysOf(changes), keysOf(changes.filter(isWanted)))
+    : holdingBack(changes, keysOf(changes.filter((change) => !isWanted(change))))
 }

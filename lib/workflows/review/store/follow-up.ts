@@ -118,11 +118,7 @@ export async function followUp(
     const record = recordOf(facts)
     const isMove = isOfTimeOrRoom(record.what)
     const asking = { ...(decisions[key] ?? NO_DECISIONS), compared, unasked: isMove ? ASKED_BY_PUBLISHING : unasked }
-    const worked = await findConsequences(
-      { ...writing, read, state: isMove ? withoutHeldMoves(draft) : state },
-      record,
-      asking,
-    )
+    const worked = await findConsequences({ ...writing, read, state: withoutHeldMoves(draft) }, record, asking)
     if (worked) {
       const { meetings, ...lines } = worked.lines
       done.followUps.push({ ...lines, key, what: record.what, name: record.subject.name })

@@ -9,19 +9,18 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
-import { unpublishedRecords } from "@/lib/workflows/late-change/queries/unpublished"
 import { arisen } from "@/lib/workflows/late-change/rules/problems"
 import { unpublishedChanges } from "@/lib/workflows/publishing/queries/late-told"
 import { touchesSoon } from "@/lib/workflows/publishing/rules/addressees"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import type { Proposal } from "@/lib/workflows/publishing/store/propose"
 import { draftFindings, findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
+import { loadLateCharts } from "../queries/late-charts"
 import { loadPending } from "../queries/pending"
 import { blockersOf, changedMeetings, earlierBlockers, includedParts, isLate } from "../rules/blockers"
-import { type Chart, PlanPair } from "../rules/compare"
+import { PlanPair } from "../rules/compare"
 import { heldParts } from "../rules/dependencies"
 import { withoutHeld } from "../rules/hold-back"
-import { findLateSeats, withSeatsOf } from "../rules/late-seats"
 import { type FollowUp, keyOf, type ReviewChoices } from "../schema"
 import { followUp } from "./follow-up"
 
@@ -31,6 +30,8 @@ export type Prepared = {
   readonly proposal: Omit<Proposal, "note">
   readonly followUps: readonly FollowUp[]
   readonly blockers: readonly JudgedFinding[]
+  /** The titles of the meetings whose new seats cannot go out without the edits of their charts that are held back. */
+  readonly tangled: readonly string[]
   /** Identifies the draft, the changes and the decisions. */
   readonly mark: string
 }
@@ -45,24 +46,7 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
   const { draftRevision } = event
   const proposal = { snapshot, draftRevision, lateChangeIds: await unpublishedChanges(tx, event.id) }
   const blockers = await loadBlockers(writing, event)
-  return accept({ event, proposal, followUps: [], blockers, mark: String(draftRevision) })
-}
-
-/** The charts that are held back, with the seats of the late changes that go out. Refuses one that cannot be taken apart so. */
-async function loadLateCharts(
-  { tx, event }: Writing,
-  pair: PlanPair,
-  heldKeys: ReadonlySet<string>,
-  changeIds: readonly string[],
-): Promise<Outcome<Chart[]>> {
-  const records = (await unpublishedRecords(tx, event.id, changeIds)).map(({ record }) => record)
-  const charts: Chart[] = []
-  for (const [meetingId, ids] of findLateSeats(records)) {
-    const chart = heldKeys.has(keyOf("seats", meetingId)) ? withSeatsOf(pair, meetingId, ids) : undefined
-    if (chart === null) return refuse({ code: "chart_goes_along", title: pair.meetings.is.get(meetingId)?.title ?? "" })
-    if (chart) charts.push(chart)
-  }
-  return accept(charts)
+  return accept({ event, proposal, followUps: [], blockers, tangled: [], mark: String(draftRevision) })
 }
 
 /**
@@ -89,9 +73,8 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
   const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, read, pending.presence)) : null
   const whole = draft ? new PlanPair(published.snapshot, draft) : pending.pair
   const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
-  const lateCharts = heldKeys.size > 0 ? await loadLateCharts(writing, whole, heldKeys, lateChangeIds) : accept([])
-  if (!lateCharts.ok) return lateCharts
-  const snapshot = withoutHeld(whole, heldKeys, pending.presence, lateCharts.value)
+  const { charts, tangled } = await loadLateCharts(writing, { pending, whole, heldKeys }, lateChangeIds, followUps)
+  const snapshot = withoutHeld(whole, heldKeys, pending.presence, charts)
   const meetingIds = [
     ...new Set([
       ...changedMeetings(snapshot === whole.is ? whole : new PlanPair(published.snapshot, snapshot)),
@@ -126,6 +109,7 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
     event,
     proposal,
     followUps,
+    tangled,
     blockers: blockersOf(blockers, meetingIds, heldKeys),
     mark: fingerprint(JSON.stringify([writing.event.draftRevision, published.number, keys, marks])),
   })

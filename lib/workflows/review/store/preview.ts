@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { collectConsequences, merged } from "@/lib/platform/editing"
+import { wordsFor } from "@/lib/platform/messages"
 import { settleEntries } from "@/lib/session/invitations/store/waiting-entries"
 import { lockEventToRun } from "@/lib/workflows/publishing/store/lock"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
@@ -26,11 +27,11 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const { tx, actor, event, now } = writing
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
-  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], mark: "" })
+  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], mark: "" })
   const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value
-  if (trial.blockers.length > 0) return accept({ ...trial, versionId: null })
+  if (trial.blockers.length + trial.tangled.length > 0) return accept({ ...trial, versionId: null })
   return accept({ ...trial, ...(await writeProposal(tx, actor, trial.event, { ...proposal, note: "" }, now)) })
 }
 
@@ -46,7 +47,7 @@ export async function tryVersion(
   const keys = collectMessageKeys(tx)
   const found = await findVersion(writing, input)
   if (!found.ok) return found
-  const { event, versionId, followUps, blockers, mark } = found.value
+  const { event, versionId, followUps, blockers, tangled, mark } = found.value
   if (versionId) {
     await publish(tx, actor, event, versionId, now, input.answerBy)
     await settleEntries(tx, event, now)
@@ -55,8 +56,11 @@ export async function tryVersion(
     shown: shownOf(mark, addressees),
     followUps,
     consequences: merged(consequences),
-    blockers: blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
-    blockerCount: blockers.length,
+    blockers: [
+      ...tangled.map((title) => wordsFor(locale, "refusals")("chart_goes_along", { title })),
+      ...blockers.slice(0, NAMED).map(findingWords(locale, event.zone).finding),
+    ],
+    blockerCount: blockers.length + tangled.length,
     messages: versionId ? await loadMessages(tx, keys, input.name, now) : null,
   })
 }

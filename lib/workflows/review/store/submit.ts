@@ -26,8 +26,13 @@ async function prepareReviewed(writing: Writing, review: Reviewed | undefined): 
   if (review) collectConsequences(writing.tx)
   const prepared = await prepareVersion(writing, review ?? reviewChoices.parse({}))
   if (!prepared.ok) return prepared
-  const { mark, blockers } = prepared.value
+  const {
+    mark,
+    blockers,
+    tangled: [title],
+  } = prepared.value
   if (review && !review.shown.startsWith(`${mark} `)) return refuse({ code: "draft_changed" })
+  if (title !== undefined) return refuse({ code: "chart_goes_along", title })
   return blockers.length > 0 ? refuse({ code: "not_ready", count: blockers.length }) : prepared
 }
 

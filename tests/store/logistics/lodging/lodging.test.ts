@@ -23,7 +23,7 @@ import { later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
-import { undoAndReview } from "@/tests/support/late-change"
+import { reviewChange, undoAndReview } from "@/tests/support/late-change"
 import { textOf } from "@/tests/support/pdf-text"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { undoNewest } from "@/tests/support/row-steps"
@@ -188,11 +188,10 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
     "退掉王伟在南山宾馆 301 的床位 2 晚",
     "请将以上变动告知宾馆总台",
   ])
-  const input = asked(happened, { answers: { "lodging:sex": "FEMALE" } })
-  expect(saidBy((await desk(input)).lines, "lodging.beds")[1]).toMatch(
-    /韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/,
-  )
-  const { changeId } = accepted(await confirm(input))
+  const { changeId } = accepted(await confirm(asked(happened), { publish: false }))
+  accepted(await reviewChange(organiser, { eventId, changeId, answers: { "lodging:sex": "FEMALE" } }, later(5)))
+  const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
+  expect(saidBy(record, "lodging.beds")[1]).toMatch(/韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/)
   expect([await rooms(), await found()]).toEqual([{ 李龚: "301", 张三: "302", 赵四: "401", 韩雪梅: "401" }, []])
   accepted(await undoAndReview(organiser, { eventId, changeId }, later(6), "zh-CN"))
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })

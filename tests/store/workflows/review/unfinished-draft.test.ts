@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/leave/store/decide"
+import { recordReturn } from "@/lib/core/leave/store/periods"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { updateParticipant } from "@/lib/core/people/store/edit"
@@ -21,8 +22,9 @@ import { previewInput } from "@/lib/workflows/review/schema"
 import { previewReview } from "@/lib/workflows/review/store/preview"
 import { proposeVersion, publishDraft } from "@/lib/workflows/review/store/submit"
 import { calendarOf } from "@/lib/workflows/today/queries/calendar"
+import { saidBy } from "@/tests/store/workflows/late-change/desk"
 import { freshDatabase } from "@/tests/support/database"
-import { formFor, undoAndReview } from "@/tests/support/late-change"
+import { formFor, reviewChange, undoAndReview } from "@/tests/support/late-change"
 import { makeUser } from "@/tests/support/users"
 import { type LateDesk, lateDesk, later } from "../late-change/desk"
 import { accepted, NOW } from "../publishing/flow"
@@ -95,7 +97,7 @@ test("a late change of the room starts from the published time, and says that it
   const input = late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from, roomId })
   const { lines } = await late.desk(input)
   expect(lines.places[0].was.from).toBe(toMinutes(new Date(startsAt)))
-  expect(JSON.stringify((await formFor(organiser, input, NOW)).moves.replaced)).toMatch(/19:00.*尚未发布/)
+  expect(JSON.stringify((await formFor(organiser, input, NOW)).moves.warnings)).toMatch(/19:00.*尚未发布/)
   accepted(await late.confirm(input))
   expect(await publishedAs(debate)).toMatchObject({ startsAt, endsAt, roomId })
 })
@@ -253,4 +255,68 @@ test("a name that is corrected on the list reaches the agenda with its version",
   accepted(await publishDraft(organiser, { eventId, draftRevision, number, answerBy: null }, later(6)))
   expect(await db().agendaItem.findUnique({ where: { id } })).toMatchObject({ speaker: "王玮" })
   expect((await publishedAs(opening)).agenda).toMatchObject([{ speaker: "王玮" }])
+})
+
+test.each(["form", "phone"])(
+  "leave by %s asks who chairs a meeting that it covers only at its published time",
+  async (way) => {
+    const { debate, eventId, organiser } = late.session
+    const chair = { meetingId: debate, role: "CHAIR", kind: "PERSON", participationId: late.idOf("王伟"), position: 9 }
+    await db().meetingScope.create({ data: chair })
+    const { draftRevision } = await db().event.findUniqueOrThrow({ where: { id: eventId } })
+    accepted(await publishDraft(organiser, { eventId, draftRevision, number: 2, answerBy: null }, later(5)))
+    await draftMove(debate, "11:00", "11:45")
+    const scope = "afternoon:2027-01-13"
+    if (way === "form") {
+      const leave = { what: "leave", who: chair.participationId, scope, reason: "住院", approvedBy: "主任" }
+      accepted(await late.confirm(late.asked(leave), { publish: false }))
+    } else {
+      const delegate = { kind: "delegate", eventId, participationId: chair.participationId, name: "王伟" }
+      accepted(await editPlan(askLeave)(delegate, leaveFields.parse({ scope, reason: "住院" }), 2, later(5)))
+      const { id } = await db().presence.findFirstOrThrow({ where: { participationId: chair.participationId } })
+      accepted(await editPlan(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, later(5)))
+    }
+    const asked = previewInput.parse({ eventId, held: [`place:${debate}`] })
+    const { followUps } = accepted(await previewReview(organiser, asked, later(6), "zh-CN"))
+    expect(followUps.flatMap((lines) => saidBy(lines, "meetings.roles"))).toEqual([
+      expect.stringContaining("请指定接替人员"),
+    ])
+  },
+)
+
+test("a lost room keeps the published time of a meeting, and an undo before publication restores the draft's", async () => {
+  const { debate, eventId, organiser } = late.session
+  const { startsAt, roomId } = await publishedAs(debate)
+  await newRoom()
+  await draftMove(debate, "11:00", "11:45")
+  const place = () =>
+    db().meeting.findUniqueOrThrow({ where: { id: debate }, select: { startsAt: true, roomId: true } })
+  const drafted = await place()
+  const { changeId } = accepted(
+    await late.confirm(late.asked({ what: "hall", roomId, scope: "event" }), { publish: false }),
+  )
+  expect(await place()).toEqual({ startsAt: new Date(startsAt), roomId: expect.not.stringContaining(roomId) })
+  accepted(await undoAndReview(organiser, { eventId, changeId }, later(7)))
+  expect(await place()).toEqual(drafted)
+})
+
+test("a time that is free only in the draft is warned of, and ticks nothing of the draft", async () => {
+  const { opening, debate, eventId, organiser } = late.session
+  await draftMove(debate, "19:00", "19:45")
+  const input = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "14:00" })
+  expect(JSON.stringify((await formFor(organiser, input, NOW)).moves.warnings)).toMatch(/须先解决.*代表团审议/)
+  expect((await late.confirm(input)).refusal.code).toBe("all_held_back")
+  expect((await latestPublished(db(), eventId)).number).toBe(1)
+})
+
+test("a return goes out without the seats that somebody has changed in the draft", async () => {
+  const { organiser, eventId } = late.session
+  const before = await publishedSeats()
+  const who = late.idOf("王伟")
+  accepted(await late.confirm(late.asked({ what: "leave", who, scope: "event", reason: "住院", approvedBy: "主任" })))
+  await draftSeat("赵四", "0/1/3")
+  const { id } = await db().presence.findFirstOrThrow({ where: { participationId: who } })
+  accepted(await editPlan(recordReturn)(organiser, { eventId, id }, later(6)))
+  accepted(await reviewChange(organiser, { eventId, changeId: who }, later(7)))
+  expect(await publishedSeats()).toEqual(before)
 })

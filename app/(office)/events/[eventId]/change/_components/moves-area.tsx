@@ -21,7 +21,7 @@ type Props = Pick<ChangeFormProps, "eventId" | "zone" | "what" | "choices" | "wh
 export function MovesArea({ eventId, zone, what, choices, why, moves, onChoose, children }: Props): ReactElement {
   const t = useTranslations("lateChange")
   const list = useList()
-  const { places, nowhere, offers, replaced } = moves
+  const { places, nowhere, offers, warnings } = moves
   return (
     <div className="overflow-hidden rounded-lg border border-line bg-white">
       <Area title={t("areas.places")} count={places.length}>
@@ -47,7 +47,7 @@ export function MovesArea({ eventId, zone, what, choices, why, moves, onChoose, 
         ) : null}
         {places.length + nowhere.length === 0 ? <p className="m-0 text-ink-2">{t("place.noneMoves")}</p> : null}
         <PlaceLines {...{ places, zone, why }} halls={[]} />
-        {replaced.map((line) => (
+        {warnings.map((line) => (
           <Line key={line.key} line={line} />
         ))}
       </Area>

@@ -76,8 +76,8 @@ export function Review({
     ({ key, changeIds }) => changeIds.includes(only ?? "") && !choices.held.includes(key),
   )
   // What the user has not come for stands below the decisions, which it would push out of sight.
-  const isAside = ({ key }: ListedChange): boolean =>
-    firstHeld.includes(key) && keys.some((own) => !firstHeld.includes(own))
+  const isAside = ({ key, changeIds }: ListedChange): boolean =>
+    firstHeld.includes(key) && !changeIds.includes(only ?? "") && keys.some((own) => !firstHeld.includes(own))
   const listing = {
     eventId: draft.eventId,
     changes: changes ?? [],
@@ -130,7 +130,7 @@ export function Review({
           <div className="flex min-w-0 flex-col gap-4">
             {isBlocked && changes?.length ? findings : null}
             <MessagesPanel
-              messages={messages}
+              messages={isCurrent ? messages : null}
               instead={t(isAllHeld ? "allHeld" : isBlocked || refusal ? "wordsLater" : "working")}
               name={name}
               onName={setName}
