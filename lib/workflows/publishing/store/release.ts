@@ -34,7 +34,7 @@ export const approveRelease = (
     const last = await latestPublished(tx, event.id)
     const known = last?.snapshot.meetings.find(({ id }) => id === meetingId)
     if (!last || !known) return accept({ number, version: null, affected: 0 })
-    if ((await unpublishedChanges(tx, event.id)).length > 0) return refuse({ code: "changes_unpublished" })
+    if ((await unpublishedChanges(tx, event.id, true)).length > 0) return refuse({ code: "changes_unpublished" })
     const own = planOfRelease(releaseFormat.open(release.snapshot))
     // A release knows who comes when and where, not the words around it.
     const meetings = own.meetings.map(({ startsAt, endsAt, roomId, attend, chair, speak, away }) => ({

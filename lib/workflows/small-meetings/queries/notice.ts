@@ -130,7 +130,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   const version = await stepOf(reading, {
     before,
     after,
-    changeIds: sentAt ? [] : await unpublishedChanges(db(), event.id),
+    changeIds: sentAt ? [] : await unpublishedChanges(db(), event.id, true),
   })
   const authorId = step?.authorId ?? (isChecking ? proposal.authorId : actor.id)
   const addressees = await loadToldIds(reading, version, [authorId])
