@@ -1,6 +1,6 @@
 import { createElement, type ReactElement } from "react"
 import { afterAll, expect, it, vi } from "vitest"
-import { JoinsFields } from "@/app/(office)/events/[eventId]/change/_components/happened-fields"
+import { JoinsFields } from "@/app/(office)/events/[eventId]/change/_components/joins-fields"
 import { AssemblyProvider } from "@/components/core/events/assembly"
 import { ReceiptFilter } from "@/components/core/notices/receipt-filter"
 import { FilterBar } from "@/components/core/people-table/filter-bar"
@@ -28,7 +28,7 @@ const settings = seatingSettings.parse({ rostrum: "leaders" })
 it.each([
   ["filter of people", createElement(FilterBar, { view: WHOLE_LIST, address: {}, groups, found: 0, inUse: [] })],
   ["filter of receipts", createElement(ReceiptFilter, { view: receiptView.parse({}), counts, groups })],
-  ["form of a late arrival", createElement(JoinsFields, { categories: [], groups: [], address: {} })],
+  ["form of a late arrival", createElement(JoinsFields, { categories: [], groups: [], footer: () => null })],
   ["form of a seating plan", createElement(ArrangeFields, { value: settings })],
 ])("the %s speaks of delegations or a presidium only in a congress", (_, element) => {
   expect(htmlOf(element, "congress")).toMatch(/团/)
