@@ -38,6 +38,9 @@ function beliefsAbout(part: string, heard: Heard): Map<string, Map<string, unkno
 
 /** Beds, buses and meals, which follow the published plan. */
 async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boolean): Promise<FactSource[]> {
+  const excused = new Set(
+    reading.plan.meetings.flatMap(({ id, away = [] }) => away.map(({ participationId }) => `${id} ${participationId}`)),
+  )
   return (await arrangedInUse(reading.tx)).map((arranged) => ({
     noun: arranged.noun,
     async compare(_, heard) {
@@ -49,7 +52,12 @@ async function arrangedSources(reading: PublishedReading, isWithFirstNotice: boo
           : undefined
       return new Map(
         Array.from(all, ([id, own]) => {
-          const worded = own.map((found) => ({ ...found, forGroup: sentences?.get(found) }))
+          // Somebody whose return is not yet published may skip what a group is told about their meeting.
+          const isExcused = ({ meetingId }: Difference): boolean => excused.has(`${meetingId} ${id}`)
+          const worded = own.map((found) => ({
+            ...found,
+            forGroup: isExcused(found) ? undefined : sentences?.get(found),
+          }))
           return [id, arranged.summarize?.(worded, present.get(id) ?? []) ?? worded]
         }),
       )
