@@ -5,14 +5,14 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { requestsForDesk } from "./requests"
 
-/** Whether the ordinary forms lead this user to the preview of a late change: they run the event, and it is published and not over. */
+/** Whether the ordinary forms lead this user on to the review: they run the event, and it is published and not over. */
 export async function offersChangePreview(actor: Actor, eventId: string): Promise<boolean> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayRunEvent(actor, access.membership) || (await closedOf(eventId)).isAdjourned) return false
   return (await db().planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0
 }
 
-/** The address of the preview for a reply that was just entered. Null when it changes nothing in the published plan. */
+/** The address of the late-change form for a reply that was just entered. Null when it changes nothing in the published plan. */
 export async function findPreviewOfReply(
   actor: Actor,
   { eventId, presenceId }: { eventId: string; presenceId: string },

@@ -8,25 +8,33 @@ import type { PlanPair } from "./compare"
 import { type Late, movesChart, type Tie } from "./dependencies"
 import { findLateSeats, withSeatsOf } from "./late-seats"
 
-/** An answer goes with the roles that it will change, and with a new meeting or time that has caused it. */
-const tieOfAnswer = (
+/**
+ * An answer goes with the roles that it will change. It goes with new meetings or times only where they are its whole cause, so that
+ * somebody's leave publishes no move. `isRecorded`: a late change has entered it.
+ */
+function tieOfAnswer(
   pair: PlanPair,
   presence: Presence,
   kind: "absence" | "return",
   { id, meetingIds }: OpenAnswer,
-): Tie => [
-  keyOf(kind, id),
-  ...meetingIds.flatMap((meetingId) => {
+  isRecorded: boolean,
+): Tie {
+  const isByMove = (meetingId: string): boolean => {
     const was = pair.meetings.was.get(meetingId)
-    const is = pair.meetings.is.get(meetingId)
     const startsAt = was?.startsAt ? new Date(was.startsAt) : null
-    const isByMove = !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
-    return [
-      ...(is && chairsOrSpeaks(pair.is, is, id) ? [keyOf("roles", meetingId)] : []),
-      ...(isByMove ? [keyOf("place", meetingId)] : []),
-    ]
-  }),
-]
+    return !was || absentOf([id], presence, { meetingId, startsAt }).length > 0 !== (kind === "absence")
+  }
+  const hasRole = (meetingId: string): boolean => {
+    const meeting = pair.meetings.is.get(meetingId)
+    return meeting !== undefined && chairsOrSpeaks(pair.is, meeting, id)
+  }
+  const causes = !isRecorded && meetingIds.every(isByMove) ? meetingIds : []
+  return [
+    keyOf(kind, id),
+    ...meetingIds.filter(hasRole).map((meetingId) => keyOf("roles", meetingId)),
+    ...causes.map((meetingId) => keyOf("place", meetingId)),
+  ]
+}
 
 /** The meetings whose chair or agenda a late change has changed, or will give a new name. */
 function recastBy({ was }: PlanPair, { what, subject, recastIds, toArrange }: ChangeRecord): string[] {
@@ -66,6 +74,7 @@ export function findLateTies(pair: PlanPair, { records, absences, returns, subst
     records.map(({ record }) => record),
     returns,
   )
+  const subjectIds = records.flatMap(({ record }) => subjectsOf(record))
   const each = [
     ...records.map(({ id, record }) => ({ key: keyOf("record", id), seats: findLateSeats(pair, [record], []) })),
     ...returns.map((answer) => ({ key: keyOf("return", answer.id), seats: findLateSeats(pair, [], [answer]) })),
@@ -83,10 +92,10 @@ export function findLateTies(pair: PlanPair, { records, absences, returns, subst
     ties: [
       ...records.map(({ id, record }) => tieOfRecord(pair, id, record)),
       ...charts.filter(({ isWhole }) => isWhole).map(({ keys }) => keys),
-      ...absences.map((answer) => tieOfAnswer(pair, presence, "absence", answer)),
-      ...returns.map((answer) => tieOfAnswer(pair, presence, "return", answer)),
+      ...absences.map((answer) => tieOfAnswer(pair, presence, "absence", answer, subjectIds.includes(answer.id))),
+      ...returns.map((answer) => tieOfAnswer(pair, presence, "return", answer, subjectIds.includes(answer.id))),
     ],
     needs: charts.filter(({ isWhole }) => !isWhole).map(({ keys }) => keys),
-    personIds: new Set([...records.flatMap(({ record }) => subjectsOf(record)), ...substituteIds]),
+    personIds: new Set([...subjectIds, ...substituteIds]),
   }
 }

@@ -10,6 +10,8 @@ export type Offered = Pick<PendingChange, "key" | "needs"> & {
   readonly changeIds: readonly string[]
   /** It is an answer, which already counts. */
   readonly isAnswer: boolean
+  /** It adds, moves or cancels a meeting. */
+  readonly isMove: boolean
   /** An earlier review has held it back. Answers count already, so they are offered again. */
   readonly wasHeld: boolean
   /** The version that waits for its check has some of it. */
@@ -32,6 +34,7 @@ export function offerOf({ key, needs, parts }: PendingChange): Offered {
     returningIds: idsOf(["return"]),
     changeIds: idsOf(["record"]),
     isAnswer: parts.some(isAnswer),
+    isMove: idsOf(["place"]).length > 0,
     wasHeld: false,
     isSubmitted: false,
   }
@@ -46,7 +49,7 @@ export function heldAtFirst(changes: readonly Offered[], only?: string): string[
   if (!only) return holdingBack(changes, keysOf(changes.filter(({ isSubmitted, wasHeld }) => wasHeld && !isSubmitted)))
   const isForPlan = changes.some(({ meetingIds, returningIds }) => [...meetingIds, ...returningIds].includes(only))
   const goesAlong = (change: Offered): boolean =>
-    isForPlan ? change.returningIds.includes(only) : change.isAnswer || change.changeIds.length > 0
+    isForPlan ? change.returningIds.includes(only) : (change.isAnswer && !change.isMove) || change.changeIds.length > 0
   const isWanted = (change: Offered): boolean =>
     change.isSubmitted ||
     [...change.meetingIds, ...change.changeIds].includes(only) ||

@@ -320,3 +320,21 @@ test("a return goes out without the seats that somebody has changed in the draft
   accepted(await reviewChange(organiser, { eventId, changeId: who }, later(7)))
   expect(await publishedSeats()).toEqual(before)
 })
+
+test("leave that covers a meeting only at the draft's time publishes no move, nor does the next late change", async () => {
+  const { opening } = late.session
+  const { startsAt } = await publishedAs(opening)
+  await draftMove(opening, "19:00", "21:00")
+  for (const name of ["王伟", "赵四"]) {
+    const leave = {
+      what: "leave",
+      who: late.idOf(name),
+      scope: "afternoon:2027-01-13",
+      reason: "住院",
+      approvedBy: "主任",
+    }
+    accepted(await late.confirm(late.asked(leave)))
+    expect(await publishedAs(opening)).toMatchObject({ startsAt })
+    expect(await publishedSeats()).toHaveProperty(name)
+  }
+})
