@@ -209,7 +209,9 @@ test("last year's session has all its records, and the coming one is in preparat
   expect.soft(voting).toMatchObject({ elections: [{ state: "announced" }], votes: [{ figures: { abstain: 1 } }] })
   expect.soft((await incidentsPageData(actor, eventId, now))?.incidents).toHaveLength(1)
   expect.soft((await printPageData(actor, eventId, "latest"))?.prints).toHaveLength(2)
-  expect.soft((await changesOf(actor, eventId))?.changes).toMatchObject([{ version: { status: "PUBLISHED" } }])
+  // Four approved requests for leave, and the illness on the eve.
+  const changes = must("changes", (await changesOf(actor, eventId)) ?? undefined).changes
+  expect.soft(changes.map(({ version }) => version?.status)).toEqual(Array(5).fill("PUBLISHED"))
   expect.soft(await db().task.count({ where: { eventId, status: { not: "DONE" } } })).toBe(0)
   // The same people, and not a second copy of each.
   expect(await db().person.count({ where: { name: "苏波" } })).toBe(1)
