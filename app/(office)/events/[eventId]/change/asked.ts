@@ -7,7 +7,7 @@ type Search = Record<string, string | string[] | undefined>
 
 const choices = changeInput.pick({ answers: true, prefer: true })
 
-/** What happened, as it stands in the address. Names and reasons are typed, and never stand there. */
+/** What happened, as it stands in the address. The form puts no typed text there. */
 const FIELDS = [
   "who",
   "scope",
@@ -24,6 +24,9 @@ const FIELDS = [
   "alone",
 ] as const
 
+/** Further parameters that links may carry: a newcomer's details, and two that the form answers with a note. */
+const LINKED = ["name", "sex", "category", "post", "phone", "form", "compared"] as const
+
 type Asked = {
   what: ChangeInput["happened"]["what"]
   address: Record<string, string>
@@ -33,7 +36,7 @@ type Asked = {
 
 export function askedFor(eventId: string, search: Search): Asked {
   const what = z.enum(WHATS).catch("leave").parse(search.what)
-  const given = FIELDS.flatMap((field) => {
+  const given = [...FIELDS, ...LINKED].flatMap((field) => {
     const value = search[field]
     return typeof value === "string" && value.length <= 500 ? [[field, value] as const] : []
   })

@@ -102,6 +102,8 @@ export function ChangeForm(props: ChangeFormProps): ReactElement {
             </RefusedFields>
           )}
         </section>
+        {address.form ? <Callout tone="amber" title={t("joins.formExpired")} /> : null}
+        {address.compared ? <Callout tone="amber" title={t("comparedInReview")} /> : null}
         {isReturn ? <Returns eventId={eventId} people={props.returnable} /> : null}
         {props.isUnknown && !waiting ? (
           <Callout tone="amber" title={t(address.requestId ? "request.gone" : "unknown")} />

@@ -6,11 +6,12 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField, TextField } from "@/components/ui/field"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { NO_WORDS, Options, TypedFields, typedFor } from "./typed-fields"
-import type { ChangeFormProps, Saving } from "./types"
+import type { ChangeFormProps, Choice, Saving } from "./types"
 
 /** Who joins. A guest is offered the rostrum. */
 export function JoinsFields({
   eventId,
+  address,
   needsApprover,
   categories,
   groups,
@@ -20,9 +21,17 @@ export function JoinsFields({
   const t = useTranslations("lateChange")
   const people = useTranslations("people")
   const assembly = useAssembly()
-  const category = categories.find(({ value }) => value === "DEPUTY")?.value ?? categories[0]?.value ?? ""
-  const [own, setOwn] = useState({ name: "", sex: "", category, groupId: "", post: "", rank: "" })
-  const [words, setWords] = useState(NO_WORDS)
+  const offered = (choices: readonly Choice[], wanted = ""): string | undefined =>
+    choices.find(({ value }) => value === wanted)?.value
+  const [own, setOwn] = useState({
+    name: address.name ?? "",
+    sex: String(SEXES.find((sex) => sex === address.sex) ?? ""),
+    category: offered(categories, address.category) ?? offered(categories, "DEPUTY") ?? categories[0]?.value ?? "",
+    groupId: offered(groups, address.groupId) ?? "",
+    post: address.post ?? "",
+    rank: address.rank ?? "",
+  })
+  const [words, setWords] = useState({ ...NO_WORDS, phone: address.phone ?? "" })
   const guest = own.category === "INVITED"
   const text = (field: "name" | "post", max: number) => (
     <TextField
