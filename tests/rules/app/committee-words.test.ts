@@ -28,7 +28,10 @@ const settings = seatingSettings.parse({ rostrum: "leaders" })
 it.each([
   ["filter of people", createElement(FilterBar, { view: WHOLE_LIST, address: {}, groups, found: 0, inUse: [] })],
   ["filter of receipts", createElement(ReceiptFilter, { view: receiptView.parse({}), counts, groups })],
-  ["form of a late arrival", createElement(JoinsFields, { categories: [], groups: [], footer: () => null })],
+  [
+    "form of a late arrival",
+    createElement(JoinsFields, { address: {}, categories: [], groups: [], footer: () => null }),
+  ],
   ["form of a seating plan", createElement(ArrangeFields, { value: settings })],
 ])("the %s speaks of delegations or a presidium only in a congress", (_, element) => {
   expect(htmlOf(element, "congress")).toMatch(/团/)
