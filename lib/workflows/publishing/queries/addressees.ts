@@ -29,7 +29,7 @@ const timetableOf = ({ meetings, rooms }: PlanSnapshot): object =>
   )
 
 /** The buses and meals that follow a meeting which is added, moved or cancelled, or a person's new delegation. Callers check permissions. */
-export async function movedWithMeetings(reading: Reading, before: PlanSnapshot, after: PlanSnapshot): Promise<Told[]> {
+async function movedWithMeetings(reading: Reading, before: PlanSnapshot, after: PlanSnapshot): Promise<Told[]> {
   const groups = new Map(before.people.map(({ id, groupId }) => [id, groupId]))
   const staying = after.people.filter(({ id }) => groups.has(id))
   if (staying.every(({ id, groupId }) => groups.get(id) === groupId) && isSame(timetableOf(before), timetableOf(after)))
@@ -77,7 +77,7 @@ export async function stepOf(reading: Reading, proposed: Proposed): Promise<Vers
 }
 
 /** The changes of a version that are worth telling, by participation id. Publishing and every preview ask here. Callers check permissions. */
-export async function loadChangesToTell(
+async function loadChangesToTell(
   { tx, event, now }: Reading,
   step: VersionStep,
 ): Promise<Map<string, readonly Change[]>> {

@@ -30,7 +30,7 @@ export const daysWords = (was: Days | null, is: Days): Worded =>
   })
 
 /** The people of both plans, except those who are on leave from all their meetings to come. */
-export function concernedByDays(before: PlanSnapshot, after: PlanSnapshot, now: Date): string[] {
+function concernedByDays(before: PlanSnapshot, after: PlanSnapshot, now: Date): string[] {
   const toCome = [...before.meetings, ...after.meetings].filter(({ endsAt }) => endsAt && new Date(endsAt) > now)
   const away = new Set(toCome.flatMap((meeting) => meeting.away ?? []).map(({ participationId }) => participationId))
   for (const meeting of toCome) for (const id of expectedAt(meeting)) away.delete(id)

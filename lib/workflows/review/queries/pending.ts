@@ -17,7 +17,7 @@ import { findLateTies } from "../rules/late-ties"
 import type { Part, PendingChange } from "../schema"
 
 /** An approved absence whose seats and roles nobody has arranged yet. */
-export type OpenLeave = {
+type OpenLeave = {
   readonly id: string
   readonly participationId: string
   readonly scope: PresenceScope
