@@ -24,7 +24,7 @@ const say = wordsOf("lateChange")
 const NAMED = 8
 
 type Asked = Omit<Change, "chosen">
-/** `worse`: what the seats would newly break. `excused`: the rows of rostrums that keep their order but not their symmetry. */
+/** `worse`: what the seats would newly break. `excused`: what the change waives so that fewer cards move. */
 export type SeatProblems = { readonly worse: readonly SeatedMeeting[]; readonly excused: readonly SeatedMeeting[] }
 
 /** What the ordinary checks of the schedule find after the change and not before. */
