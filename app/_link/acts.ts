@@ -52,6 +52,7 @@ export const REVERSIBLE_ACTS: readonly string[] = [
   "finish-task",
   "reopen-task",
   "/tasks",
+  "/reply",
 ] satisfies (FormName | keyof typeof ACTS)[]
 
 /** Every route below /p/… and /s/… that takes a post. One that is not "open" is made with `checkedRoute`. */
@@ -61,6 +62,7 @@ export const ACTS = {
   "/bulletins": FORMS["write-bulletin"],
   "/materials": FORMS["save-note"],
   "/[eventId]": "asks",
+  "/reply": "asks",
   "/cars": "asks",
   "/follow-up": "asks",
   "/record": "asks",

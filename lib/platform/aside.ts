@@ -117,7 +117,7 @@ export async function aside<Name extends keyof Tasks>(
 
 /**
  * The same function, run whole in a process beside the web server, with its queries and transactions. `work` names it as `module`
- * exports it: `runAside("lib/core/people/queries/import-preview", { encodedPreview })`. Plain data goes in and comes out. What `writes` is not
+ * exports it: `runAside("lib/core/guest-list/queries/import-preview", { encodedPreview })`. Plain data goes in and comes out. What `writes` is not
  * stopped when the user leaves after it has begun.
  */
 export function runAside<I extends unknown[], O>(

@@ -9,6 +9,7 @@ import { Panel } from "@/components/ui/panel"
 import { PreviewForm } from "@/components/ui/preview-scope"
 import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import { joinChosen, type Preview, type Question, splitChosen, TYPED } from "@/lib/core/imports/schema/preview"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { Answering } from "./use-importer"
 import { useImporterWords } from "./use-words"
 
@@ -171,7 +172,9 @@ export function Questions({ preview, answering }: { preview: Preview; answering:
   const words = useImporterWords(preview.words)
   const asked = askedOf(preview)
   const stated = (by: Question["by"]): ReactNode =>
-    preview.questions
+    // What is said of one column stands together.
+    [...groupedBy(preview.questions, ({ data, key }) => data?.heading ?? key).values()]
+      .flat()
       .filter((question) => question.by === by)
       .map((question) => <Stated key={question.key} question={question} words={words} answering={answering} />)
   if (preview.questions.length + preview.notes.length === 0) return null

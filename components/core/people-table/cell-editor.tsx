@@ -89,7 +89,7 @@ export function CellEditor({ row, field, groups, onDone }: Props) {
         />
       </div>
     )
-  if (isChosen(field)) {
+  if (isChosen(field, assembly)) {
     const kind = groupKindOf(row.category)
     const usual = groups.filter((group) => group.kind === kind || group.id === row.groupId)
     return (

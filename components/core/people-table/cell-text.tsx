@@ -4,6 +4,7 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
+import { fieldText } from "@/lib/core/people/rules/field-text"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { RosterRow } from "@/lib/core/people/schema"
 
@@ -38,6 +39,11 @@ export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactN
     case "name":
       return (
         <>
+          {row.guestOfId ? (
+            <span aria-hidden="true" className="mr-1 pl-2 text-ink-2">
+              ↳
+            </span>
+          ) : null}
           <span className="font-medium">{row.displayName}</span>
           <ReplacedMark row={row} t={t} />
           {row.missingGlyphs.length > 0 ? (
@@ -54,6 +60,8 @@ export function cellText(row: RosterRow, column: RosterColumn, t: Words): ReactN
       return <CategoryText row={row} t={t} />
     case "rank":
       return row.rank
+    case "diet":
+      return fieldText("diet", row.diet, t)
     case "needs":
       return <NeedsText row={row} t={t} />
     default:

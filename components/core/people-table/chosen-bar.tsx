@@ -5,7 +5,9 @@ import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { GroupRow } from "@/lib/core/people/schema"
+import type { AddedColumn } from "@/lib/core/people/schema/columns"
 import { BulkDialog } from "./bulk-dialog"
+import { FillDialog } from "./fill-dialog"
 import { RemoveDialog } from "./remove-dialog"
 import type { PeopleActions } from "./types"
 import type { useChosen } from "./use-chosen"
@@ -16,18 +18,21 @@ type Props = {
   groups: readonly GroupRow[]
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
+  /** The added columns that can be edited. */
+  filled: readonly AddedColumn[]
   actions: PeopleActions
 }
 
 /** Actions for the selected people: change, delete, clear the selection. */
-export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, inUse, actions }: Props) {
+export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, inUse, filled, actions }: Props) {
   const t = useTranslations("people")
-  const [dialog, setDialog] = useState<"" | "bulk" | "remove">("")
+  const [dialog, setDialog] = useState<"" | "bulk" | "fill" | "remove">("")
   const done = () => {
     setDialog("")
     clear()
   }
   const bulk = useAction(actions.bulk, { done: ({ changed }) => t("bulk.done", { count: changed }), onDone: done })
+  const fill = useAction(actions.fill, { done: ({ changed }) => t("bulk.done", { count: changed }), onDone: done })
   const remove = useAction(actions.remove, {
     done: ({ removed }) => t("remove.done", { count: removed }),
     onDone: done,
@@ -40,6 +45,11 @@ export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, inUse, a
         <Button size="sm" onClick={() => setDialog("bulk")}>
           {t("bulk.edit")}
         </Button>
+        {filled.length > 0 ? (
+          <Button size="sm" onClick={() => setDialog("fill")}>
+            {t("bulk.fill")}
+          </Button>
+        ) : null}
         <Button size="sm" tone="danger" onClick={() => setDialog("remove")}>
           {t("remove.action")}
         </Button>
@@ -57,6 +67,15 @@ export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, inUse, a
         onClose={() => setDialog("")}
         onSave={(patch) => void bulk.run({ eventId, ids, patch })}
       />
+      {dialog === "fill" ? (
+        <FillDialog
+          count={ids.length}
+          busy={fill.busy}
+          columns={filled}
+          onClose={() => setDialog("")}
+          onSave={(column, values) => void fill.run({ eventId, ids, column, values: [...values] })}
+        />
+      ) : null}
       <RemoveDialog
         open={dialog === "remove"}
         people={[...chosen.values()]}

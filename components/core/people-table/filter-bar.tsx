@@ -102,6 +102,8 @@ export function FilterBar({ base, view, address, groups, found, inUse, categorie
           />
         </div>
       </More>
+      <input type="hidden" name="only" value={view.only} />
+      <input type="hidden" name="columns" value={view.columns} />
       <input type="hidden" name="sort" value={view.sort} />
       <input type="hidden" name="desc" value={view.desc ? "1" : ""} />
       <noscript>

@@ -5,18 +5,20 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { Link } from "@/components/ui/link"
 import { sortsByStrokes } from "@/lib/core/names/rules/sorts-by-strokes"
 import { fieldLabel, labelOutsideCongress } from "@/lib/core/people/rules/field-label"
-import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
-import type { PeopleModel } from "./features"
+import { idOf, type PeopleModel, type TableColumn } from "./features"
 import type { useChosen } from "./use-chosen"
 
 export const TIGHT = { paddingLeft: 8, paddingRight: 8 }
 
+/** A question can be a long heading. */
+const WRAPPED = { ...TIGHT, whiteSpace: "normal", minWidth: 110, maxWidth: 190 } as const
+
 /** The URL of the list in another order; "" = list order. */
-export type SortHref = (column: RosterColumn | "", desc: boolean) => string
+export type SortHref = (column: string, desc: boolean) => string
 
 type Props = {
   table: PeopleModel
-  columns: readonly RosterColumn[]
+  columns: readonly TableColumn[]
   mayEdit: boolean
   chosen: ReturnType<typeof useChosen>
   sortHref: SortHref
@@ -26,7 +28,8 @@ type Props = {
 export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
-  const headOf = (id: RosterColumn): string => labelOutsideCongress(id, assembly, t) ?? t(`short.${id}`)
+  const headOf = (own: TableColumn): string =>
+    typeof own === "string" ? (labelOutsideCongress(own, assembly, t) ?? t(`short.${own}`)) : own.label
   return (
     <thead>
       <tr>
@@ -42,7 +45,8 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
             />
           </th>
         ) : null}
-        {columns.map((id) => {
+        {columns.map((own) => {
+          const id = idOf(own)
           const column = table.getColumn(id)
           const sorted = column?.getIsSorted()
           const next = column?.getNextSortingOrder()
@@ -50,7 +54,7 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
             <th
               key={id}
               scope="col"
-              style={TIGHT}
+              style={typeof own === "string" ? TIGHT : WRAPPED}
               aria-sort={sorted ? (sorted === "desc" ? "descending" : "ascending") : undefined}
             >
               {column?.getCanSort() && id !== "needs" ? (
@@ -58,10 +62,12 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   href={sortHref(next ? id : "", next === "desc")}
                   replace
                   scroll={false}
-                  title={t("table.sortBy", { column: fieldLabel(id, assembly, t) })}
+                  title={t("table.sortBy", {
+                    column: typeof own === "string" ? fieldLabel(own, assembly, t) : own.label,
+                  })}
                   className="font-medium text-ink-2 no-underline hover:text-ink"
                 >
-                  {headOf(id)}
+                  {headOf(own)}
                   {id === "name" && sorted && sortsByStrokes() ? (
                     <span className="text-[12px]">{t("table.strokes")}</span>
                   ) : null}
@@ -70,7 +76,7 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   </span>
                 </Link>
               ) : (
-                headOf(id)
+                headOf(own)
               )}
             </th>
           )

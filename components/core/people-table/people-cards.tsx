@@ -7,6 +7,8 @@ import { categoryLabel } from "@/lib/core/people/rules/categories"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { RosterRow } from "@/lib/core/people/schema"
+import type { AddedColumn } from "@/lib/core/people/schema/columns"
+import { AddedText } from "./added-cell"
 import { NeedsText, ReplacedMark } from "./cell-text"
 import type { PeopleModel } from "./features"
 import { MaskedPhone } from "./masked-phone"
@@ -19,11 +21,12 @@ type Props = {
   chosen: ReturnType<typeof useChosen>
   hrefOf: (row: RosterRow) => string
   headOf: ((row: RosterRow) => string) | null
+  added: readonly AddedColumn[]
   onReveal: (row: RosterRow) => void
 }
 
 /** The list on phones, with two lines per person. */
-export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }: Props) {
+export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, added, onReveal }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const rows = table.getRowModel().rows.map(({ original }) => original)
@@ -69,6 +72,13 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
                     <NeedsText row={row} t={t} />
                   </span>
                 </p>
+                {added.map(({ id, label }) =>
+                  row.cells?.[id] ? (
+                    <p key={id} className="m-0 text-[14px]">
+                      <span className="text-ink-2">{label}</span> <AddedText cell={row.cells[id]} />
+                    </p>
+                  ) : null,
+                )}
               </div>
             </div>
           </li>

@@ -8,9 +8,10 @@ import { Link } from "@/components/ui/link"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { GroupRow, ParticipantPatch, RosterRow } from "@/lib/core/people/schema"
+import { AddedEditor, AddedText } from "./added-cell"
 import { CellEditor } from "./cell-editor"
 import { cellText } from "./cell-text"
-import type { PeopleModel } from "./features"
+import { idOf, type PeopleModel, type TableColumn } from "./features"
 import { GridHead, type SortHref, TIGHT } from "./grid-head"
 import { MaskedPhone } from "./masked-phone"
 import type { useChosen } from "./use-chosen"
@@ -19,19 +20,23 @@ import { useGridKeys } from "./use-grid-keys"
 /** Edited in the person's form, not in the cell. */
 const IN_FORM: readonly RosterColumn[] = ["listNumber", "name", "needs"]
 /** Free text, which may wrap. Other columns stay on one line. */
-const WIDE: readonly RosterColumn[] = ["unit", "post", "needs"]
+const WIDE: readonly string[] = ["name", "unit", "post", "needs", "diet", "accessNeeds"] satisfies RosterColumn[]
+
+const mayWrap = (column: TableColumn): boolean =>
+  typeof column === "string" ? WIDE.includes(column) : column.editor === "text"
 
 type Props = {
   table: PeopleModel
   groups: readonly GroupRow[]
   mayEdit: boolean
-  columns: readonly RosterColumn[]
+  columns: readonly TableColumn[]
   chosen: ReturnType<typeof useChosen>
   /** Heading above the first row of each group; null when not grouped. */
   headOf: ((row: RosterRow) => string) | null
   hrefOf: (row: RosterRow) => string
   sortHref: SortHref
   onEdit: (row: RosterRow, patch: ParticipantPatch) => void
+  onFill: (row: RosterRow, column: string, values: readonly string[]) => void
   onReveal: (row: RosterRow) => void
 }
 
@@ -49,6 +54,7 @@ export function PeopleGrid({
   hrefOf,
   sortHref,
   onEdit,
+  onFill,
   onReveal,
 }: Props) {
   const t = useTranslations("people")
@@ -60,8 +66,9 @@ export function PeopleGrid({
     const row = rows[rowIndex]
     const column = columns[index - 1]
     if (!row || !column) return
-    if (column === "name") router.push(hrefOf(row))
-    else if (column === "phone" && isMasked(row.phone)) onReveal(row)
+    if (typeof column !== "string") setEditing(mayEdit && column.editor ? `${rowIndex}-${index}` : "")
+    else if (column === "name") router.push(hrefOf(row))
+    else if ((column === "phone" || column === "email") && isMasked(row[column])) onReveal(row)
     else if (mayEdit && !IN_FORM.includes(column)) setEditing(`${rowIndex}-${index}`)
   }
   const select = (rowIndex: number) => {
@@ -71,7 +78,23 @@ export function PeopleGrid({
   const size = { rows: rows.length, columns: columns.length, firstColumn: mayEdit ? 0 : 1 }
   const keys = useGridKeys(size, { select, open })
 
-  const content = (row: RosterRow, rowIndex: number, column: RosterColumn, index: number) => {
+  const content = (row: RosterRow, rowIndex: number, column: TableColumn, index: number) => {
+    const close = (move: "stay" | "down"): void => {
+      setEditing("")
+      if (move === "down") keys.go(rowIndex + 1, index)
+    }
+    if (typeof column !== "string")
+      return editing === `${rowIndex}-${index}` ? (
+        <AddedEditor
+          {...{ row, column }}
+          onDone={(values, move) => {
+            if (values) onFill(row, column.id, values)
+            close(move)
+          }}
+        />
+      ) : (
+        <AddedText cell={row.cells?.[column.id]} />
+      )
     if (column !== "needs" && editing === `${rowIndex}-${index}`)
       return (
         <CellEditor
@@ -79,9 +102,8 @@ export function PeopleGrid({
           field={column}
           groups={groups}
           onDone={(patch, move) => {
-            setEditing("")
             if (patch) onEdit(row, patch)
-            if (move === "down") keys.go(rowIndex + 1, index)
+            close(move)
           }}
         />
       )
@@ -125,11 +147,11 @@ export function PeopleGrid({
               ) : null}
               {columns.map((column, at) => (
                 <td
-                  key={column}
+                  key={idOf(column)}
                   {...keys.cellProps(rowIndex, at + 1)}
                   style={TIGHT}
                   onDoubleClick={() => open(rowIndex, at + 1)}
-                  className={WIDE.includes(column) || column === "name" ? "min-w-28" : "whitespace-nowrap"}
+                  className={mayWrap(column) ? "min-w-28" : "whitespace-nowrap"}
                 >
                   {content(row, rowIndex, column, at + 1)}
                 </td>

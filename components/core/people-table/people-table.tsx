@@ -2,7 +2,7 @@
 
 import { useTable } from "@tanstack/react-table"
 import { useTranslations } from "next-intl"
-import { useState } from "react"
+import { useMemo, useState } from "react"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { type PageHistory, useHistory } from "@/components/core/undo/use-history"
 import { useUndoKeys } from "@/components/core/undo/use-undo-keys"
@@ -11,10 +11,12 @@ import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { RosterPage } from "@/lib/core/people/rules/roster-page"
 import type { GroupRow, ParticipantPatch, RosterRow } from "@/lib/core/people/schema"
+import type { AddedColumn } from "@/lib/core/people/schema/columns"
 import { type RosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import { ChosenBar } from "./chosen-bar"
-import { columns, features } from "./features"
+import { ColumnMenu } from "./column-menu"
+import { columnsNamed, features, modelColumns } from "./features"
 import { FilterBar } from "./filter-bar"
 import { patchedRow } from "./patched-row"
 import { PeopleCards } from "./people-cards"
@@ -27,7 +29,8 @@ type Props = {
   eventId: string
   view: RosterView
   /** The page of the list for this view. */
-  list: RosterPage<RosterRow>
+  list: RosterPage<RosterRow> & { offered: readonly string[]; shown: readonly string[] }
+  added: readonly AddedColumn[]
   groups: GroupRow[]
   mayEdit: boolean
   maySeePersonal: boolean
@@ -38,7 +41,7 @@ type Props = {
 
 /** The event's people: search, filter, sort, group, edit cells, select, change or delete several. */
 export function PeopleTable(props: Props) {
-  const { eventId, view, list, groups, mayEdit, maySeePersonal, actions } = props
+  const { eventId, view, list, added, groups, mayEdit, maySeePersonal, actions } = props
   const t = useTranslations("people")
   const base = `/events/${eventId}/people`
   const address = useView(base, view)
@@ -46,6 +49,9 @@ export function PeopleTable(props: Props) {
   const history = useHistory({ eventId, read: props.undoable, turn: actions.turn })
   useUndoKeys(history, mayEdit)
   const { rows, edit, reveal } = useEditedRows(eventId, list.rows, groups, actions, history)
+  const filling = useAction(actions.fill)
+  const shown = columnsNamed(list.shown, added)
+  const columns = useMemo(() => modelColumns(added), [added])
   const table = useTable({
     features,
     columns,
@@ -73,9 +79,20 @@ export function PeopleTable(props: Props) {
         inUse={list.columns}
         personal={maySeePersonal}
       >
+        <ColumnMenu
+          offered={columnsNamed(list.offered, added)}
+          shown={list.shown}
+          hrefOf={(ids) => address.addressOf({ columns: ids, page: list.page })}
+        />
         {mayEdit ? <UndoButtons history={history} /> : null}
       </FilterBar>
-      {chosen.chosen.size > 0 ? <ChosenBar {...{ eventId, chosen, groups, actions }} inUse={list.columns} /> : null}
+      {chosen.chosen.size > 0 ? (
+        <ChosenBar
+          {...{ eventId, chosen, groups, actions }}
+          inUse={list.columns}
+          filled={added.filter(({ editor }) => editor)}
+        />
+      ) : null}
       {rows.length === 0 ? (
         <p className="px-4 py-8 text-center text-ink-2">{t("table.nothing")}</p>
       ) : (
@@ -83,14 +100,15 @@ export function PeopleTable(props: Props) {
           <div className="hidden overflow-x-auto md:block">
             <PeopleGrid
               {...shared}
-              columns={list.columns}
+              columns={shown}
+              onFill={({ id }, column, values) => void filling.run({ eventId, ids: [id], column, values: [...values] })}
               groups={groups}
               sortHref={(sort, desc) => address.addressOf({ sort, desc })}
               onEdit={edit}
             />
           </div>
           <div className="md:hidden">
-            <PeopleCards {...shared} />
+            <PeopleCards {...shared} added={added.filter(({ id }) => list.shown.includes(id))} />
           </div>
           {mayEdit ? <p className="m-0 hidden px-4 py-2 text-ink-2 text-sm md:block">{t("table.editHint")}</p> : null}
           <AddressPages label={t("table.label")} page={list.page} pages={list.pages} />

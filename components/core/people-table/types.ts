@@ -10,8 +10,10 @@ export type PeopleActions = {
   edit: (
     input: InEvent & { id: string; patch: ParticipantPatch },
   ) => Promise<Outcome<{ changed: number; made: MadeStep; patch: ParticipantPatch }>>
-  /** The whole phone number of a person whose number is masked. */
-  reveal: (input: InEvent & { id: string }) => Promise<Outcome<{ phone: string }>>
+  /** The whole phone number and e-mail address of a person whose own are masked. */
+  reveal: (input: InEvent & { id: string }) => Promise<Outcome<{ phone: string; email: string }>>
+  /** Sets an added column for these people. The page is loaded again, for its totals. */
+  fill: (input: InEvent & { ids: string[]; column: string; values: string[] }) => Promise<Outcome<{ changed: number }>>
   bulk: (input: InEvent & { ids: string[]; patch: ParticipantPatch }) => Promise<Outcome<{ changed: number }>>
   /** Undo and redo. */
   turn: TurnAction

@@ -52,7 +52,9 @@ export function ByName({ desk }: { desk: DoorDesk }) {
               </span>
               {line.person.expected || line.moves.arrived
                 ? standingText(line, common)
-                : t(`answer.${line.person.barred ?? "notInvited"}`)}
+                : line.person.mayCome
+                  ? null
+                  : t(`answer.${line.person.barred ?? "notInvited"}`)}
             </button>
           </li>
         ))}

@@ -1,10 +1,11 @@
 // The demo and the tests import as the pages do: they ask for the preview, and confirm it.
+
+import { type EventFile, previewImport } from "@/lib/core/guest-list/queries/import-preview"
+import { importEventPeople } from "@/lib/core/guest-list/store/import"
 import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { type Answers, type Counts, openQuestions, type Preview, writtenBy } from "@/lib/core/imports/schema/preview"
 import { previewSchedule } from "@/lib/core/meetings/queries/import"
 import { importSchedule } from "@/lib/core/meetings/store/import"
-import { type EventFile, previewImport } from "@/lib/core/people/queries/import-preview"
-import { importEventPeople } from "@/lib/core/people/store/import"
 import { previewVenues } from "@/lib/core/venues/queries/import"
 import { importVenues } from "@/lib/core/venues/store/import"
 import type { Actor } from "@/lib/kernel/actor"

@@ -4,8 +4,10 @@ import type { PersonRow } from "@/lib/core/people/rules/import/columns"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { planEventPeople } from "@/lib/core/people/rules/import/event-plan"
 import { EMPTY_EVENT, eventReader } from "@/lib/core/people/rules/import/event-reader"
+import { withoutCancelled } from "@/lib/core/people/rules/import/latest"
+import { GUEST_HEADING, guestName, readGuests, splitParty } from "@/lib/core/people/rules/import/party"
 import { groupKindOf, type Participant } from "@/lib/core/people/schema"
-import { PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
+import { BLANK_PERSON, PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
@@ -19,8 +21,9 @@ const { list, context, readEntries } = eventReader("congress", [])
  * The people as the page of an empty event reads them. Nobody can mend a row here, so whoever has a name stays unless they are a proven
  * double, and what else is wrong is a warning. Throws InputError for a name beyond its limit.
  */
-function judged(rows: readonly PersonRow[], file: string): Entry[] {
-  const entries = readEntries(rows, [])
+function judged(rows: readonly PersonRow[], gone: readonly PersonRow[], file: string): Entry[] {
+  const entries = withoutCancelled(readEntries(rows, []), gone)
+  const guests = new Map(entries.map((entry) => [entry, guestsIn(entry)]))
   planEventPeople(entries, EMPTY_EVENT)
   for (const row of rows) {
     const long = row.problems.find(({ code, field }) => code === "too_long" && field === "name")
@@ -41,7 +44,29 @@ function judged(rows: readonly PersonRow[], file: string): Entry[] {
     row.problems.splice(0, warnings.length, ...warnings)
     row.settle("create")
   }
-  return named.filter(({ isProvenDouble }) => !isProvenDouble)
+  const names = new Set(named.map(({ values }) => values.name))
+  return named
+    .filter(({ isProvenDouble }) => !isProvenDouble)
+    .flatMap((host) => {
+      const { name: hostName, category, groupName, listNumber } = host.values
+      const party = (guests.get(host) ?? [])
+        .map((name, at) => name || guestName(hostName, at))
+        .filter((name) => !names.has(name))
+      return [
+        host,
+        ...party.map((name) => ({ ...host, values: { ...BLANK_PERSON, name, category, groupName, listNumber } })),
+      ]
+    })
+}
+
+/** Whom somebody brings, by their name or by a column. A congress's 随行人员 get no seats in the hall. */
+function guestsIn(entry: Entry): string[] {
+  const cells = entry.row.kept.filter(({ heading }) => /^[ -~]+$/.test(heading) && GUEST_HEADING.test(heading))
+  const inColumns = cells.flatMap(({ text }) => readGuests(text))
+  const inName = splitParty(entry) ?? []
+  return inColumns.length > 0
+    ? [...new Set([...inName.filter(Boolean), ...inColumns.filter(Boolean)]), ...inColumns.filter((name) => !name)]
+    : inName
 }
 
 /** `away`: the ids of those whose name says that they do not come. */
@@ -57,7 +82,10 @@ export async function readRoster(
   { answers = [], locale = DEFAULT_LOCALE }: Partial<Pick<Reading, "answers" | "locale">> = {},
 ): Promise<Roster> {
   const own = noAsides()
-  const judge = (all: readonly PersonRow[]) => ({ writes: judged(all, file), notes: [] })
+  const judge = (all: readonly PersonRow[], _: unknown, gone: readonly PersonRow[]) => ({
+    writes: judged(all, gone, file),
+    notes: [],
+  })
   const reading: Reading = { answers, locale, asides: own, leavesOut: true, unused: ["phone", "email", "diet"] }
   const { writes: rows, preview } = await listIn(file, { list, context, judge }, reading)
   // That a sheet 列席 holds observers needs no saying. `listIn` has noted the assumptions in their order.

@@ -69,6 +69,8 @@ export async function routedPeople(tx: Tx, eventId: string, ids: readonly string
     LEFT JOIN LATERAL (SELECT liaison.email, liaison.phone FROM "Unit" unit JOIN "Person" liaison ON liaison.id = unit."liaisonId"
       WHERE person."isPlaceholder" AND person.email = '' AND person.phone = '' AND unit.name = person.unit LIMIT 1) contact ON true
     LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids}) AND place."listedUntil" IS NULL
+      -- A guest without an address hears from their host.
+      AND (place."guestOfId" IS NULL OR person.email <> '' OR person.phone <> '')
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
   return {
     open,

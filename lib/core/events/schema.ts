@@ -89,6 +89,8 @@ export const eventSettings = z.object({
   meals: z.array(mealTime).max(6).default(DEFAULT_MEALS),
   /** Leave and substitutes that a user entered for somebody are decided by another user. */
   leaveNeedsSecondPerson: z.boolean().default(true),
+  /** Somebody who declines is away at once, and nobody approves that. */
+  declinesAtOnce: z.boolean().default(false),
   /** An urgent change may be published first, with a reason, and checked by somebody else afterwards. */
   checkAfterwards: z.boolean().default(false),
   attendance: attendanceSettings.prefault({}),

@@ -122,7 +122,7 @@ const ofAgenda: DetailChecks<PlanPart & EventPart> = {
       return (
         plan.participants.length > 0 &&
         scopes
-          .filter(({ kind }) => kind !== "PERSON" && !(collective && kind === "CATEGORY"))
+          .filter(({ kind }) => kind !== "PERSON" && kind !== "OPTION" && !(collective && kind === "CATEGORY"))
           .filter((item) => peopleOfItem(item, scopes, roster).length === 0)
           .map(({ role, kind, ref }) => ({ values: { role, what: kind === "CATEGORY" ? ref : kind, ref } }))
       )

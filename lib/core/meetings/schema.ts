@@ -13,7 +13,7 @@ export type ScopeRole = (typeof SCOPE_ROLES)[number]
  * One item of a scope. `ref` by kind: CATEGORY → a Category; GROUP → the name of the group; EXECUTIVE_GROUP → 一/二/三,
  * "" = all; DUTY → a duty in the group or the presidium (副团长, 组长, 秘书长). HEADS = all 团长, or as chair of a
  * delegation's meeting the head of that delegation. PERSON uses participationId. TEXT = words that match nobody on the
- * roster (e.g. 县人大常委会主任), kept in `ref`.
+ * roster (e.g. 县人大常委会主任), kept in `ref`. UNIT → the name of an organisation. OPTION uses optionId, and has its label in `ref`.
  */
 export const SCOPE_KINDS = [
   "CATEGORY",
@@ -25,6 +25,8 @@ export const SCOPE_KINDS = [
   "DUTY",
   "PERSON",
   "TEXT",
+  "UNIT",
+  "OPTION",
 ] as const
 export type ScopeKind = (typeof SCOPE_KINDS)[number]
 /** Somebody is called for these agenda items only, numbered from 1. `arrivalMinutes`: a typed time, counted from the meeting's start. */
@@ -38,6 +40,7 @@ export type ScopeItem = Partial<ItemCall> & {
   kind: ScopeKind
   ref: string
   participationId: string | null
+  optionId?: string
   /** 可不参加; undefined = required. */
   optional?: boolean
 }

@@ -63,6 +63,7 @@ export const meetingTables = {
     kind: choice(SCOPE_KINDS),
     ref: prose(),
     participationId: cascading(perhaps("Participation")),
+    optionId: cascading(perhaps("QuestionOption")),
     position: whole,
     agendaItems: code(z.array(z.int32().min(1)).max(200).default([])),
     arrivalMinutes: code(z.int32().nullable().default(null)),

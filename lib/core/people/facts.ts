@@ -9,7 +9,11 @@ import type { Participant } from "./schema"
 import { CATEGORIES, PLANNED_FIELDS } from "./schema/fields"
 import type { peopleTables } from "./tables"
 
-type Source = Rows<typeof peopleTables> & { PrintedBadge: { participationId: string; mark: string }[] }
+type Source = Rows<typeof peopleTables> & {
+  PrintedBadge: { participationId: string; mark: string }[]
+  Question: { id: string; kind: string }[]
+  QuestionAnswer: { participationId: string; questionId: string; optionId: string | null; isWaiting: boolean }[]
+}
 const reads = {
   Person: "all",
   Group: "all",
@@ -30,7 +34,10 @@ const reads = {
     "companions",
     "tasksOnly",
     "listedUntil",
+    "guestOfId",
   ],
+  Question: ["id", "kind"],
+  QuestionAnswer: ["participationId", "questionId", "optionId", "isWaiting"],
   PrintedBadge: "all",
 } as const satisfies Reads<Source>
 type Read = RowsRead<Source, typeof reads>
@@ -49,7 +56,7 @@ const PARTICIPANT = [
 ] as const
 
 function facts(
-  { Participation, Person, Group, PrintedBadge }: Read,
+  { Participation, Person, Group, PrintedBadge, Question, QuestionAnswer }: Read,
   { coverage }: FontPart,
 ): { participants: readonly Participant[]; list: ListFacts } {
   const persons = byId(Person)
@@ -70,17 +77,29 @@ function facts(
     named.filter(({ phone }) => phone !== ""),
     ({ name, phone }) => `${name}\n${phone}`,
   )
+  const ofSessions = new Set(Question.flatMap(({ id, kind }) => (kind === "MEAL" || kind === "TEXT" ? [] : id)))
+  const chosen = groupedBy(
+    QuestionAnswer.filter(({ questionId, isWaiting }) => ofSessions.has(questionId) && !isWaiting),
+    ({ participationId }) => participationId,
+  )
   const doubles = [...sharing].filter(([, same]) => same.length > 1)
   return {
-    participants: listed.map((person) =>
-      person.isPlaceholder
-        ? { ...pick(person, PARTICIPANT), entryKind: "placeholder" as const }
-        : person.listedUntil
-          ? { ...pick(person, PARTICIPANT), entryKind: "former" as const }
-          : pick(person, PARTICIPANT),
-    ),
+    participants: listed.map((person) => ({
+      ...pick(person, PARTICIPANT),
+      ...(person.isPlaceholder
+        ? { entryKind: "placeholder" as const }
+        : person.listedUntil && { entryKind: "former" as const }),
+      ...(chosen.has(person.id) && {
+        optionIds: chosen
+          .get(person.id)
+          ?.flatMap(({ optionId }) => optionId ?? [])
+          .sort(),
+      }),
+    })),
     list: {
-      unreachable: named.filter(({ phone, email }) => phone === "" && email === "").map(({ id }) => id),
+      unreachable: named
+        .filter(({ phone, email, guestOfId }) => phone === "" && email === "" && !guestOfId)
+        .map(({ id }) => id),
       doubles: sortedBy(doubles, ([key]) => [key]).map(([, same]) => same.map(({ id }) => id)),
       badges: Object.fromEntries(PrintedBadge.map(({ participationId, mark }) => [participationId, mark])),
       unprintable: unprintableIn(listed, coverage),

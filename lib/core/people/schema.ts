@@ -1,5 +1,6 @@
 import { z } from "zod"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { AddedCell } from "./schema/columns"
 import {
   BULK_FIELDS,
   FIELDS,
@@ -29,6 +30,8 @@ export type Participant = Pick<PersonValues, Exclude<(typeof PLANNED_FIELDS)[num
   groupPosition: number
   /** 代: comes in the place of this person, and only where that person is represented. */
   standsForId?: string | null
+  /** The options that they have chosen and have a place in, if any. Meals and free answers are not among them. */
+  optionIds?: readonly string[]
   /** Absent for ordinary participants. A placeholder holds a place for a unit; `tasksOnly` owns tasks and attends nothing; `former` has left the list. */
   entryKind?: "placeholder" | "tasksOnly" | "former"
 }
@@ -93,6 +96,10 @@ export type RosterPerson = ListedPerson & {
   standsForId?: string | null
   /** The name of the substitute who replaces them for a whole ordinary event. */
   replacedBy?: string
+  /** The person in whose party they come. */
+  guestOfId?: string
+  /** By the id of an added column. An empty cell is left out. */
+  cells?: Readonly<Record<string, AddedCell>>
   /** Only for readers who may see personal data. */
   keptColumns?: KeptColumns
 }

@@ -1,3 +1,5 @@
+import { z } from "zod"
+import { calendarDay } from "@/lib/core/events/schema"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   anyRecord,
@@ -5,6 +7,7 @@ import {
   code,
   contact,
   count,
+  day,
   flag,
   id,
   inEvent,
@@ -72,11 +75,14 @@ export const peopleTables = {
       listedFrom: thisTimeOnly(moment),
       listedUntil: thisTimeOnly(moment),
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),
+      absentDays: thisTimeOnly(day(z.array(calendarDay).max(60).default([]))),
+      guestOfId: thisTimeOnly(perhaps("Participation")),
+      isUnnamed: flag,
     },
     {
       unique: [["eventId", "personId"]],
       internal: "createdAt",
-      staysBehind: ({ standsForId, listedUntil }) => standsForId !== null || Boolean(listedUntil),
+      staysBehind: ({ standsForId, listedUntil, guestOfId }) => Boolean(standsForId || listedUntil || guestOfId),
     },
   ),
 }

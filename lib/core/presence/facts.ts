@@ -2,11 +2,14 @@ import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { ClosedFacts } from "@/lib/core/meeting-state/facts"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
 import type { peopleTables } from "@/lib/core/people/tables"
-import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
+import { byId, dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
 import type { Presence } from "./rules/at-meeting"
+import type { PlaceDays } from "./rules/other-days"
 import { presenceOfRows } from "./rules/stored"
 import type { presenceTables } from "./tables"
 
@@ -37,7 +40,7 @@ const reads = {
     "returnedAt",
     "endedAt",
   ],
-  Participation: ["id", "listedFrom", "listedUntil"],
+  Participation: ["id", "listedFrom", "listedUntil", "absentDays", "standsForId"],
   MandateChange: ["participationId", "cause", "at"],
 } as const satisfies Reads<Source>
 type Read = RowsRead<Source, typeof reads>
@@ -50,9 +53,28 @@ export type PresenceFacts = {
   readonly presence: Presence
 }
 
-type Earlier = EventPart & ClosedFacts & { readonly meetings: readonly MeetingPlan[] }
+type Earlier = EventPart &
+  ClosedFacts & { readonly meetings: readonly MeetingPlan[]; readonly participants: readonly Participant[] }
 
-function presenceInFile(rows: Read, { event, closes, meetings }: Earlier): Presence {
+function daysInFile({ Participation }: Read, { event: { zone }, meetings, participants }: Earlier): PlaceDays[] {
+  const places = byId(Participation)
+  return Participation.flatMap(({ id, standsForId }) => {
+    const absentDays = places.get(standsForId ?? id)?.absentDays ?? []
+    if (absentDays.length === 0) return []
+    const optionIds = listedAs(participants, standsForId ?? id)?.optionIds ?? []
+    const isOwn = ({ participationId, optionId = "" }: ScopeItem): boolean =>
+      optionIds.includes(optionId) || (participationId !== null && [id, standsForId].includes(participationId))
+    return {
+      id,
+      zone,
+      absentDays,
+      ownMeetingIds: meetings.flatMap((meeting) => (meeting.scopes.some(isOwn) ? meeting.id : [])).sort(),
+    }
+  })
+}
+
+function presenceInFile(rows: Read, earlier: Earlier): Presence {
+  const { event, closes, meetings } = earlier
   const aboutComing = rows.Presence.filter(({ noticeId }) => noticeId === null)
   const absences = aboutComing.filter(
     ({ answer, endedAt, decision }) => answer !== "ATTEND" && (endedAt === null || decision === "APPROVED"),
@@ -66,6 +88,7 @@ function presenceInFile(rows: Read, { event, closes, meetings }: Earlier): Prese
       meetings,
       closes: closes.map((close) => ({ ...close, isSmall: isSmallMeeting(event) })),
       places: rows.Participation.map((row) => dated(row, "listedFrom", "listedUntil")),
+      days: daysInFile(rows, earlier),
       mandates: rows.MandateChange.map((row) => dated(row, "at")),
     },
   )

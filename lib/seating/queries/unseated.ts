@@ -1,5 +1,4 @@
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
-import { isDayLabel } from "@/lib/core/meetings/rules/day-tickets"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
@@ -81,7 +80,7 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     const expected = attendees.length > 0 ? attendees : participants
     const coming = expected.filter(({ id }) => invited.has(id)).length
     const isCommon = meeting.scopes.some(isSignedUp)
-      ? isDayLabel(meeting.scopeText) || (coming * 2 > expected.length && !isOneChoice(meeting, meetings))
+      ? (isMeal(meeting) || coming * 2 > expected.length) && !isOneChoice(meeting, meetings)
       : coming === expected.length
     const isForEverybody = !isOpen && isCommon && !hasFreeSeating(meeting)
     return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }

@@ -8,6 +8,7 @@ import type { Noun } from "@/lib/core/contracts/noun"
 import { directory } from "@/lib/core/directory/noun"
 import { events } from "@/lib/core/events/noun"
 import { findings } from "@/lib/core/findings/noun"
+import { guestList } from "@/lib/core/guest-list/noun"
 import { holds } from "@/lib/core/holds/noun"
 import { imports } from "@/lib/core/imports/noun"
 import { leave } from "@/lib/core/leave/noun"
@@ -100,6 +101,7 @@ export const DECLARED = [
   channels,
   notices,
   leave,
+  guestList,
   bookings,
   neighbours,
   itineraries,

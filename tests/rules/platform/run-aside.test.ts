@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 
-/** runAside("lib/core/people/store/import", { confirmImport }) */
+/** runAside("lib/core/guest-list/store/import", { confirmImport }) */
 const CALL = /runAside\(\s*"([^"]+)",\s*\{\s*(\w+)\s*\}/g
 
 test("whatever runs aside is exported where the process beside looks for it", () => {

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest"
 import { loadAssembly } from "@/lib/cli/demo/assembly/load"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
+import { guestListFor } from "@/lib/core/guest-list/queries/table"
+import { listUnmatchedSessions } from "@/lib/core/meetings/queries/unmatched"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { clock } from "@/lib/platform/clock"
@@ -32,12 +33,18 @@ beforeAll(async () => {
 afterAll(() => vi.unstubAllEnvs())
 
 test("the schedule opens without a warning about attendees", async () => {
-  expect(await signUpChangesFor(THE_PROGRAM, eventId)).toEqual({
-    updated: [],
-    unclear: [],
-    unmatched: [],
-    ungrouped: [],
-  })
+  expect(await listUnmatchedSessions(THE_PROGRAM, eventId)).toEqual([])
+})
+
+test("it has parties, meals and a full workshop", async () => {
+  const { rows, totals } = await guestListFor(THE_PROGRAM, eventId, { columns: "" }, "en")
+  expect(rows.filter(({ guestOfId }) => guestOfId).map(({ name }) => name)).toEqual([
+    "Sam Abbott",
+    "Guest of Martin Hale",
+  ])
+  const lines = Object.fromEntries(totals.flatMap((total) => total.lines).map((line) => [line.label, line]))
+  expect(lines["Healthy soil"]).toMatchObject({ count: 20, places: 20, waiting: 2 })
+  expect(lines.Salmon.count).toBeGreaterThan(20)
 })
 
 test("it has delegations, nested meetings, owned tasks, a late change and one conflict, and is loaded once", async () => {

@@ -1,8 +1,6 @@
 import { expect, test } from "vitest"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
 import { must } from "@/lib/cli/demo/must"
-import { applySignUps } from "@/lib/core/meetings/store/attendees"
-import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
@@ -31,7 +29,7 @@ test.each([true, false])("sign-ups decide who is seated (list first: %s)", async
   const { eventId } = must("event", await createSession(actor, details))
   const importList = async (answer: string): Promise<void> => {
     const list = `Name,Email,Workshop,Dinner\nAnn Young,a@example.org,Maps,Yes\nTom Reed,t@example.org,,Yes\nEve Hill,e@example.org,,${answer}`
-    must("list", await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+    must("list", await editPlan(importRosterFile)(actor, eventId, Buffer.from(list), "people.csv"))
   }
   const seated = (title: string): Promise<number> =>
     db().seatAssignment.count({ where: { plan: { meeting: { eventId, title } } } })
@@ -41,10 +39,7 @@ test.each([true, false])("sign-ups decide who is seated (list first: %s)", async
     "schedule",
     await importScheduleFile(actor, eventId, Buffer.from(SCHEDULE.replaceAll("2027-03-02", day)), "agenda.csv"),
   )
-  expect(await signUpChangesFor(actor, eventId)).toEqual({ updated: [], unclear: [], unmatched: [], ungrouped: [] })
   await importList("No")
-  expect(must("apply", await applySignUps(actor, { eventId }))).toEqual({ meetings: isListFirst ? 1 : 2 })
-  expect(await signUpChangesFor(actor, eventId)).toEqual({ updated: [], unclear: [], unmatched: [], ungrouped: [] })
   expect(must("seats", await seatEverybody(actor, { eventId }))).toEqual({ meetings: 2 })
   expect(await seated("Gala Dinner")).toBe(2)
 
@@ -60,7 +55,6 @@ test.each([true, false])("sign-ups decide who is seated (list first: %s)", async
     ["No", 2],
   ] as const) {
     await importList(answer)
-    must("apply", await editPlan(applySignUps)(actor, { eventId }))
     expect([await seated("Gala Dinner"), await seated("Outlook")]).toEqual([diners, 3])
   }
 })

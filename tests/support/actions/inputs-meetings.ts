@@ -14,7 +14,6 @@ const csv = () => new File(["场馆,会议室,容量\n人民会堂,一号厅,30\
 export const meetingInputs: Record<string, Trial> = {
   createMeetingAction: { input: { eventId, title: "主席团会议", kind: "PRESIDIUM" } },
   updateMeetingAction: { input: { ...seen, title: "改名", kind: "PLENARY" } },
-  applySignUpsAction: { input: { eventId } },
   moveMeetingsAction: {
     input: { eventId, moves: [{ meetingId, revision: 0, from: from + 300, to: to + 300, roomId }] },
   },

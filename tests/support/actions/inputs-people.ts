@@ -8,6 +8,7 @@ const needs = { accessNeeds: "", wheelchair: false, nearExit: false, companions:
 const person = { name: "新代表", sex: "FEMALE", ...texts, ...standing, ...needs }
 const file = () => new File(["姓名,类别\n赵新,出席\n"], "roster.csv", { type: "text/csv" })
 const group = { kind: "DELEGATION", shortName: "" }
+const OF_ORDINARY = { mayRefuse: ["no_guest_list"] }
 
 export const peopleInputs: Record<string, Trial> = {
   previewImportAction: { input: { eventId, file: file(), answers: {} } },
@@ -24,6 +25,15 @@ export const peopleInputs: Record<string, Trial> = {
   },
   editCellAction: { input: { eventId, id: personId, patch: { unit: "县中学" } } },
   bulkUpdateAction: { input: { eventId, ids: [personId, thirdPersonId], patch: { diet: "清真" } } },
+  // The seeded event is a congress. tests/store/core/guest-list has these at an ordinary one.
+  setAnswersAction: { input: { eventId, ids: [personId], column: "reply", values: ["COMING"] }, ...OF_ORDINARY },
+  saveReplyFormAction: { input: { eventId, isOpen: true, lastDay: "", mostGuests: 1, guestsAtId: "" }, ...OF_ORDINARY },
+  inviteAction: { input: { eventId, body: "欢迎", toAll: false }, ...OF_ORDINARY },
+  saveQuestionAction: {
+    input: { eventId, id: null, label: "尺码", kind: "TEXT", isAsked: true, options: [] },
+    ...OF_ORDINARY,
+  },
+  deleteQuestionAction: { input: { eventId, id: groupId }, ...OF_ORDINARY },
   deleteParticipantsAction: { input: { eventId, ids: [thirdPersonId] } },
   copyParticipantsAction: { input: { eventId, fromEventId: otherEventId, ids: [strangePersonId] } },
   setStrokesAction: { input: { eventId, character: "𰻝", strokes: "12345" } },

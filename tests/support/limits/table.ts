@@ -13,6 +13,7 @@ import { MOST as MOST_ON_ROSTRUM } from "@/lib/cli/rostrum"
 import { PLAN_FILE_LIMITS } from "@/lib/cli/seat/plan-file"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/core/accounts/rules/throttle"
 import { MOST_PICKED } from "@/lib/core/directory/schema/inputs"
+import { GUEST_LIST_LIMITS as GUESTS } from "@/lib/core/guest-list/schema"
 import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
 import { MOST_ANSWERS } from "@/lib/core/imports/schema/preview"
 import * as programme from "@/lib/core/meetings/rules/exchange/programme"
@@ -101,6 +102,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: n`${size(sheets.MAX_FILE_BYTES)}, ${size(sheets.MAX_UNPACKED_BYTES)} unpacked; ${sheets.MAX_CELL_CHARACTERS} characters in a cell`,
       rows: n`${sheets.MAX_ROWS} rows and ${sheets.MAX_COLUMNS} columns in a sheet, ${sheets.MAX_CELLS} cells in all`,
       nesting: `${sheets.MAX_SHEETS} sheets`,
+    },
+    {
+      input: "Questions and answers of a guest list, imported or typed",
+      size: n`${GUESTS.label} characters in a question or an option, ${GUESTS.text} in an answer`,
+      rows: n`${GUESTS.questions} questions with ${GUESTS.options} options each; ${GUESTS.guests} guests for one host`,
     },
     {
       input: "Hotel rooms and their guests",

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs"
 import { previewRoster } from "@/lib/cli/demo/import-files"
 import { must } from "@/lib/cli/demo/must"
-import { importEventPeople } from "@/lib/core/people/store/import"
+import { importEventPeople } from "@/lib/core/guest-list/store/import"
 import { closeDb, db } from "@/lib/platform/db"
 
 const { ROSTER = "", EVENT_ID = "", USER_ID = "" } = process.env

@@ -23,6 +23,7 @@ import { LONE_ORGANISER } from "../accounts"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "../import-files"
 import { must } from "../must"
 import { sample } from "../sample-files"
+import { collectAnswers } from "./answers"
 import { writeProgramme } from "./programme"
 
 const PROFILE: OfficeProfile = { language: "en", country: "GB", zone: "Europe/London", organisation: "other" }
@@ -95,6 +96,7 @@ async function planAssembly(organiser: UserActor): Promise<void> {
   must("rooms", await importRoomsFile(organiser, sample("rooms.csv", "assembly"), "rooms.csv"))
   must("people", await importRosterFile(organiser, eventId, sample("people.csv", "assembly"), "people.csv"))
   await importProgramme(false)
+  await collectAnswers(organiser, eventId)
   must("seats", await seatEverybody(organiser, { eventId }))
   await assignTasks(organiser, await readEvent(organiser, eventId))
   const { draftRevision } = await readEvent(organiser, eventId)

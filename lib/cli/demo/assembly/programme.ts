@@ -2,7 +2,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 
 const HEADINGS = "Code,Parent,Date,Start,End,Session,Room,Speaker,Attendees"
 
-/** The assembly's programme as its organiser would keep it in a spreadsheet. The workshops have no attendees, so they are open to all. */
+/** The assembly's programme as its organiser would keep it in a spreadsheet. A workshop without attendees is open to all, unless people sign up for it. */
 export function writeProgramme(firstDay: string, { withConflict }: { withConflict: boolean }): Buffer {
   const secondDay = dayAfter(firstDay, 1)
   const lines = [

@@ -43,6 +43,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
 const NAMED_AT: Readonly<Record<string, string>> = {
   alarmMinutes: "channels",
   checkAfterwards: "events.customs",
+  declinesAtOnce: "events.customs",
   entryInNotice: "channels",
   headsFirst: "channels",
   invitations: "channels",
@@ -65,6 +66,7 @@ const KEYED: Readonly<Record<string, { names: readonly string[]; values: readonl
   tables: { names: ["audit.fields", "tables.settings"], values: ["tables.settings"] },
   localQuorum: { names: ["attendance.body"], values: ["attendance.share"] },
   ownDays: { names: [], values: ["audit.ownDays"] },
+  answers: { names: [], values: [] },
   keptColumns: { names: [], values: [] },
   shortTexts: { names: [], values: [] },
   strokeOverrides: { names: [], values: [] },

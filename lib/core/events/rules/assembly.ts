@@ -84,6 +84,7 @@ const INITIAL_SETTINGS: Readonly<Record<EventType, Record<string, unknown> & { n
   ordinary: {
     secondCheck: false,
     leaveNeedsSecondPerson: false,
+    declinesAtOnce: true,
     meals: [],
     notices: { ladder: [{ hours: 24, step: "remind" }] },
     limits: { noticeDays: 0 },
@@ -102,6 +103,13 @@ export function assemblyOf(event: Held): Assembly {
 }
 
 export const eventTraits = (event: Held): AssemblyTraits => ASSEMBLIES[assemblyOf(event)]
+
+/** Whether a no counts without approval. */
+export const takesDeclinesAtOnce = (event: Held): boolean =>
+  event.settings.declinesAtOnce && !isSmallMeeting(event) && !eventTraits(event).followsCongressRules
+
+/** Whether the event keeps days, questions and guests. */
+export const hasGuestList = (event: Held): boolean => eventTraits(event).hasOpenSessions && !isSmallMeeting(event)
 
 export const isOfCongress = (event: Held): boolean => eventTraits(event).hasPresidium
 

@@ -1,20 +1,41 @@
 import { type Assembly, assemblyOf, eventTraits } from "@/lib/core/events/rules/assembly"
-import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
-import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
 import { db, type Tx } from "@/lib/platform/db"
-import { daySignUps } from "../rules/day-tickets"
-import { type SignUp, signUpsIn, unitSignUps } from "../rules/sign-ups"
+import { type SignUp, signUpLabel, unitSignUps } from "../rules/sign-ups"
 
 export type MeetingRoster = {
   groups: { name: string; shortName: string; kind?: string }[]
   participants: Participant[]
   signUps?: readonly SignUp[]
-  /** People without any answer in the columns of sign-ups, such as those who were added by hand. */
-  unaskedIds?: readonly string[]
   assembly?: Assembly
+}
+
+/** The options by which people can sign up for a session. */
+async function loadOptionSignUps(tx: Tx, eventId: string): Promise<SignUp[]> {
+  const rows = await tx.$queryRaw<{ optionId: string; question: string; choice: string | null }[]>`
+    SELECT o.id AS "optionId", q.label AS question, CASE WHEN q.kind <> 'YES_NO' THEN o.label END AS choice
+    FROM "Question" q JOIN "QuestionOption" o ON o."questionId" = q.id
+    WHERE q."eventId" = ${eventId} AND (q.kind IN ('CHOICE', 'MULTIPLE') OR q.kind = 'YES_NO' AND o.label = 'yes')
+    ORDER BY q.position, q.id, o.position`
+  return rows.map(({ optionId, question, choice }) => ({
+    optionId,
+    choice,
+    label: signUpLabel(question, choice),
+    ...(choice !== null && { heading: question }),
+  }))
+}
+
+/** The people whom sessions list under a label, as earlier releases have stored their sign-ups. */
+async function loadListedSignUps(tx: Tx, eventId: string): Promise<SignUp[]> {
+  const rows = await tx.$queryRaw<{ label: string; ids: string[] }[]>`
+    SELECT s.ref AS label, array_agg(DISTINCT s."participationId") AS ids FROM "Meeting" m JOIN "MeetingScope" s ON s."meetingId" = m.id
+    WHERE m."eventId" = ${eventId} AND s.kind = 'PERSON' AND s.ref <> '' GROUP BY s.ref ORDER BY s.ref`
+  return rows.map(({ label, ids }) => {
+    const [, heading, choice = null] = /^(.*?): (.+)$/.exec(label) ?? []
+    return { label, ids, heading, choice }
+  })
 }
 
 /** The people and groups that the words of a scope can name. Callers check permissions. */
@@ -30,18 +51,8 @@ export async function rosterOf(event: EventHead, tx: Tx = db()): Promise<Meeting
   ])
   const assembly = assemblyOf(event)
   if (!eventTraits(event).hasOpenSessions) return { groups, participants, assembly }
-  const rows = await tx.participation.findMany({
-    where: { eventId, tasksOnly: false, standsForId: null },
-    select: { id: true, keptColumns: true },
-    orderBy: [{ listNumber: "asc" }, { id: "asc" }],
-  })
-  const people = rows.map((row) => ({ id: row.id, keptColumns: keptColumns.parse(row.keptColumns) }))
-  const signUps = [...signUpsIn(people), ...daySignUps(people, eventDays(event))]
-  return {
-    groups,
-    participants,
-    assembly,
-    unaskedIds: people.filter((person) => person.keptColumns.length === 0).map(({ id }) => id),
-    signUps: [...signUps, ...unitSignUps(participants.filter(({ standsForId }) => !standsForId))],
-  }
+  const live = [...(await loadOptionSignUps(tx, eventId)), ...unitSignUps(participants)]
+  const labels = new Set(live.map(({ label }) => label))
+  const listed = (await loadListedSignUps(tx, eventId)).filter(({ label }) => !labels.has(label))
+  return { groups, participants, assembly, signUps: [...live, ...listed] }
 }

@@ -1,14 +1,11 @@
-import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import type { MeetingPlan, ScopeItem } from "../schema"
 import { isPlenary, kindRules } from "../schema/kinds"
-import { findDaySignUp, isDayLabel } from "./day-tickets"
 import { isOpenSession } from "./open-session"
 import { parseScope, type ScopeRoster } from "./scope"
-import { plainWord, wordMeanings } from "./scope-words"
-import { isSignedUp, refersToSignUps, signUpFits } from "./sign-ups"
+import { isSignedUp, refersToSignUps, type SignUp, signUpFits, signUpItems } from "./sign-ups"
 
 type Session = Pick<MeetingPlan, "title" | "kind" | "from" | "to" | "scopeText" | "scopes">
 
@@ -20,18 +17,6 @@ const MEAL_FOR_ALL =
   /^(?:(?:annual|gala|conference|welcome|opening|closing|farewell|awards|networking|buffet|\w+day) )*(?:breakfast|brunch|lunch|luncheon|dinner|supper|banquet)(?: (?:and|&) \w+)?$|^(?:欢迎|答谢|年会|颁奖|自助)*(?:[早午晚]餐|[午晚]宴)$/i
 
 export const everybodyText = (): string => ({ "zh-CN": "全体人员", en: "Everyone" })[officeLocale()]
-
-/** Everybody who comes on the day of the session. */
-export const everybodyAt = ({ from }: Session, { signUps }: ScopeRoster): string =>
-  findDaySignUp(from, signUps)?.label ?? everybodyText()
-
-/** For a session that is for everybody, the attendees that the day tickets give it, if it names others. */
-function textByDay(session: Session, roster: ScopeRoster): string | undefined {
-  const { scopeText, from } = session
-  const isNarrowed = findDaySignUp(from, roster.signUps) && wordMeanings(plainWord(scopeText)).length > 1
-  const text = isNarrowed || isDayLabel(scopeText) ? everybodyAt(session, roster) : scopeText
-  return text === scopeText ? undefined : text
-}
 
 const isOpen = (session: Session): boolean => isOpenSession(session, { hasOpenSessions: true })
 
@@ -65,7 +50,7 @@ export function withAttendees<Given extends Session>(session: Given, scopeText: 
 function signUpTexts(sessions: readonly Session[], { signUps = [] }: ScopeRoster): Map<Session, string | null> {
   const fits = groupedBy(
     signUpFits(
-      signUps,
+      signUps.filter(({ optionId }) => optionId),
       sessions.filter(({ from }) => from !== null),
       (session) => awaitsAttendees(session, signUps) && !isForAll(session, []),
     ),
@@ -98,53 +83,46 @@ export function assumedAttendees(
     const text = texts.get(entry)
     if (text !== undefined) assumed.set(entry, text)
     else if ((isOpen(entry) || /regist|报名/i.test(entry.scopeText)) && isForAll(entry, all))
-      assumed.set(entry, everybodyAt(entry, roster))
-  }
-  for (const entry of entries) {
-    const text = textByDay(entry, roster)
-    if (text) assumed.set(entry, text)
+      assumed.set(entry, everybodyText())
   }
   return assumed
 }
 
-const signedUpIn = (scopes: readonly ScopeItem[], formerIds: ReadonlySet<string>): string =>
-  scopes
-    .filter(isSignedUp)
-    .map(({ participationId }) => participationId)
-    .filter((id) => !formerIds.has(id ?? ""))
-    .sort()
-    .join()
+/** What earlier releases wrote for everybody who has a ticket for the session's day. */
+const DAY_TICKETS = /^Those attending on \w+ \w+$|^\d+月\d+日参加人员$/
 
-/** Whoever was added by hand to this session, or to another for everybody on its day, keeps the sessions that were chosen. */
-function withoutHandPicked(next: MeetingPlan, before: MeetingPlan, all: readonly MeetingPlan[]): MeetingPlan {
-  const alike = isDayLabel(before.scopeText) ? all.filter(({ scopeText }) => scopeText === before.scopeText) : [before]
-  const picked = new Set(
-    alike
-      .flatMap(({ scopes }) => scopes.filter((item) => item.role === "ATTEND" && !isSignedUp(item)))
-      .map(({ participationId }) => participationId),
-  )
-  for (const { participationId } of before.scopes.filter(isSignedUp)) picked.delete(participationId)
-  return { ...next, scopes: next.scopes.filter((item) => !isSignedUp(item) || !picked.has(item.participationId)) }
+/**
+ * The sessions that get the people of these new options, as they should be. `hasDays`: the days of people are known, so a
+ * list of ticket holders gives way to everybody.
+ */
+export function sessionsOfOptions(
+  meetings: readonly MeetingPlan[],
+  roster: ScopeRoster,
+  options: readonly SignUp[],
+  hasDays: boolean,
+): MeetingPlan[] {
+  const current = meetings.filter(({ cancelled }) => !cancelled)
+  const texts = signUpTexts(current, { ...roster, signUps: options })
+  const isNew = ({ optionId }: ScopeItem): boolean => options.some((option) => option.optionId === optionId)
+  return current
+    .filter(({ closed }) => !closed)
+    .flatMap((meeting) => {
+      const isByDay = DAY_TICKETS.test(meeting.scopeText)
+      const isFree = isByDay || meeting.scopeText === everybodyText() || awaitsAttendees(meeting, roster.signUps)
+      const text = (isFree ? texts.get(meeting) : null) ?? (isByDay && hasDays ? everybodyText() : null)
+      const next = withAttendees(meeting, text ?? meeting.scopeText, roster)
+      return text || next.scopes.some(isNew) ? [next] : []
+    })
 }
 
-/** `updated`: the sessions whose attendees differ from the sign-ups, as they should be. `unclear`: titles that share a sign-up. */
-export type SignUpChanges = { updated: MeetingPlan[]; unclear: string[] }
-
-export function signUpChanges(meetings: readonly MeetingPlan[], roster: ScopeRoster): SignUpChanges {
-  const changes: SignUpChanges = { updated: [], unclear: [] }
-  if (!roster.signUps) return changes
-  const current = meetings.filter(({ cancelled }) => !cancelled)
-  const formerIds = new Set(roster.participants.filter(hasLeftList).map(({ id }) => id))
-  const used = new Set(current.flatMap(({ scopes }) => scopes.filter(isSignedUp).map(({ ref }) => ref)))
-  const texts = signUpTexts(current, { ...roster, signUps: roster.signUps.filter(({ label }) => !used.has(label)) })
-  for (const meeting of current.filter(({ closed }) => !closed)) {
-    const isForEverybody = meeting.scopeText === everybodyText() || isDayLabel(meeting.scopeText)
-    const signedUp = isForEverybody || awaitsAttendees(meeting, roster.signUps) ? texts.get(meeting) : undefined
-    if (signedUp === null) changes.unclear.push(meeting.title)
-    const text = signedUp ?? textByDay(meeting, roster)
-    const listed = withAttendees(meeting, text ?? meeting.scopeText, roster)
-    const next = text ? listed : withoutHandPicked(listed, meeting, current)
-    if (text || signedUpIn(next.scopes, formerIds) !== signedUpIn(meeting.scopes, formerIds)) changes.updated.push(next)
-  }
-  return changes
+/** The session with or without the people of an option. It is then for those who chose it, and for people who were added singly. */
+export function withOption(meeting: MeetingPlan, optionId: string, roster: ScopeRoster, isNamed: boolean): MeetingPlan {
+  const ids = [
+    ...meeting.scopes.map((item) => item.optionId).filter((id) => id !== optionId),
+    ...(isNamed ? [optionId] : []),
+  ]
+  const options = (roster.signUps ?? []).filter((option) => option.optionId && ids.includes(option.optionId))
+  const cleared = withAttendees(meeting, "", roster)
+  const scopeText = options.map(({ label }) => label).join("; ")
+  return { ...cleared, scopeText, scopes: [...options.flatMap(signUpItems), ...cleared.scopes] }
 }

@@ -30,6 +30,8 @@ export const rosterOfPeople = (
   participants,
 })
 
+const isNamedBySignUp = (item: ScopeItem): boolean => item.kind === "UNIT" || isSignedUp(item)
+
 const textFor = (before: Before, role: ScopeRole): string =>
   role === "ATTEND" ? before.scopeText : role === "CHAIR" ? before.chairText : ""
 
@@ -42,7 +44,7 @@ export function scopesNotInWords(before: Before | null, roster: ScopeRoster): Sc
   if (!before) return []
   const named = meetingScopes(before.scopeText, before.chairText, roster).items
   return before.scopes.filter((item) => {
-    if (item.kind === "PERSON" || named.some((other) => sameItem(other, item))) return false
+    if (item.kind === "PERSON" || isNamedBySignUp(item) || named.some((other) => sameItem(other, item))) return false
     if (item.kind === "GROUP" && !roster.groups.some(({ name }) => name === item.ref)) return false
     return item.kind !== "TEXT" || !plainWord(textFor(before, item.role)).includes(plainWord(item.ref))
   })
@@ -81,7 +83,7 @@ export function scopesOfForm(
     else items[at] = { ...item, ...pickCall(items[at]) }
   }
   // The browser does not know the sign-ups.
-  if (!roster.signUps && before?.scopeText === fields.scopeText) items.push(...before.scopes.filter(isSignedUp))
+  if (!roster.signUps && before?.scopeText === fields.scopeText) items.push(...before.scopes.filter(isNamedBySignUp))
   const gone = (item: ScopeItem): boolean =>
     (fields.without ?? []).some(
       (excluded) => excluded.role === item.role && excluded.kind === item.kind && excluded.ref === item.ref,

@@ -1,7 +1,6 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "../schema"
-import { isDayLabel } from "./day-tickets"
 import { draftSlots } from "./group-slots"
 import { isOpenSession } from "./open-session"
 import { isSignedUp } from "./sign-ups"
@@ -13,8 +12,7 @@ type GroupChoice = Interval & { readonly id: string; readonly title: string; rea
 export function findGroupChoices(meetings: readonly MeetingPlan[]): GroupChoice[] {
   const slots = draftSlots(meetings)
   const candidates = meetings.filter(
-    ({ id, cancelled, scopes, scopeText }) =>
-      slots.has(id) || (!cancelled && !isDayLabel(scopeText) && scopes.some(isSignedUp)),
+    ({ id, cancelled, scopes }) => slots.has(id) || (!cancelled && scopes.some(isSignedUp)),
   )
   return [...groupedBy(candidates, ({ id, from, to }) => slots.get(id)?.id ?? `${from} ${to}`).values()].flatMap(
     (groups) => {

@@ -1,7 +1,8 @@
 import type { Participant } from "@/lib/core/people/schema"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem, ScopeRole } from "../schema"
-import { indexRoster, type RosterIndex } from "./roster-index"
+import { indexRoster, peopleByUnit, type RosterIndex } from "./roster-index"
+import { lettersOf } from "./sign-ups"
 
 const NOBODY: readonly number[] = []
 
@@ -37,6 +38,10 @@ export function peopleOfItem(item: ScopeItem, items: readonly ScopeItem[], roste
       const number = item.participationId === null ? undefined : roster.numberOf.get(item.participationId)
       return number === undefined ? NOBODY : [number]
     }
+    case "UNIT":
+      return peopleByUnit(roster).get(lettersOf(item.ref)) ?? NOBODY
+    case "OPTION":
+      return roster.byOption.get(item.optionId ?? "") ?? NOBODY
     case "TEXT":
       return NOBODY
   }

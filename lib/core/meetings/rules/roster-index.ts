@@ -2,6 +2,7 @@ import { isTasksOnly } from "@/lib/core/people/rules/entry-kind"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { oncePer } from "@/lib/kernel/recent"
+import { lettersOf } from "./sign-ups"
 
 /** The participants by number (0…n−1 in the roster's order), so that scopes can be sets of integers. */
 export type RosterIndex = {
@@ -11,6 +12,7 @@ export type RosterIndex = {
   readonly byGroup: ReadonlyMap<string, readonly number[]>
   readonly byDuty: ReadonlyMap<string, readonly number[]>
   readonly byExecutiveGroup: ReadonlyMap<string, readonly number[]>
+  readonly byOption: ReadonlyMap<string, readonly number[]>
   readonly presidium: readonly number[]
   readonly standingChairs: readonly number[]
   readonly heads: readonly number[]
@@ -34,6 +36,7 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
   const byGroup = new Map<string, number[]>()
   const byDuty = new Map<string, number[]>()
   const byExecutiveGroup = new Map<string, number[]>()
+  const byOption = new Map<string, number[]>()
   const presidium: number[] = []
   const standingChairs: number[] = []
   const heads: number[] = []
@@ -46,6 +49,7 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
     put(byGroup, person.groupName, number)
     put(byDuty, person.duty, number)
     put(byExecutiveGroup, person.executiveGroup, number)
+    for (const optionId of person.optionIds ?? []) put(byOption, optionId, number)
     if (person.presidiumDuty !== "") {
       presidium.push(number)
       if (person.presidiumDuty !== person.duty) put(byDuty, person.presidiumDuty, number)
@@ -53,7 +57,16 @@ export const indexRoster = oncePer((people: readonly Participant[]): RosterIndex
     if (person.presidiumDuty === STANDING_CHAIR) standingChairs.push(number)
     if (isHead(person)) heads.push(number)
   })
-  return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, presidium, standingChairs, heads }
+  return { people, numberOf, byCategory, byGroup, byDuty, byExecutiveGroup, byOption, presidium, standingChairs, heads }
+})
+
+/** The people of each organisation, by the letters of its name. */
+export const peopleByUnit = oncePer(({ people }: RosterIndex): ReadonlyMap<string, readonly number[]> => {
+  const byUnit = new Map<string, number[]>()
+  people.forEach((person, number) => {
+    if (!person.standsForId && !isTasksOnly(person)) put(byUnit, lettersOf(person.unit), number)
+  })
+  return byUnit
 })
 
 /** The participant with this id, if there is one. */

@@ -1,30 +1,22 @@
-import type { EventDay } from "@/lib/core/events/rules/event-days"
-import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import type { ScopeItem } from "../schema"
 
 /**
- * The people who said yes in a column of their list, or who made the same `choice` in it. `label` names them as attendees:
- * "Dinner", "Workshop: Ethics".
+ * People whom a session's text can name besides groups and persons. `label` names them: "Dinner", "Workshop: Ethics". They have
+ * chosen an option, or belong to a unit, or are the `ids` of a list that an earlier release has stored under this label.
  */
 export type SignUp = {
   label: string
+  /** Null for a yes. */
   choice: string | null
-  ids: readonly string[]
-  /** The column of a choice. The people of a unit have none. */
+  /** The question of a choice. */
   heading?: string
-  /** The cell lists several choices. */
-  isList?: boolean
-  /** They come on this day of the event. */
-  day?: EventDay
+  optionId?: string
+  ids?: readonly string[]
 }
 
-export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
 export const DECLINES = /^(?:not?\b.*|n|n\/a|false|0|declined|maybe|tb[cd]|[-–—×✗?]|否|不.*|待定)$/iu
-/** Such a column may name a session, but not its audience. */
-const NO_BOOKING =
-  /speak|present|chair|moderat|title|interest|wait|note|comment|second choice|演讲|主持|题目|候补|备注/i
 const QUESTION =
   /\b(?:will|are|do|you|be|attend(?:ing|ance)?|join(?:ing)?|coming|us|to|for|the|rsvp|ticket|y\/n|yes\/no)\b|您|是否|参加|出席|报名/gi
 const WEEKDAY = /\b(?:mon|tues|wednes|thurs|fri|satur|sun)day\b|(?:周|星期)[一二三四五六日]/gi
@@ -36,7 +28,8 @@ const AUDIENCE =
   /\b(?:all|those|people|anyone|who|have|(?:pre-?)?registered|registrants|registration|signed.up|sign.ups?|booked|chose|for|the|by|group|team|stream|staff|members|attendees|participants|delegates|guests|ticket(?:s|ed)?|(?:ticket)?holders|only)\b|已?报名|参加|全体|持票|的?(?:人员|成员|者)|小?组$/gi
 const BOOKED = /regist|sign|book|ticket|报名|持票/i
 /** A title may contain such a value by chance: "A walk through London". */
-const PERSONAL_DETAIL = /city|town|country|address|hotel|language|size|status|name|城市|省份|地区|地址|酒店|状态/i
+export const PERSONAL_DETAIL =
+  /city|town|country|address|hotel|language|size|status|name|城市|省份|地区|地址|酒店|状态/i
 
 const wordsOf = (text: string): string =>
   ` ${text
@@ -44,56 +37,38 @@ const wordsOf = (text: string): string =>
     .toLowerCase()
     .replace(/\p{sc=Han}/gu, " $& ")} `.replace(/[^\p{L}\p{N}]+/gu, " ")
 
-const lettersOf = (text: string): string =>
+export const lettersOf = (text: string): string =>
   text
     .normalize("NFKC")
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, "")
 
-/** The possible sign-ups in the extra columns of a list. A cell may hold several choices. */
-export function signUpsIn(people: readonly { id: string; keptColumns: KeptColumns }[]): SignUp[] {
-  const cells = people
-    .flatMap(({ id, keptColumns }) => keptColumns.map(({ heading, text }) => ({ id, heading, text: text.trim() })))
-    .filter(({ text }) => text !== "")
-  return [...groupedBy(cells, ({ heading }) => heading)].flatMap(([heading, answers]): SignUp[] => {
-    const accepted = answers.filter(({ text }) => ACCEPTS.test(text))
-    const declined = answers.filter(({ text }) => DECLINES.test(text))
-    if (
-      accepted.length + declined.length === answers.length ||
-      (accepted.length > 0 && (accepted.length + declined.length) * 2 > answers.length)
-    )
-      return [{ label: heading, choice: null, ids: accepted.map(({ id }) => id) }]
-    if (NO_BOOKING.test(heading)) return []
-    const wholeCells = new Set(answers.map(({ text }) => text))
-    const choices = answers.flatMap(({ id, text }) =>
-      [text, ...text.split(/[;；|\n]/), ...text.split(/[,，、]/)].map((part) => ({ id, choice: part.trim() })),
-    )
-    return [...groupedBy(choices, ({ choice }) => lettersOf(choice)).values()].map((same) => {
-      const choice = same[0]?.choice ?? ""
-      const isList = choice.split(/[;；|\n,，、]/).some((part) => part !== choice && wholeCells.has(part.trim()))
-      return { label: `${heading}: ${choice}`, choice, heading, isList, ids: [...new Set(same.map(({ id }) => id))] }
-    })
-  })
+/** How a session's text names an option. A question of yes or no is named by itself. */
+export const signUpLabel = (question: string, choice: string | null): string =>
+  choice === null ? question : `${question}: ${choice}`
+
+/** The scope items of those who attend by a sign-up. */
+export function signUpItems({ label: ref, optionId, ids }: SignUp): ScopeItem[] {
+  const item = { role: "ATTEND", ref, participationId: null } as const
+  if (ids) return ids.map((participationId) => ({ ...item, kind: "PERSON", participationId }))
+  return [optionId ? { ...item, kind: "OPTION", optionId } : { ...item, kind: "UNIT" }]
 }
 
 /** The people of each unit, so that a session can name it. */
-export const unitSignUps = (people: readonly { id: string; unit: string }[]): SignUp[] =>
+export const unitSignUps = (people: readonly { unit: string }[]): SignUp[] =>
   [...groupedBy(people, ({ unit }) => lettersOf(unit)).values()].flatMap((same) => {
     const unit = same[0]?.unit
-    return unit ? [{ label: unit, choice: unit, ids: same.map(({ id }) => id) }] : []
+    return unit ? [{ label: unit, choice: unit }] : []
   })
 
 const subjectOf = (text: string): string => lettersOf(text.replace(AUDIENCE, "").replace(QUESTION, ""))
 
-const indexOf = oncePer((signUps: readonly SignUp[]) => {
-  const single = signUps.filter(({ isList }) => !isList)
-  return {
-    byLabel: groupedBy(signUps, ({ label }) => lettersOf(label)),
-    byChoice: groupedBy(single, ({ choice }) => lettersOf(choice ?? "")),
-    bySubject: groupedBy(single, ({ choice, label }) => subjectOf(choice ?? label)),
-    byBoth: groupedBy(single, ({ choice, heading = "" }) => subjectOf(`${choice ?? ""} ${heading}`)),
-  }
-})
+const indexOf = oncePer((signUps: readonly SignUp[]) => ({
+  byLabel: groupedBy(signUps, ({ label }) => lettersOf(label)),
+  byChoice: groupedBy(signUps, ({ choice }) => lettersOf(choice ?? "")),
+  bySubject: groupedBy(signUps, ({ choice, label }) => subjectOf(choice ?? label)),
+  byBoth: groupedBy(signUps, ({ choice, heading = "" }) => subjectOf(`${choice ?? ""} ${heading}`)),
+}))
 
 /** The sign-up with this label, or else the only one with this value or subject. */
 export function signUpNamed(text: string, signUps: readonly SignUp[] = []): SignUp | undefined {
@@ -118,8 +93,8 @@ export function refersToSignUps(text: string, signUps: readonly SignUp[] = []): 
   return [...new Set(signUps.map(({ heading = "" }) => heading))].some((heading) => subjectOf(heading) === subject)
 }
 
-/** A person who attends by a sign-up has its label as `ref`. One who was added by hand has none. */
-export const isSignedUp = ({ kind, ref }: ScopeItem): boolean => kind === "PERSON" && ref !== ""
+/** An option, or a person who is listed under the label of a sign-up. One who was added by hand has no label. */
+export const isSignedUp = ({ kind, ref }: ScopeItem): boolean => kind === "OPTION" || (kind === "PERSON" && ref !== "")
 
 /** Each pair of a sign-up and a session that it may mean. `isCertain`: it fits no other session. `mayContain`: a part of its title is enough. */
 export function signUpFits<Session extends { title: string }>(

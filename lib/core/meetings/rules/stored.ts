@@ -15,6 +15,7 @@ export type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsF
     ref: string
     participationId: string | null
     optional: boolean
+    optionId?: string | null
     agendaItems?: readonly number[] | null
     arrivalMinutes?: number | null
   }[]
@@ -45,8 +46,16 @@ export const planOfRow = ({
   ...(keptColumns?.length ? { keptColumns } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
-    ({ role, kind, ref, participationId, optional, ...call }) =>
-      ({ role, kind, ref, participationId, ...(optional ? { optional } : {}), ...pickCall(call) }) as ScopeItem,
+    ({ role, kind, ref, participationId, optional, optionId, ...call }) =>
+      ({
+        role,
+        kind,
+        ref,
+        participationId,
+        ...(optional && { optional }),
+        ...(optionId && { optionId }),
+        ...pickCall(call),
+      }) as ScopeItem,
   ),
   agenda: agenda.map(({ title, minutes, speaker }) => ({ title, minutes, speaker })),
 })

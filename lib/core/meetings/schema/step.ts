@@ -20,6 +20,7 @@ const stateV1 = z.object({
       ref: text,
       participationId: text.nullable(),
       optional: z.boolean().optional(),
+      optionId: text.optional(),
       agendaItems: z.array(z.number()).optional(),
       arrivalMinutes: z.number().optional(),
     }),

@@ -10,6 +10,7 @@ import { rewriteHolds } from "./holds"
 import { makeRooms } from "./import-rooms"
 import { keepImport, provenanceOf } from "./import-step"
 import { openMeetings } from "./open"
+import { takePlacesFromProgramme } from "./places"
 import { writeProgramme } from "./write-programme"
 import { writeSchedule } from "./write-schedule"
 
@@ -31,6 +32,7 @@ export const importSchedule = (actor: Actor, input: ScheduleInput & ConfirmInput
       if ("newRooms" in writes) await writeSchedule(tx, eventId, writes.items, made.value)
       else await writeProgramme(tx, eventId, writes, made.value, { newId: randomUUID, now: clock.now() })
       await opened.value.wroteMany()
+      await takePlacesFromProgramme(tx, before.meetings, opened.value.meetings)
       await keepImport(tx, actor, opened.value, before, input.file.name, planned.value.preview.counts)
       return rewriteHolds(tx, opened.value, new Set())
     })

@@ -2,12 +2,10 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { AnswerLine, Change, Responder, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { eventDays } from "@/lib/core/events/rules/event-days"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { writtenMeeting } from "../queries/plan"
-import { declineDay, isDayLabel } from "../rules/day-tickets"
 import { findGroupChoices } from "../rules/group-choices"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
@@ -20,20 +18,30 @@ import { openMeetings } from "./open"
 
 const say = wordsOf("meetings")
 
-/** Without a sign-up's label as `ref`, so that applying the sign-ups keeps the person. */
 const attendee = (participationId: string) => ({ role: "ATTEND", kind: "PERSON", ref: "", participationId }) as const
 
 const namesAttendees = ({ scopes }: MeetingPlan): boolean =>
-  scopes.some(({ role, kind }) => role === "ATTEND" && kind === "PERSON")
+  scopes.some(({ role, kind }) => role === "ATTEND" && (kind === "PERSON" || kind === "OPTION"))
 
 async function addAttendees(
-  { tx, actor, event }: Writing,
+  { tx, actor, event, now }: Writing,
   groups: readonly MeetingPlan[],
   ids: readonly string[],
 ): Promise<Outcome<null>> {
   const opened = await openMeetings(tx, actor, event.id)
   if (!opened.ok) return opened
-  for (const before of groups) {
+  const optionIds = groups.flatMap(({ scopes }) => scopes.find(({ optionId }) => optionId)?.optionId ?? [])
+  const options = optionIds.length > 0 ? await tx.questionOption.findMany({ where: { id: { in: optionIds } } }) : []
+  // A session that people sign up for takes the newcomer's answer, so that it counts against the limit.
+  if (options.length > 0)
+    await tx.questionAnswer.createMany({
+      data: options.flatMap(({ id: optionId, questionId }) =>
+        ids.map((participationId) => ({ participationId, questionId, optionId, chosenAt: now })),
+      ),
+      skipDuplicates: true,
+    })
+  if (options.length > 0) opened.value.wrotePeople()
+  for (const before of groups.filter(({ scopes }) => scopes.every(({ optionId }) => !optionId))) {
     const create = ids.map((id, index) => ({ ...attendee(id), position: before.scopes.length + index }))
     const row = await tx.meeting.update({
       where: { id: before.id },
@@ -51,28 +59,7 @@ async function addAttendees(
   return accept(null)
 }
 
-/** Notes the days on which newcomers join no session for everybody, because an empty ticket admits to all days. */
-async function noteDaysAway(
-  { tx, event }: Writing,
-  { after }: Change,
-  joined: readonly MeetingPlan[],
-  ids: readonly string[],
-): Promise<void> {
-  const away = eventDays(event).filter((day) => {
-    const common = after.meetings.filter(
-      ({ scopeText, from, cancelled }) =>
-        isDayLabel(scopeText) && !cancelled && from !== null && day.from <= from && from < day.to,
-    )
-    return common.length > 0 && !common.some((meeting) => joined.includes(meeting))
-  })
-  if (away.length > 0)
-    await tx.participation.updateMany({
-      where: { id: { in: [...ids] } },
-      data: { keptColumns: away.map(declineDay) },
-    })
-}
-
-/** The meetings to come that the newcomer does not get anyway. Staff need only those for everybody. */
+/** The meetings to come that the newcomer does not get anyway. Staff are offered none. */
 function meetingsToOffer({ event, now, subject, after }: Change): { offered: MeetingPlan[]; hasMeeting: boolean } {
   const coming = after.meetings.filter(
     ({ cancelled, closed, to }) => !cancelled && !closed && (to ?? Infinity) > toMinutes(now),
@@ -83,9 +70,7 @@ function meetingsToOffer({ event, now, subject, after }: Change): { offered: Mee
       !isOpenSession(meeting, eventTraits(event)) && !resolveScope(meeting.scopes, after.participants).has(subject.id),
   )
   const hasMeeting = missed.length < coming.length
-  const offered = missed.filter(({ from, scopeText }) =>
-    isStaff ? isDayLabel(scopeText) : from !== null || !hasMeeting,
-  )
+  const offered = isStaff ? [] : missed.filter(({ from }) => from !== null || !hasMeeting)
   return { offered, hasMeeting }
 }
 
@@ -98,14 +83,13 @@ function mostPeersAttend(meetings: readonly MeetingPlan[], { subject, before, af
   return peers.filter(({ id }) => attending.has(id)).length * 2 > peers.length
 }
 
-/** A full ticket is ticked at first. Somebody without any meeting also gets the plenaries, or an event's only meeting. */
+/** A session that most have signed up for is ticked at first. Somebody without any meeting also gets the plenaries, or an event's only meeting. */
 function askToAttend(meeting: MeetingPlan, change: Change, hasMeeting: boolean): AnswerLine {
-  const { id, kind, title, from, scopeText, scopes } = meeting
+  const { id, kind, title, from, scopes } = meeting
   const { event, subject, after, chosen } = change
   const key = `attends ${id}`
   const { plenary, order } = kindRules(kind)
   const isUsual =
-    isDayLabel(scopeText) ||
     (scopes.some(isSignedUp) && mostPeersAttend([meeting], change)) ||
     (!hasMeeting && ((plenary && order !== "opens") || after.meetings.length === 1))
   const words = say((t, locale) => {
@@ -173,14 +157,11 @@ export const joinGroups: Responder = {
       ...singles.filter(({ line }) => line.ticked).map(({ meeting }) => meeting),
       ...choices.flatMap(({ group }) => group ?? []),
     ]
-    if (joined.length === 0 && !after.meetings.some(({ scopeText }) => isDayLabel(scopeText))) return { lines }
+    if (joined.length === 0) return { lines }
     return {
       lines,
       recast: joined.map((group) => ({ ...group, scopes: [...group.scopes, ...ids.map(attendee)] })),
-      apply: async (applying) => {
-        await noteDaysAway(applying, change, joined, ids)
-        return addAttendees(applying, joined, ids)
-      },
+      apply: (applying) => addAttendees(applying, joined, ids),
     }
   },
 }

@@ -4,6 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { type KnownPlan, readPlan } from "../queries/known-plan"
+import { type MeetingRoster, rosterOf } from "../queries/roster"
 import { changesBetween } from "../rules/changes"
 import { inOfficeOrder } from "../rules/office-order"
 import { type MeetingSummary, summaryOf, timeWords, waitWords } from "../rules/summary"
@@ -27,6 +28,8 @@ export type OpenedMeetings = KnownPlan & {
   wrote(changed: readonly MeetingPlan[], deleted?: readonly string[]): void
   /** Call this after an import that changed many meetings. Meetings and rooms are read again, and conflicts allowed. */
   wroteMany(): Promise<void>
+  /** Call this after writing options or answers, so that the roster is read again. */
+  wrotePeople(): void
   /** What has changed since the meetings were read, or since this was called last. */
   takeChanges(): MeetingChange[]
   /** The meetings as they were read, or as they were when this was called last. */
@@ -63,7 +66,8 @@ function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
   let earlier = meetings
   let taken = meetings
   let allowed = meetings
-  const { event, roster } = read
+  let people: Promise<MeetingRoster> | undefined
+  const { event } = read
   const find = (id: string) => meetings.find((meeting) => meeting.id === id)
   const opened: OpenedMeetings = {
     event,
@@ -77,7 +81,13 @@ function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
     allowConflicts: () => {
       allowed = meetings
     },
-    roster,
+    roster: () => {
+      people ??= rosterOf(event, tx)
+      return people
+    },
+    wrotePeople: () => {
+      people = undefined
+    },
     rooms: () => rooms(),
     find,
     roomName: async (roomId) => {

@@ -113,6 +113,7 @@ export async function writeState(
     if (back) return accept(await noted(tx, opened, back))
   }
   const listed = new Set(values.scopes ? (await opened.roster()).participants.map((person) => person.id) : [])
+  const optionIds = values.scopes ? (await opened.roster()).signUps?.map(({ optionId }) => optionId) : []
   const data = {
     ...columns,
     startsAt: asDate(from),
@@ -123,7 +124,8 @@ export async function writeState(
       scopes: {
         create: scopeRows(
           (scopes as ScopeItem[]).filter(
-            (scope) => scope.participationId === null || listed.has(scope.participationId),
+            ({ participationId, optionId }) =>
+              (participationId === null || listed.has(participationId)) && (!optionId || optionIds?.includes(optionId)),
           ),
         ),
       },

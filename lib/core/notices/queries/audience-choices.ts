@@ -1,5 +1,7 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { groupsOf, participantsOf } from "@/lib/core/people/queries/participants"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
@@ -40,7 +42,10 @@ export async function audienceChoices(actor: Actor, eventId: string, locale: Loc
       count: countWhere((person) => person.groupId === group.id),
     })),
     meetings: meetings
-      .filter((meeting) => meeting.scopes.length > 0 && !meeting.cancelled)
+      .filter(
+        (meeting) =>
+          (meeting.scopes.length > 0 || isOpenSession(meeting, eventTraits(access.event))) && !meeting.cancelled,
+      )
       .map((meeting) => ({
         id: meeting.id,
         title: meeting.title,

@@ -24,13 +24,19 @@ const NEW_FOR = 14
 const HAS_RETURNED = Prisma.sql`EXISTS (SELECT FROM "Presence" back
   WHERE back."participationId" = r."participationId" AND back."beginsAt" IS NOT NULL AND back."returnedAt" IS NOT NULL)`
 
+/** An open reply form asks in the place of the notices. */
+const asksOnReplyForm = (
+  now: Date,
+): Prisma.Sql => Prisma.sql`EXISTS (SELECT FROM "ReplyForm" WHERE "eventId" = e.id AND "isOpen"
+  AND coalesce(nullif("lastDay", ''), e."endsOn") >= to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD'))`
+
 /** Notices that the person has not answered or must answer again, and new ones that they have not read. One about the published plan is named by its event. */
 const noticeRows = (now: Date): Prisma.Sql => Prisma.sql`
   SELECT r.id, CASE n.kind WHEN 'PUBLISHED' THEN e."shortTitle" ELSE n.title END AS title, open.asks, n."asksAbout" AS about,
     n."meetingId", ${inMinutes(ANSWER_BY)} AS by
   FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId", LATERAL (SELECT n."wantsAnswer" AND NOT EXISTS (
     SELECT FROM "Presence" said WHERE ${saidAbout} AND said.decision IS DISTINCT FROM 'REFUSED')
-    AND NOT (n."asksAbout" = 'EVENT' AND ${HAS_RETURNED}) AS asks) open
+    AND NOT (n."asksAbout" = 'EVENT' AND (${HAS_RETURNED} OR ${asksOnReplyForm(now)})) AS asks) open
   WHERE r."participationId" = place.id AND (open.asks
     OR n.kind = 'EXPLICIT' AND r."readAt" IS NULL AND n."createdAt" > ${new Date(now.getTime() - NEW_FOR * 86_400_000)})
   ORDER BY n."createdAt" DESC, r.id DESC LIMIT 10`

@@ -66,6 +66,7 @@ export async function createNotice(
     INSERT INTO "NoticeRecipient" (id, "noticeId", "participationId", changes) SELECT id, ${notice.id}, "participationId", changes
     FROM json_populate_recordset(NULL::"NoticeRecipient", ${JSON.stringify(rows)}::json)
     WHERE (SELECT "eventId" FROM "Participation" place WHERE place.id = "participationId" AND place."listedUntil" IS NULL
+      AND (place."guestOfId" IS NULL OR EXISTS (SELECT FROM "Person" WHERE id = place."personId" AND (email <> '' OR phone <> '')))
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = place."personId")) = ${event.id}`
   const byPerson = new Map(copies.map((copy) => [copy.participationId, copy]))
   const answered = wantsAnswer

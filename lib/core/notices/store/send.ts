@@ -1,7 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -37,9 +39,10 @@ export async function writeNotice(
   const meetings = await meetingPlansOf(eventId, tx)
   if (meetingId !== null && !meetings.some((meeting) => meeting.id === meetingId))
     return refuse({ code: "no_such_meeting" })
-  const people = resolveAudience(input.audience, indexRoster(await participantsOf(eventId, tx)), meetings)
-  if (people.length === 0) return refuse({ code: "nobody_chosen" })
   const { event } = access.value
+  const presence = hasGuestList(event) ? await presenceOf(eventId, tx) : undefined
+  const people = resolveAudience(input.audience, indexRoster(await participantsOf(eventId, tx)), meetings, presence)
+  if (people.length === 0) return refuse({ code: "nobody_chosen" })
   const draft = {
     event,
     kind: "EXPLICIT" as const,

@@ -33,6 +33,14 @@ function rowsFromColumns<Row>(names: readonly string[], columns: readonly (reado
   })
 }
 
+/** SQL: `Participant.optionIds` by participation id. */
+const chosenOptionsSql = (eventId: string, ids: readonly string[] | null): Prisma.Sql => Prisma.sql`(
+  SELECT json_object_agg(id, options) FROM (
+    SELECT answer."participationId" AS id, array_agg(answer."optionId" ORDER BY answer."optionId") AS options
+    FROM "Question" question JOIN "QuestionAnswer" answer ON answer."questionId" = question.id
+    WHERE question."eventId" = ${eventId} AND question.kind IN ('CHOICE', 'MULTIPLE', 'YES_NO') AND NOT answer."isWaiting"
+      AND (${ids === null} OR answer."participationId" = ANY(${ids ?? []}::text[])) GROUP BY 1) chosen)`
+
 /**
  * Reads these fields of participants as one JSON array each. Almost every page reads people, and the client's own joins and rows
  * take many times as long for 3,000 of them. Somebody who only owns tasks is read only when asked for by id. An event that is
@@ -44,17 +52,20 @@ async function readPeople<Field extends keyof GroupedPerson>(
   tx: Tx,
   ids: readonly string[] | null,
   posts: "listed" | "present" = "listed",
+  withOptions = false,
 ): Promise<Pick<GroupedPerson, Field>[]> {
   const columns = Prisma.raw(fields.map((field) => `${COLUMNS[field]} AS "${field}"`).join(", "))
   const arrays = Prisma.raw(fields.map((field) => `json_agg("${field}")`).join(", "))
   type Row = {
     arrays: string
     kinds: Record<string, string> | null
+    options: Record<string, string[]> | null
     endedAt: Date | null
     histories: Record<string, PostHistory> | null
   }
+  const options = withOptions ? chosenOptionsSql(eventId, ids) : Prisma.sql`NULL::json`
   const [row] = await tx.$queryRaw<Row[]>`
-    SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt",
+    SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt", ${options} AS options,
       json_object_agg(id, "entryKind") FILTER (WHERE "entryKind" IS NOT NULL) AS kinds,
       json_object_agg(id, history) FILTER (WHERE history IS NOT NULL) AS histories
     FROM (
@@ -75,6 +86,9 @@ async function readPeople<Field extends keyof GroupedPerson>(
       const history = row.histories[person.id]
       if (history) Object.assign(person, postOn(history, { listId: eventId, at: row.endedAt }))
     }
+  if (row?.options)
+    for (const person of people)
+      if (row.options[person.id]) Object.assign(person, { optionIds: row.options[person.id] })
   const kinds = row?.kinds
   return kinds
     ? people.map((person) => (kinds[person.id] ? { ...person, entryKind: kinds[person.id] } : person))
@@ -99,7 +113,7 @@ export const groupedPeople = (
  * permissions.
  */
 export const participantsOf = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<Participant[]> =>
-  readPeople(["id", "personId", ...GROUP_FIELDS, ...PLANNED_FIELDS], eventId, tx, ids ?? null)
+  readPeople(["id", "personId", ...GROUP_FIELDS, ...PLANNED_FIELDS], eventId, tx, ids ?? null, "listed", true)
 
 /** All participants with personal data, for imports and stores. Callers check permissions. */
 export const listedPeople = (eventId: string, tx: Tx = db(), ids?: readonly string[]): Promise<ListedPerson[]> =>

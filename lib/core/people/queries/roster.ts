@@ -9,12 +9,13 @@ import { printFontCoverage } from "@/lib/platform/fonts"
 import { displayNames } from "../rules/display-names"
 import { stillListed } from "../rules/entry-kind"
 import { type KeptField, listKeptFields } from "../rules/kept-fields"
-import { maskedPhone } from "../rules/masked-phone"
+import { maskedEmail, maskedPhone } from "../rules/masked-phone"
 import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
-import { inView, type RosterPage, rosterPage } from "../rules/roster-page"
+import { columnsOfView, inView, type RosterPage, rosterPage } from "../rules/roster-page"
 import { columnsInUse, type RosterColumn } from "../rules/roster-view"
 import type { GroupRow, RosterPerson, RosterRow } from "../schema"
+import type { AddedColumn } from "../schema/columns"
 import type { RosterView } from "../schema/roster-view"
 import { withHanging } from "./hanging"
 import { keptInEvent } from "./kept-columns"
@@ -28,6 +29,8 @@ export type Roster = {
   maySeePersonal: boolean
   groups: GroupRow[]
   rows: RosterPerson[]
+  /** The columns whose cells the rows have besides their fields. */
+  added?: readonly AddedColumn[]
 }
 
 /**
@@ -64,34 +67,33 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
   return { event, mayEdit: mayEditArea(actor, membership, "people"), maySeePersonal, groups, rows }
 }
 
-/** One page of the list, with masked phones if the office wants that. Null when the actor may not see the event. */
-export async function rosterPageFor(
-  actor: Actor,
-  eventId: string,
+/** One page of a list, with masked phones and e-mail addresses if the office wants that. */
+export async function pageOfRoster<Listed extends Roster>(
+  roster: Listed,
   view: RosterView,
-): Promise<(Omit<Roster, "rows"> & RosterPage<RosterRow>) | null> {
-  const roster = await rosterFor(actor, eventId)
-  if (!roster) return null
+): Promise<Omit<Listed, "rows"> & RosterPage<RosterRow> & ReturnType<typeof columnsOfView>> {
   const { rows, ...rest } = roster
+  const eventId = roster.event.id
   const page = rosterPage(rows, view)
   const [hanging, { maskPhones }] = await Promise.all([withHanging(eventId, page.rows), officeSettingsOf()])
   return {
     ...rest,
     ...page,
+    ...columnsOfView(roster, view, assemblyOf(roster.event)),
     // Kept columns may hold numbers too, and only the person's own page shows them.
-    rows: hanging.map(({ keptColumns: _, ...row }) => (maskPhones ? { ...row, phone: maskedPhone(row.phone) } : row)),
+    rows: hanging.map(({ keptColumns: _, ...row }) =>
+      maskPhones ? { ...row, phone: maskedPhone(row.phone), email: maskedEmail(row.email) } : row,
+    ),
   }
 }
 
-/** All people in a view, for "select all". Null when the event does not exist or the actor may not edit it. */
-export async function selectableFor(
-  actor: Actor,
-  eventId: string,
+/** All people in a view, for "select all". Null when there is no list, or its reader may not edit it. */
+export async function selectableIn(
+  roster: Roster | null,
   view: RosterView,
 ): Promise<Pick<RosterRow, "id" | "displayName" | "hanging" | "mustStay">[] | null> {
-  const roster = await rosterFor(actor, eventId)
   if (!roster?.mayEdit) return null
-  const people = await withHanging(eventId, inView(roster.rows, view))
+  const people = await withHanging(roster.event.id, inView(roster.rows, view))
   return people.map(({ id, displayName, hanging, mustStay }) => ({ id, displayName, hanging, mustStay }))
 }
 

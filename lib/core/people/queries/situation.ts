@@ -74,7 +74,7 @@ export async function situationOf(
   const officePeople = await officePeopleNamed(tx, actor, described, existing, ownBody)
   const rows = await tx.participation.findMany({
     where: { eventId },
-    select: { id: true, imported: true, standsForId: true },
+    select: { id: true, imported: true, standsForId: true, guestOfId: true },
   })
   const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
   return {
@@ -82,7 +82,7 @@ export async function situationOf(
     of: "event",
     existing,
     imported: new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)])),
-    substitutes: new Set(rows.filter(({ standsForId }) => standsForId !== null).map(({ id }) => id)),
+    substitutes: new Set(rows.filter(({ standsForId, guestOfId }) => standsForId ?? guestOfId).map(({ id }) => id)),
     officePeople,
     units: hasOwnUnits(event) ? await officeUnits(tx) : new UnitNames(new Map()),
     readOnly: await keptElsewhere(tx, actor, eventId, personIds),

@@ -7,4 +7,7 @@ export function maskedPhone(phone: string): string {
   return `${phone.slice(0, first)}${"*".repeat(phone.length - first - LAST)}${phone.slice(-LAST)}`
 }
 
+/** a***@example.org */
+export const maskedEmail = (email: string): string => email.replace(/^(.)[^@]*/u, "$1***")
+
 export const isMasked = (phone: string): boolean => phone.includes("*")

@@ -1,7 +1,18 @@
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { RosterPerson } from "../schema"
+import type { AddedColumn } from "../schema/columns"
 import type { RosterView } from "../schema/roster-view"
-import { columnsInUse, filterRoster, type RosterColumn, sortRoster } from "./roster-view"
+import { fieldsShown } from "./field-label"
+import {
+  columnsInUse,
+  filterRoster,
+  PERSONAL_COLUMNS,
+  ROSTER_COLUMNS,
+  type RosterColumn,
+  sortRoster,
+  usualColumns,
+} from "./roster-view"
 
 const PAGE_SIZE = 100
 
@@ -21,12 +32,13 @@ export type RosterPage<Row> = {
   groupSizes: Readonly<Record<string, number>>
 }
 
-/** A substitute has no number, and follows the person they stand for. */
+/** A substitute has no number, and follows the person they stand for. A guest follows their host. */
 function placeSubstitutes<P extends RosterPerson>(people: readonly P[]): P[] {
   const ids = new Set(people.map(({ id }) => id))
-  const followers = groupedBy(people, ({ standsForId, listNumber }) =>
-    standsForId && listNumber === 0 && ids.has(standsForId) ? standsForId : "",
-  )
+  const followers = groupedBy(people, ({ standsForId, guestOfId, listNumber }) => {
+    const leader = guestOfId ?? (listNumber === 0 ? standsForId : null)
+    return leader && ids.has(leader) ? leader : ""
+  })
   const listAfter = (id: string): P[] =>
     (followers.get(id) ?? []).flatMap((person) => [person, ...listAfter(person.id)])
   return listAfter("")
@@ -60,4 +72,30 @@ export function rosterPage<P extends RosterPerson>(people: readonly P[], view: R
     columns: columnsInUse(people),
     groupSizes: view.grouped ? tally(found.map(({ groupId }) => groupId)) : {},
   }
+}
+
+/** All columns that a reader can have, and those that a view shows. `added` ones stand before the phone. */
+export function columnsOfView(
+  {
+    rows,
+    added = [],
+    maySeePersonal,
+  }: { rows: readonly RosterPerson[]; added?: readonly AddedColumn[]; maySeePersonal: boolean },
+  view: Pick<RosterView, "columns">,
+  assembly: Assembly,
+): { offered: string[]; shown: string[] } {
+  const own = fieldsShown(ROSTER_COLUMNS, assembly, columnsInUse(rows)).filter(
+    (id) => maySeePersonal || !PERSONAL_COLUMNS.includes(id),
+  )
+  const offered = [
+    ...own.filter((id) => !PERSONAL_COLUMNS.includes(id)),
+    ...added.map(({ id }) => id),
+    ...own.filter((id) => PERSONAL_COLUMNS.includes(id)),
+  ]
+  const usual = [
+    ...usualColumns(rows, !ASSEMBLIES[assembly].followsCongressRules),
+    ...added.flatMap(({ id, isInUse }) => (isInUse ? id : [])),
+  ]
+  const wanted = view.columns === "" ? usual : ["name", ...view.columns.split(",")]
+  return { offered, shown: offered.filter((id) => wanted.includes(id)) }
 }

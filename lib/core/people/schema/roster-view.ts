@@ -14,6 +14,10 @@ export const rosterView = z.object({
   /** Group id, "-" = without a group. */
   groupId: text,
   need: text,
+  /** "column:value" of an added column. */
+  only: z.string().max(200).catch(""),
+  /** The ids of the shown columns, parted by commas; "" = those in use. */
+  columns: z.string().max(3000).catch(""),
   /** A column; "" = list order. */
   sort: text,
   desc: flag,

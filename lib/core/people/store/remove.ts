@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { placesWithPast } from "../queries/listing"
+import { ON_LIST, placesWithPast } from "../queries/listing"
 import { groupedPeople } from "../queries/participants"
 import { stillListed } from "../rules/entry-kind"
 import { noteLastAddresses } from "./addresses"
@@ -16,13 +16,17 @@ import { inParts } from "./in-parts"
 import { keepListed } from "./keep"
 
 /**
- * Removes people from the event. Deletes their seats, places in scopes, receipts and links; their tasks lose their
+ * Removes people from the event, with their guests. Deletes their seats, places in scopes, receipts and links; their tasks lose their
  * owner. A person whom nothing else needs is deleted completely. During the event, somebody who has taken part only leaves
  * the list, and keeps their past. Undo brings all of it back. Refusals:
  * no_such_event, not_allowed, no_such_person, person_in_register.
  */
 export const deleteParticipants = (actor: Actor, input: { eventId: string; ids: string[] }) =>
-  inTransaction((tx) => removeParticipants(tx, actor, input))
+  inTransaction(async (tx) => {
+    const where = { eventId: input.eventId, guestOfId: { in: input.ids }, id: { notIn: input.ids }, ...ON_LIST }
+    const guests = await tx.participation.findMany({ where, select: { id: true } })
+    return removeParticipants(tx, actor, { ...input, ids: [...input.ids, ...guests.map(({ id }) => id)] })
+  })
 
 /** deleteParticipants as part of a larger change, in the caller's transaction. `isUndo`: whoever joined during the event never did. */
 export async function removeParticipants(

@@ -16,20 +16,20 @@ export const lookAtPhone = (eventId: string, id: string, name: string): HandedOu
 
 export type RevealRefusal = { readonly code: "no_such_person" }
 
-/** The phone number of one person, and a record of who looked at it. Refuses `no_such_person` also when the actor may not see it. */
+/** The phone number and e-mail address of one person, and a record of who looked at it. Refuses `no_such_person` also when the actor may not see it. */
 export async function revealPhone(
   actor: Actor,
   { eventId, id }: { eventId: string; id: string },
   now: Date,
-): Promise<Outcome<{ phone: string }, RevealRefusal>> {
+): Promise<Outcome<{ phone: string; email: string }, RevealRefusal>> {
   const access = await eventFor(actor, eventId)
   if (!access || !maySeePersonalData(actor, access.membership)) return refuse({ code: "no_such_person" })
   const found = await db().participation.findFirst({
     where: { id, eventId },
-    select: { person: { select: { name: true, phone: true } } },
+    select: { person: { select: { name: true, phone: true, email: true } } },
   })
   if (!found) return refuse({ code: "no_such_person" })
-  const { name, phone } = found.person
+  const { name, phone, email } = found.person
   await recordHandOutOnce(actor, lookAtPhone(eventId, id, name), now)
-  return accept({ phone })
+  return accept({ phone, email })
 }

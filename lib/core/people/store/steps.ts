@@ -12,7 +12,9 @@ import { type ChangedDetails, tellOtherEvents } from "./shared-details"
 export const IMPORT_STEPS: StepRules = {
   area: "people",
   namedBy: ["people.import", "people"],
-  only: ["Person", "Participation", "Group", "ImportAnswer"],
+  only: ["Person", "Participation", "Group", "ImportAnswer", "QuestionAnswer", "Presence"],
+  // The waiting list is worked out again.
+  spared: { QuestionAnswer: ["isWaiting"], Presence: ["seenVersion"] },
   owning: ["Participation.personId"],
 }
 
@@ -25,7 +27,7 @@ const detailsIn = (changes: readonly RowChange[]): ChangedDetails[] =>
     ]
   })
 
-/** The imports of an event's list. They are turned under the rules of changing and removing its people by hand. */
+/** The imports of an event's list, and the answers that are entered in it. They are turned under the rules of changing and removing its people by hand. */
 export const rowSteps: RowSteps = {
   rules: IMPORT_STEPS,
   of: "event",

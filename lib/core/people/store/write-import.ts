@@ -94,7 +94,7 @@ async function writeCreates(
   eventId: string,
   create: readonly PlaceWrite[],
   groups: GroupIds,
-): Promise<void> {
+): Promise<string[]> {
   const participations = (await writePersons(tx, actor, eventId, create)).map(
     ({ values, personId, said, listNumber, keptColumns }) => ({
       id: newId(),
@@ -107,7 +107,7 @@ async function writeCreates(
       keptColumns: keptColumns ?? [],
     }),
   )
-  await insertParticipations(tx, eventId, participations)
+  return (await insertParticipations(tx, eventId, participations)).map(({ id }) => id)
 }
 
 async function writeUpdates(
@@ -162,11 +162,11 @@ async function writeSaid(tx: Tx, people: readonly PlaceWrite[]): Promise<void> {
       WHERE p.id = v.id AND (NOT p.imported @> v.said OR v."listNumber" IS NOT NULL OR v."keptColumns" IS NOT NULL)`
 }
 
-/** Writes a plan in the caller's transaction. */
-export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: EventWrites): Promise<void> {
+/** Writes a plan in the caller's transaction. Returns the participation ids of its people, in their order. */
+export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: EventWrites): Promise<string[]> {
   const groups = await writeGroups(tx, eventId, plan)
   const onList = plan.people.filter(({ listed }) => listed !== null)
-  await writeCreates(
+  const created = await writeCreates(
     tx,
     actor,
     eventId,
@@ -177,4 +177,6 @@ export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: E
   await writeSaid(tx, onList)
   const returning = returningIn(onList).map(({ id }) => id)
   if (returning.length > 0) await tx.participation.updateMany({ where: { id: { in: returning } }, data: ON_LIST })
+  const added = created.values()
+  return plan.people.map(({ listed }) => listed?.id ?? added.next().value ?? "")
 }

@@ -5,22 +5,31 @@ import type { Tx } from "@/lib/platform/db"
 import type { Presence } from "../rules/at-meeting"
 import type { DatedPlace } from "../rules/dated"
 import type { DatedMandate } from "../rules/mandates"
+import type { PlaceDays } from "../rules/other-days"
 import { type PresenceRow, presenceOfRows } from "../rules/stored"
 import { mandatesOfPlaces, placeIsAmong, type Whose } from "./bars"
 
-type Place = DatedPlace & { readonly eventId: string; readonly mayBeBarred: boolean; readonly hasTimeAway: boolean }
+type Place = DatedPlace &
+  PlaceDays & { readonly eventId: string; readonly mayBeBarred: boolean; readonly hasTimeAway: boolean }
 
 /** The few people whom something other than an answer may keep away. */
 const unusualPlaces = (tx: Tx, whose: Whose): Promise<Place[]> => tx.$queryRaw`
   WITH marked AS (
-    SELECT place.id, place."eventId", place."listedFrom", place."listedUntil",
+    SELECT place.id, place."eventId", place."listedFrom", place."listedUntil", e.zone,
+      coalesce((SELECT "absentDays" FROM "Participation" WHERE id = place."standsForId"), place."absentDays") AS "absentDays",
+      coalesce(place."standsForId", place.id) AS "ownerId",
       (place.id IN (SELECT "participationId" FROM "MandateChange") OR place."personId" IN (SELECT "personId" FROM "Death")
         OR e."bodyId" IS NOT NULL AND (e."bodyId", place."personId") IN (
           SELECT "bodyId", "personId" FROM "BodyMember" WHERE "untilDay" IS NOT NULL)) AS "mayBeBarred",
       place."personId" IN (SELECT "subjectId" FROM "Occupancy" WHERE cause = 'APPOINTMENT' AND role = ${ABSENT}) AS "hasTimeAway"
     FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
     WHERE ${placeIsAmong(whose)} AND e.kind <> 'office' AND NOT place."tasksOnly")
-  SELECT * FROM marked WHERE "listedFrom" IS NOT NULL OR "listedUntil" IS NOT NULL OR "mayBeBarred" OR "hasTimeAway" ORDER BY id`
+  SELECT *, CASE WHEN "absentDays" = '{}' THEN '{}' ELSE ARRAY(
+    SELECT "meetingId" FROM "MeetingScope" WHERE "participationId" IN (marked.id, "ownerId")
+    UNION SELECT "meetingId" FROM "QuestionAnswer" answer JOIN "MeetingScope" USING ("optionId")
+      WHERE answer."participationId" = "ownerId" AND NOT "isWaiting" ORDER BY 1) END AS "ownMeetingIds"
+  FROM marked WHERE "listedFrom" IS NOT NULL OR "listedUntil" IS NOT NULL OR "mayBeBarred" OR "hasTimeAway" OR "absentDays" <> '{}'
+  ORDER BY id`
 
 const APPROVED_LEAVE = {
   meetingId: null,
@@ -80,6 +89,7 @@ export async function withOtherSources(tx: Tx, whose: Whose, answers: readonly P
   const meetings = concerned.length > 0 ? await meetingsAround(tx, concerned) : []
   return presenceOfRows(rows, {
     places,
+    days: places,
     mandates,
     meetings: meetings.map(({ meetingId, endsAt }) => ({ id: meetingId, to: endsAt && toMinutes(endsAt) })),
     closes: meetings.flatMap(({ meetingId, since, isSmall }) => (since ? [{ meetingId, since, isSmall }] : [])),

@@ -24,6 +24,8 @@ export type Said = {
   readonly until?: Date
   /** No answer, but a time in which the person is not on the list or may not attend. No answer overrides it. */
   readonly exclusion?: "unlisted" | Bar
+  /** The exclusion is a day of the event on which the person does not come. `notAt` are the sessions that they attend all the same. */
+  readonly isOtherDay?: true
   /** The meetings that were over when it began, for which it does not count. */
   readonly notAt?: readonly string[]
   /** It has ended, and counts only for these meetings, which were over by then. */

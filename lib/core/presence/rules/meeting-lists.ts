@@ -34,7 +34,8 @@ export function comingNumbers(
   presence: Presence,
 ): Int32Array {
   const occasion = heldOf(meeting)
-  const asked = [...presence.keys()].filter((id) => numbers.includes(numberOf.get(id) ?? -1))
+  const called = presence.size > 20 ? new Set(numbers) : { has: (number: number) => numbers.includes(number) }
+  const asked = [...presence.keys()].filter((id) => called.has(numberOf.get(id) ?? -1))
   if (asked.every((id) => whoComes([id], presence, occasion).includes(id))) return numbers
   const ids = Array.from(numbers, (number) => people[number]?.id ?? "")
   return Int32Array.from(whoComes(ids, presence, occasion).flatMap((id) => numberOf.get(id) ?? [])).sort()

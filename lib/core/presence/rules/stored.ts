@@ -5,6 +5,7 @@ import { type Presence, presenceIndex, type Said } from "./at-meeting"
 import { barredTimes } from "./bars"
 import { type DatedPlace, limitedToTime, meetingEnds, outsideListing } from "./dated"
 import type { DatedMandate } from "./mandates"
+import { otherDays, type PlaceDays } from "./other-days"
 import { scopeOf } from "./scope"
 
 /** An answer as the database and an event file hold it. */
@@ -43,6 +44,7 @@ type Sources = {
   readonly closes: readonly (Close & { readonly isSmall: boolean })[]
   readonly places: readonly DatedPlace[]
   readonly mandates: readonly DatedMandate[]
+  readonly days?: readonly PlaceDays[]
 }
 
 /**
@@ -52,7 +54,7 @@ type Sources = {
  */
 export function presenceOfRows(
   rows: readonly PresenceRow[],
-  { meetings, closes, places, mandates }: Sources,
+  { meetings, closes, places, mandates, days = [] }: Sources,
 ): Presence {
   const ends = meetingEnds(meetings, closes)
   const ofSessions = closes.filter(({ isSmall }) => !isSmall)
@@ -67,5 +69,5 @@ export function presenceOfRows(
     return onlyAt.some((id) => !entry.notAt?.includes(id)) ? [{ ...entry, onlyAt }] : []
   })
   const unlisted = places.flatMap((place) => outsideListing(place, ends))
-  return presenceIndex([...answers, ...unlisted, ...barredTimes(mandates, ends)])
+  return presenceIndex([...answers, ...unlisted, ...otherDays(days), ...barredTimes(mandates, ends)])
 }

@@ -1,9 +1,12 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
+import { takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { hasEventBegun } from "@/lib/core/events/rules/under-way"
+import { eventSettings } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
+import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import type { Presence } from "@/lib/generated/prisma/client"
 import { type Actor, actorId, isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -69,7 +72,20 @@ export async function sayPresence(
     return refuse({ code: "replies_closed" })
   if (about.noticeId === null && (await isSettledByMandate(tx, person.id, scopeOf(columnsOf(about)), now)))
     return refuse({ code: "settled_by_mandate" })
-  return writeAnswer(tx, actor, person, input, now)
+  const answered = await writeAnswer(tx, actor, person, input, now)
+  const event = { ...person.event, settings: eventSettings.parse(person.event.settings) }
+  if (answered.ok && about.noticeId === null && input.fields.answer === "LEAVE" && takesDeclinesAtOnce(event))
+    await acceptDecline(tx, person, answered.value.presenceId, now)
+  return answered
+}
+
+/** Lets a no count without anybody's approval. */
+export async function acceptDecline(tx: Tx, { eventId, personId }: LockedPerson, id: string, now: Date): Promise<void> {
+  const data = { decision: "APPROVED", decidedAt: now } as const
+  const { count } = await tx.presence.updateMany({ where: { id, decision: "PENDING" }, data })
+  if (count === 0) return
+  await raiseDraft(tx, eventId)
+  await recordWebhooks(tx, [{ kind: "leave.decided", data: { eventId, personId, receiptId: id } }], now)
 }
 
 /** `sayPresence` for the desk, which also enters the absence of somebody who may not attend. */

@@ -84,7 +84,7 @@ async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
   for (const { id, tail, card, tokenHash, revoked: ended } of rows) {
     const place = placesInRoll(roll).get(id)
     if (place === undefined) continue
-    if (roll.people[place]?.expected) tails[place] = tail
+    if (roll.people[place]?.expected || roll.people[place]?.mayCome) tails[place] = tail
     if (card) cards[card] = place
     const list = ended ? revoked : codes
     if (tokenHash) list[digests.get(tokenHash) ?? digests.set(tokenHash, codeDigest(checkInCode(tokenHash)))] = place

@@ -44,7 +44,7 @@ export type DoorDoubt =
 /** Why staff must decide before somebody is checked in; null when there is no reason. */
 export function doubtAbout({ person, moves }: RollLine): DoorDoubt | null {
   if (moves.arrived) return null
-  if (!person.expected) return person.barred ?? (person.elsewhere ? "elsewhere" : "notInvited")
+  if (!person.expected && !person.mayCome) return person.barred ?? (person.elsewhere ? "elsewhere" : "notInvited")
   return person.away ? "onLeave" : null
 }
 

@@ -32,7 +32,7 @@ export function mismatchesOf({ person, moves, standing }: RollLine, receipt: Mee
     undecided: missing && (isUndecided(receipt) || moves.call === "ASKS_LEAVE"),
     emptySeat: !came && person.seat !== undefined,
     cameOnLeave: came && person.away !== undefined,
-    notExpected: came && !person.expected && person.category !== "STAFF",
+    notExpected: came && !person.expected && !person.mayCome && person.category !== "STAFF",
     noSeat: came && seated && !person.seat && person.category !== "STAFF",
     misuse: moves.steps.some(({ meaning }) => meaning === "MISUSE"),
     twice: scannedTwice(moves),

@@ -151,13 +151,14 @@ export function buildRoll(
       duty,
       category,
       expected,
+      ...(meeting.open && !expected && isListed(id) && mayCome(id) && { mayCome: true }),
       ...(isPlaceholder({ entryKind }) && { awaitsName: true }),
       ...(call && { due: { from: Date.parse(call.startsAt), to: Date.parse(call.endsAt) } }),
       member: expected && members.has(id),
       seat: seat && { ...seatValues(seatName(seat)), x: tenths(seat.x), y: tenths(seat.y) },
       away: standing && isAway(standing) ? standing : undefined,
       barred: out.has(id) ? "outOfOffice" : suspended.has(id) ? "suspended" : undefined,
-      elsewhere: expected || !mayCome(id) ? undefined : elsewhere.get(id),
+      elsewhere: expected || !mayCome(id) || (meeting.open && isListed(id)) ? undefined : elsewhere.get(id),
     })
   }
   for (const absence of absent.values()) {

@@ -54,6 +54,8 @@ export type RollPerson = {
   readonly category: Category
   /** Whether the meeting is for them, and whether they count for its quorum. */
   readonly expected: boolean
+  /** The session is open to them, although they are not expected. */
+  readonly mayCome?: true
   readonly member: boolean
   /** Their own times, if they are called for some agenda items only. */
   readonly due?: { readonly from: number; readonly to: number }

@@ -1,10 +1,8 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
-import { rosterOf } from "@/lib/core/meetings/queries/roster"
-import { signUpChanges } from "@/lib/core/meetings/rules/attendees"
-import { isSignedUp } from "@/lib/core/meetings/rules/sign-ups"
+import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
+import type { ListedPerson } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept } from "@/lib/kernel/outcome"
@@ -14,12 +12,18 @@ import { cateringList, withLateGuests } from "../rules/catering"
 import { printedFormat } from "../schema/printed"
 import { type PlanToPrint, planToPrint } from "./plan"
 
-type People = Awaited<ReturnType<typeof listedPeople>>
+type People = readonly (ListedPerson & { readonly meal?: string })[]
+
+/** The people of an event with their needs, and with the dish that they have chosen. Callers check permissions. */
+export async function loadDiners(eventId: string): Promise<People> {
+  const meals = await loadMeals(db(), eventId)
+  return (await listedPeople(eventId)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
+}
 
 /** One hash of the whole list, whatever language it is printed in. Null when the plan has no such meeting. */
 export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {
   const words = wordsFor("en", "people")
-  const needs = new Map(people.map((person) => [person.id, describeNeeds(person, words)]))
+  const needs = new Map(people.map((person) => [person.id, { ...describeNeeds(person, words), meal: person.meal }]))
   const list = cateringList(
     { plan, version: null, now: new Date(0), locale: "en", t: wordsFor("en", "documents") },
     meetingId,
@@ -32,7 +36,7 @@ export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, peo
 }
 
 /**
- * The plan to cater for: a guest must not be left out because a change is unpublished or a sign-up is not applied yet.
+ * The plan to cater for: a guest must not be left out because a change is unpublished.
  * `knownDraft`: the draft, if the caller has built it already.
  */
 export async function cateringPlan(
@@ -43,14 +47,7 @@ export async function cateringPlan(
   if (eventTraits(event).followsCongressRules) return plan
   const known = version === null && release === null ? plan : knownDraft
   const draft = known ? accept({ plan: known }) : await planToPrint(actor, event.id, "draft")
-  const { updated } = signUpChanges(await meetingPlansOf(event.id), await rosterOf(event))
-  const signedUp = new Map(
-    updated.map(({ id, scopes }) => [
-      id,
-      scopes.filter(isSignedUp).flatMap(({ participationId }) => participationId ?? []),
-    ]),
-  )
-  return withLateGuests(plan, draft.ok ? draft.value.plan : plan, signedUp)
+  return withLateGuests(plan, draft.ok ? draft.value.plan : plan)
 }
 
 export type StaleCatering = { meetingId: string; title: string; version: "latest" | "draft" }
@@ -63,7 +60,7 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
     distinct: ["meetingId"],
   })
   if (prints.length === 0) return []
-  const people = await listedPeople(eventId)
+  const people = await loadDiners(eventId)
   const stale: StaleCatering[] = []
   const draft = prints.some(({ versionNumber }) => versionNumber === null)
     ? await planToPrint(actor, eventId, "draft")

@@ -6,7 +6,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { ReportPaper, ReportTable } from "../schema/report"
 import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } from "./paper"
 
-type Needs = { readonly diet: string; readonly access: string }
+type Needs = { readonly diet: string; readonly access: string; readonly meal?: string }
 type Place = { readonly id: string; readonly place: string; readonly seat: string }
 
 /** Where these people sit, in the order of the hall. Those without a seat come last. */
@@ -25,7 +25,7 @@ function findPlaces({ plan, t }: Paper, meetingId: string, ids: ReadonlySet<stri
   return [...seated, ...others.map((id) => ({ id, place: t("catering.noSeat"), seat: "" }))]
 }
 
-/** The caterer's list of one meeting, and whom it names: only people with a need. `needs` is by participation id. */
+/** The caterer's list of one meeting, and whom it names: people with a need, or everybody where dishes are chosen. `needs` is by participation id. */
 export function cateringList(
   paper: Paper,
   meetingId: string,
@@ -41,7 +41,7 @@ export function cateringList(
     ...(needs.get(place.id) ?? { diet: "", access: "" }),
   }))
   const named = guests.filter(({ diet, access }) => diet !== "" || access !== "")
-  const column = (key: "where" | "seat" | "name" | "diet" | "access" | "people", width: number) => ({
+  const column = (key: "where" | "seat" | "name" | "diet" | "access" | "people" | "meal", width: number) => ({
     header: t(`catering.columns.${key}`),
     width,
   })
@@ -51,7 +51,35 @@ export function cateringList(
     group.filter(({ diet }) => diet !== "").length,
     group.filter(({ access }) => access !== "").length,
   ]
+  const meals = [...new Set(guests.flatMap(({ meal }) => meal ?? []))].sort()
+  const dishes = meals.length > 0 && guests.some(({ meal }) => !meal) ? [...meals, undefined] : meals
+  const mealRow = (label: string, group: readonly Needs[]): (string | number)[] => [
+    label,
+    ...dishes.map((dish) => group.filter(({ meal }) => meal === dish).length),
+  ]
+  const byPlace = [...groupedBy(guests, ({ place }) => place)]
+  const ofMeals: ReportTable[] = [
+    {
+      kind: "table",
+      title: t("catering.meals"),
+      columns: [column("where", 20), ...dishes.map((dish) => ({ header: dish ?? t("catering.noMeal"), width: 14 }))],
+      rows: [...byPlace.map(([place, group]) => mealRow(place, group)), mealRow(t("catering.total"), guests)],
+    },
+    {
+      kind: "table",
+      title: t("catering.mealsBySeat"),
+      columns: [column("where", 12), column("seat", 6), column("name", 22), column("meal", 24), column("diet", 30)],
+      rows: guests.map(({ id, place, seat, meal, diet }) => [
+        place,
+        seat,
+        toldApart(paper, id),
+        meal ?? t("catering.noMeal"),
+        diet,
+      ]),
+    },
+  ]
   const blocks: ReportTable[] = [
+    ...(meals.length > 0 ? ofMeals.slice(0, 1) : []),
     {
       kind: "table",
       title: t("catering.needs"),
@@ -62,13 +90,7 @@ export function cateringList(
       kind: "table",
       title: t("catering.counts"),
       columns: [column("where", 20), column("people", 14), column("diet", 14), column("access", 14)],
-      rows: [
-        ...Array.from(
-          groupedBy(guests, ({ place }) => place),
-          ([place, group]) => countRow(place, group),
-        ),
-        countRow(t("catering.total"), guests),
-      ],
+      rows: [...byPlace.map(([place, group]) => countRow(place, group)), countRow(t("catering.total"), guests)],
     },
     ...(["diet", "access"] as const).flatMap((need): ReportTable[] => {
       const texts = guests.map((guest) => guest[need].trim()).filter(Boolean)
@@ -79,22 +101,19 @@ export function cateringList(
         { kind: "table", title: t(`catering.totals.${need}`), columns: [column(need, 48), column("people", 14)], rows },
       ]
     }),
+    ...(meals.length > 0 ? ofMeals.slice(1) : []),
   ]
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("catering.confidential")]
     .filter(Boolean)
     .join(" · ")
   return {
     report: { title: t("catering.title", { meeting: meeting.title }), subtitle, blocks },
-    people: named.map(({ id }) => id),
+    people: (meals.length > 0 ? guests : named).map(({ id }) => id),
   }
 }
 
-/** The plan with everybody added to a meeting whom the draft has there or who has signed up. Seats stay the plan's. */
-export function withLateGuests(
-  plan: Paper["plan"],
-  draft: Paper["plan"],
-  signedUp: ReadonlyMap<string, readonly string[]>,
-): Paper["plan"] {
+/** The plan with everybody added to a meeting whom the draft has there. Seats stay the plan's. */
+export function withLateGuests(plan: Paper["plan"], draft: Paper["plan"]): Paper["plan"] {
   const known = new Set(plan.people.map(({ id }) => id))
   const formerIds = new Set(draft.people.filter(hasLeftList).map(({ id }) => id))
   const meetings = plan.meetings.map((meeting) => {
@@ -103,7 +122,7 @@ export function withLateGuests(
     const isGuest = (id: string): boolean => guests.has(id) || !formerIds.has(id)
     return {
       ...meeting,
-      attend: [...new Set([...meeting.attend, ...guests, ...(signedUp.get(meeting.id) ?? [])])].filter(isGuest),
+      attend: [...new Set([...meeting.attend, ...guests])].filter(isGuest),
       chair: meeting.chair.filter(isGuest),
       speak: meeting.speak.filter(isGuest),
       away: [

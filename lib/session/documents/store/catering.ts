@@ -1,12 +1,11 @@
 import type { z } from "zod"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { listedPeople } from "@/lib/core/people/queries/participants"
 import { describeNeeds } from "@/lib/core/people/rules/describe-needs"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
-import { cateringDigest, cateringPlan } from "../queries/catering"
+import { cateringDigest, cateringPlan, loadDiners } from "../queries/catering"
 import { planToPrint } from "../queries/plan"
 import { cateringList } from "../rules/catering"
 import { isFinal } from "../rules/paper"
@@ -33,8 +32,10 @@ export async function printCateringList(
   const t = wordsFor(locale, "documents")
   const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }
   const peopleWords = wordsFor(locale, "people")
-  const people = await listedPeople(eventId)
-  const needs = new Map(people.map((person) => [person.id, describeNeeds(person, peopleWords)]))
+  const people = await loadDiners(eventId)
+  const needs = new Map(
+    people.map((person) => [person.id, { ...describeNeeds(person, peopleWords), meal: person.meal }]),
+  )
   const list = cateringList(paper, meeting, needs)
   if (!list) return refuse({ code: "nothing_to_print" })
   const report = { ...list.report, mark: isFinal(paper) ? "" : t("draft") }

@@ -25,7 +25,7 @@ export async function draftPlan(
 ): Promise<PlanSnapshot> {
   const eventId = event.id
   const { meetings, roster } = read ?? (await readPlan(event, tx))
-  const { participants: people, signUps } = await roster()
+  const { participants: people } = await roster()
   const groups = await groupsOf(eventId, tx)
   const rooms = await tx.room.findMany({
     where: { meetings: { some: { eventId } } },
@@ -52,7 +52,6 @@ export async function draftPlan(
     event,
     groups,
     people,
-    signUps,
     rooms: rooms.map(({ venue, ...room }) => ({
       ...room,
       venueId: venue.id,

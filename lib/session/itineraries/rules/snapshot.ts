@@ -1,11 +1,9 @@
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
-import { findAbsentOnDay } from "@/lib/core/meetings/rules/day-tickets"
 import { callsIn } from "@/lib/core/meetings/rules/item-calls"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
-import type { SignUp } from "@/lib/core/meetings/rules/sign-ups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { hasChosenRole } from "@/lib/core/people/rules/heads"
 import { openPart } from "@/lib/core/people/rules/open-part"
@@ -16,6 +14,7 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
+import { liveLists } from "./live-lists"
 
 export type DraftRows = {
   event: EventHead
@@ -25,7 +24,6 @@ export type DraftRows = {
   halls: PlanSnapshot["halls"]
   meetings: readonly MeetingPlan[]
   presence: Presence
-  signUps?: readonly SignUp[]
   plans: readonly {
     meetingId: string
     hallId: string
@@ -56,24 +54,17 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     halls,
     meetings: rows.meetings.map((meeting) => ({
       ...frozen(meeting, roster, rows.presence),
-      ...(isOpenSession(meeting, eventTraits(rows.event)) && openOnItsDay(meeting, rows)),
+      ...(isOpenSession(meeting, eventTraits(rows.event)) && { open: true }),
+      ...(hasGuestList(rows.event) && liveLists(meeting, roster, rows.presence)),
     })),
     seating: seatingOf(rows.plans, halls, listed),
   }
 }
 
 /** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */
-function withChosenRole(person: Participant): Participant {
+function withChosenRole({ optionIds: _options, ...person }: Participant): Participant {
   const { groupRole: _, ...others } = person
   return hasChosenRole(person) ? person : others
-}
-
-function openOnItsDay(
-  { from }: MeetingPlan,
-  { people, signUps }: DraftRows,
-): Pick<SnapshotMeeting, "open" | "notOpenTo"> {
-  const notOpenTo = findAbsentOnDay(from, people, signUps).sort()
-  return notOpenTo.length > 0 ? { open: true, notOpenTo } : { open: true }
 }
 
 function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): SnapshotMeeting {

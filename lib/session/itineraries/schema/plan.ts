@@ -39,6 +39,16 @@ const callV2 = z.object({
   arrivalMinutes: z.number().optional(),
 })
 
+/**
+ * How answers change a session's lists after publication. It is for whoever chooses one of `optionIds`. `signedUp`: those who attend
+ * for no other reason. `named`: attendees who come whatever their days are.
+ */
+const liveV2 = z.object({
+  optionIds: z.array(z.string()).readonly(),
+  signedUp: participationIds,
+  named: participationIds,
+})
+
 const planV1 = z.object({
   format: z.literal(1),
   event: frozenEventV1,
@@ -61,7 +71,7 @@ const planV1 = z.object({
 /**
  * Since version 2 the kind of a meeting is an identifier or free text: lib/core/meetings/schema/kinds.ts. `away`: who of its
  * people does not come; undefined when all do. `companions`: seats kept for companions; undefined for none.
- * `open`: everybody may come, and nobody is assigned to attend. `notOpenTo`: those whose ticket is for other days.
+ * `open`: everybody may come, and nobody is assigned to attend. `notOpenTo`: those whom it would be for, but who come on other days.
  */
 const planV2 = planV1.extend({
   format: z.literal(2),
@@ -72,6 +82,7 @@ const planV2 = planV1.extend({
         open: z.boolean().optional(),
         notOpenTo: z.array(z.string()).readonly().optional(),
         calls: z.array(callV2).readonly().optional(),
+        live: liveV2.optional(),
       }),
     )
     .readonly(),

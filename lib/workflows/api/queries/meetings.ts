@@ -13,6 +13,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { pageOfRows } from "../rules/cursor"
 import { during, iso, type Paging } from "../schema/common"
 import { eventFilter, eventRow, meetingFilter, meetingRow } from "../schema/meetings"
+import { loadAnswerFields } from "./answers"
 import { collection, readOne } from "./collection"
 
 /** The events that the actor sees, without the container of the office's duty. */
@@ -74,7 +75,7 @@ export const meetings = collection({
   },
 })
 
-/** The list of an event, with the fields that everybody in it sees. Refuses no_such_record. */
+/** The list of an event, with what its people have answered. Refuses no_such_record. */
 export async function participantsOf(caller: Caller, eventId: string, paging: Paging): Promise<Outcome<unknown>> {
   const event = await readOne(events, caller, eventId)
   if (!event.ok) return event
@@ -88,7 +89,13 @@ export async function participantsOf(caller: Caller, eventId: string, paging: Pa
       group: { select: { name: true } },
     },
   })
-  const shown = rows.map(({ person, group, ...place }) => ({ ...place, ...person, group: group?.name ?? "" }))
+  const answers = await loadAnswerFields(caller, eventId)
+  const shown = rows.map(({ person, group, ...place }) => ({
+    ...place,
+    ...person,
+    group: group?.name ?? "",
+    ...answers.get(place.id),
+  }))
   const { people } = await withPastDetails({ people: shown }, eventId)
   return pageOfRows(people, ({ id }) => id, paging)
 }

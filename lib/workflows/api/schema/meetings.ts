@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { EVENT_KINDS, idInput } from "@/lib/core/events/schema"
+import { REPLY_STATES } from "@/lib/core/guest-list/schema"
 import { MEETING_PHASES } from "@/lib/core/meeting-state/schema"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { LONGEST_AGENDA_ITEM, MOST_AGENDA_ITEMS, MOST_PEOPLE } from "@/lib/workflows/small-meetings/schema"
@@ -31,6 +32,31 @@ export const participantRow = z
     post: z.string(),
     category: z.enum(CATEGORIES),
     group: z.string().describe("Their delegation or work group."),
+    reply: z
+      .enum(REPLY_STATES)
+      .optional()
+      .describe("ASKED: their request to be away awaits approval. Left out for an account that may not read replies."),
+    days: z
+      .array(z.string())
+      .describe("The ISO days on which they come. They also attend their `choices` on other days."),
+    choices: z
+      .array(
+        z.object({
+          questionId: z.string(),
+          question: z.string(),
+          option: z.string(),
+          meetingIds: z.array(z.string()),
+          waiting: z.boolean(),
+        }),
+      )
+      .describe("The sessions that they have signed up for."),
+    guestOfPersonId: z.string().nullable().describe("The person in whose party they come."),
+    diet: z.string().optional().describe("Private."),
+    accessNeeds: z.string().optional().describe("Private."),
+    answers: z
+      .array(z.object({ questionId: z.string(), question: z.string(), answer: z.string() }))
+      .optional()
+      .describe("Private. Their meal and their other answers."),
   })
   .meta({ id: "Participant" })
 

@@ -1,6 +1,6 @@
 import { importMembers as writeMembers } from "@/lib/core/directory/store/import-members"
+import { importEventPeople } from "@/lib/core/guest-list/store/import"
 import { importSchedule as writeSchedule } from "@/lib/core/meetings/store/import"
-import { importEventPeople } from "@/lib/core/people/store/import"
 import { confirmHistory as writeHistory } from "@/lib/seating/store/history-import"
 import { seatMeetings as writeSeats } from "@/lib/workflows/start/store/seats"
 import { editPlan } from "./edit-plan"

@@ -20,6 +20,7 @@ import { type Places, peopleGo, peopleReturned } from "@/lib/workflows/late-chan
 import { findHeld, followUnpublished } from "@/lib/workflows/publishing/store/at-once"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import type { InEvent } from "../rules/changes"
+import { followAnswers } from "./answers"
 import type { Edited } from "./watch"
 
 /** What an edit takes away. The modules can only pass on or free what belongs to it while its rows exist. */
@@ -106,6 +107,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(edited.deaths, followDeath),
     ...each(regrouped, peopleRegrouped),
     ...each(plans, followMeetings),
+    ...each(edited.answered ? [edited.answered] : [], followAnswers),
     ...each(edited.assignedIn, async (own, eventId) => {
       const writing = await writingIn(own, eventId)
       if (writing) await listUnaddressedOwners(writing)

@@ -24,7 +24,7 @@ const withConsequences =
         await watchPlans(tx)
         const written = await work(tx)
         if (!written.ok) return written
-        const edited = await takeEdited(tx)
+        const edited = await takeEdited(tx, reporting.now)
         const losses = lossesOf(edited)
         if (!isSame(losses, known)) {
           expected = losses

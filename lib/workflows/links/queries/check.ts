@@ -1,4 +1,4 @@
-import { traitsOf } from "@/lib/core/events/rules/assembly"
+import { takesDeclinesAtOnce, traitsOf } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { db, type Tx } from "@/lib/platform/db"
@@ -40,12 +40,18 @@ export async function checkedHolder(whose: Whose): Promise<CheckedHolder | null>
  */
 export async function isLinkEnough(participationId: string): Promise<boolean> {
   const place = await db().participation.findFirst({
-    where: { id: participationId, person: { phone: "" } },
-    select: { tasksOnly: true, person: { select: { isPlaceholder: true } }, event: { select: { settings: true } } },
+    where: { id: participationId },
+    select: {
+      tasksOnly: true,
+      person: { select: { isPlaceholder: true, phone: true } },
+      event: { select: { kind: true, settings: true } },
+    },
   })
   if (!place) return false
-  const { eventType } = eventSettings.parse(place.event.settings)
-  return place.tasksOnly || place.person.isPlaceholder || !traitsOf(eventType).hasSecretariat
+  const settings = eventSettings.parse(place.event.settings)
+  if (takesDeclinesAtOnce({ ...place.event, settings })) return true
+  if (place.person.phone !== "") return false
+  return place.tasksOnly || place.person.isPlaceholder || !traitsOf(settings.eventType).hasSecretariat
 }
 
 /** `cookies`: the header of the request. */

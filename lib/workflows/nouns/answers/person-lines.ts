@@ -2,6 +2,7 @@ import * as carAccounts from "@/lib/cars/car-accounts/queries/person-lines"
 import * as cars from "@/lib/cars/cars/queries/person-lines"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { PersonLines } from "@/lib/core/contracts/person-lines"
+import * as guestList from "@/lib/core/guest-list/queries/person-lines"
 import * as notices from "@/lib/core/notices/queries/person-lines"
 import * as presence from "@/lib/core/presence/queries/person-lines"
 import * as duty from "@/lib/day/duty/store/person-lines"
@@ -27,6 +28,7 @@ import * as veterans from "@/lib/veterans/queries/person-lines"
 export const PERSON_LINES: ByNoun<PersonLines<PublishedNow>> = {
   presence,
   notices,
+  "guest-list": guestList,
   itineraries,
   tasks,
   votes,

@@ -5,6 +5,7 @@ import { personalCopy as channels } from "@/lib/core/channels/queries/personal-c
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
 import { personalCopy as directory } from "@/lib/core/directory/queries/personal-copy"
+import { personalCopy as guestList } from "@/lib/core/guest-list/queries/personal-copy"
 import { personalCopy as holds } from "@/lib/core/holds/queries/personal-copy"
 import { personalCopy as meetings } from "@/lib/core/meetings/queries/personal-copy"
 import { personalCopy as notices } from "@/lib/core/notices/queries/personal-copy"
@@ -45,6 +46,7 @@ export const PERSONAL_COPIES: ByNoun<PersonalCopy> = {
   seating,
   channels,
   notices,
+  "guest-list": guestList,
   bookings,
   neighbours,
   itineraries,

@@ -124,6 +124,9 @@ async function erase(
   await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
   await tx.linkCheck.deleteMany({ where: { holderId: { in: [...personIds] } } })
   await tx.occupancy.deleteMany({ where: { subjectKind: "PERSON", subjectId: person.personId } })
+  // An unnamed guest is called after their host.
+  await tx.$executeRaw`UPDATE "Person" SET name = replace(name, ${name}, ${pseudonym})
+    WHERE id IN (SELECT "personId" FROM "Participation" WHERE "isUnnamed" AND "guestOfId" = ANY(${participationIds}))`
   await tx.participation.deleteMany({ where: { id: { in: participationIds } } })
   const { unit } = await tx.person.delete({ where: { id: person.personId } })
   await forgetUnusedUnit(tx, unit)

@@ -103,6 +103,9 @@ export function partsOfMeeting(pair: PlanPair, id: string): Part[] {
       id,
     })),
     ...ofLists,
+    ...(was.live && is.live && !isSame(was.live.optionIds, is.live.optionIds)
+      ? [{ kind: "audience" as const, id }]
+      : []),
     ...(isReseated ? [{ kind: "seats" as const, id }] : []),
   ]
 }

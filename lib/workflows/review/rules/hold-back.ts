@@ -76,6 +76,7 @@ function restoreMeeting(holding: Holding, meeting: SnapshotMeeting): SnapshotMee
   for (const kind of MEETING_PARTS)
     if (was && isHeld(kind, meeting.id))
       fields = { ...fields, ...Object.fromEntries(MEETING_FIELDS[kind].map((field) => [field, was[field]])) }
+  if (was && isHeld("audience", meeting.id)) fields = { ...fields, live: was.live }
   const [attend = [], notOpenTo = [], chair = [], speak = [], serve = []] = LISTS.map((list) =>
     restoreList(holding, meeting, list),
   )

@@ -1,7 +1,17 @@
 import { expect, test } from "vitest"
 import { assumedAttendees, everybodyText } from "@/lib/core/meetings/rules/attendees"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { parseScope } from "@/lib/core/meetings/rules/scope"
-import { signUpsIn, unitSignUps } from "@/lib/core/meetings/rules/sign-ups"
+import { signUpLabel, unitSignUps } from "@/lib/core/meetings/rules/sign-ups"
+
+/** The options of a question with these answers. */
+const optionsOf = (heading, text) =>
+  (/^(?:Yes|是)$/.test(text) ? [null] : text.split("; ")).map((choice) => ({
+    choice,
+    optionId: choice ?? heading,
+    label: signUpLabel(heading, choice),
+    heading: choice === null ? undefined : heading,
+  }))
 
 const ALL = everybodyText()
 test.each([
@@ -14,7 +24,6 @@ test.each([
   ["Workshop", "A", ["Workshop A: Law", "A walk"], ["Workshop: A", undefined]],
   ["分论坛", "金融", ["分论坛一：金融创新"], ["分论坛: 金融"]],
   ["City", "Leeds", ["A walk through Leeds"], [undefined]],
-  ["Talk title", "Maps", ["Maps"], [undefined]],
   ["Board", "Yes", ["Meet the Board", "Board dinner"], [undefined, undefined]],
   ["Paid", "Yes", ["开幕式"], [ALL]],
   ["Paid", "Yes", ["Annual Dinner"], [ALL]],
@@ -23,7 +32,7 @@ test.each([
   ["Paid", "Yes", ["Keynote", "Maps"], [undefined, undefined]],
 ])("a column %s with %s and the sessions %j", (heading, text, titles, expected) => {
   const sessions = titles.map((title) => ({ title, kind: "OTHER", from: 60, to: 120, scopeText: "", scopes: [] }))
-  const signUps = signUpsIn([{ id: "a", keptColumns: [{ heading, text }] }])
+  const signUps = optionsOf(heading, text)
   const assumed = assumedAttendees(sessions, [], { groups: [], participants: [], signUps })
   expect(sessions.map((session) => assumed.get(session))).toEqual(expected)
 })
@@ -44,19 +53,13 @@ test.each([
   ["Trustees", "Law", ""],
 ])("the participants %s of %s", (scopeText, title, expected) => {
   const people = [
-    ["a", "Maps", "No", "财务部"],
-    ["b", "Law", "Yes", ""],
-    ["c", "Maps, Law", "No", ""],
-  ].map(([id, choice, dinner, unit]) => ({
-    id,
-    unit,
-    keptColumns: [
-      { heading: "Workshop", text: choice },
-      { heading: "Dinner", text: dinner },
-    ],
-  }))
-  const roster = { groups: [], participants: [], signUps: [...signUpsIn(people), ...unitSignUps(people)] }
+    { id: "a", unit: "财务部", optionIds: ["Maps"] },
+    { id: "b", unit: "", optionIds: ["Law", "Dinner"] },
+    { id: "c", unit: "", optionIds: ["Maps", "Law"] },
+  ]
+  const signUps = [...optionsOf("Workshop", "Maps; Law"), ...optionsOf("Dinner", "Yes"), ...unitSignUps(people)]
+  const roster = { groups: [], participants: [], signUps }
   const session = { title, kind: "OTHER", from: 60, to: 120, scopeText, scopes: parseScope(scopeText, roster).items }
   const { items } = parseScope(assumedAttendees([session], [], roster).get(session) ?? scopeText, roster)
-  expect([...new Set(items.map(({ participationId }) => participationId))].sort().join("")).toBe(expected)
+  expect([...resolveScope(items, people)].sort().join("")).toBe(expected)
 })

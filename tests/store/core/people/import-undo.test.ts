@@ -1,12 +1,12 @@
 import ExcelJS from "exceljs"
 import { beforeAll, expect, test } from "vitest"
-import { previewImport } from "@/lib/core/people/queries/import-preview"
+import { previewImport } from "@/lib/core/guest-list/queries/import-preview"
+import { importEventPeople } from "@/lib/core/guest-list/store/import"
 import { listedPeople } from "@/lib/core/people/queries/participants"
-import { rosterFor, rosterPageFor } from "@/lib/core/people/queries/roster"
+import { pageOfRoster, rosterFor } from "@/lib/core/people/queries/roster"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { updateParticipant } from "@/lib/core/people/store/edit"
-import { importEventPeople } from "@/lib/core/people/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
 import { LOCALES } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
@@ -85,7 +85,7 @@ test("kept columns are found and exported for those who see personal data, and t
   ]
   accepted(await take(eventId, lines.join("\n").replace("出席,,", "出席,无,")))
   const view = rosterView.parse({ search: "防汛办" })
-  expect((await rosterPageFor(organiser, eventId, view)).rows).toMatchObject([{ name: "郝守仁" }])
+  expect((await pageOfRoster(await rosterFor(organiser, eventId), view)).rows).toMatchObject([{ name: "郝守仁" }])
   const door = await makeUser("door", "DOOR")
   await db().eventMember.create({ data: { eventId, userId: door.id, areas: [] } })
   expect(JSON.stringify(await rosterFor(door, eventId))).not.toContain("防汛办")

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { importRosterFile } from "@/lib/cli/demo/import-files"
 import { takePersons } from "@/lib/core/directory/store/event-people"
-import { previewImport } from "@/lib/core/people/queries/import-preview"
+import { previewImport } from "@/lib/core/guest-list/queries/import-preview"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { copyParticipants } from "@/lib/core/people/store/copy"
 import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"

@@ -2,12 +2,8 @@ import { expect, test } from "vitest"
 import { importRoomsFile, importRosterFile, importScheduleFile } from "@/lib/cli/demo/import-files"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { updateMeetingInput } from "@/lib/core/meetings/schema"
-import { applySignUps } from "@/lib/core/meetings/store/attendees"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
-import { rosterPersonFor } from "@/lib/core/people/queries/roster"
-import { updateParticipant } from "@/lib/core/people/store/edit"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
-import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
@@ -16,7 +12,6 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { publishDraft } from "@/lib/workflows/review/store/submit"
 import { createSession } from "@/lib/workflows/start/store/session"
-import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
 import { makeChange, undoAndReview } from "@/tests/support/late-change"
 import { LONDON } from "@/tests/support/office-profile"
@@ -40,7 +35,6 @@ const PROGRAMME = `Date,Start,End,Session,Room
 2027-01-14,14:00,15:00,Panel,Hall
 2027-01-14,19:00,21:00,Dinner,Refectory
 2027-01-15,11:00,12:00,Closing plenary,Hall`
-const NO_GAPS = { updated: [], unclear: [], unmatched: [], ungrouped: [] }
 
 async function conference(isListFirst = true) {
   await saveOfficeProfile(LONDON)
@@ -48,14 +42,12 @@ async function conference(isListFirst = true) {
   const details = { title: "Forum", shortTitle: "", startsOn: "2027-01-14", endsOn: "2027-01-15", zone: LONDON.zone }
   const { eventId } = accepted(await createSession(actor, details))
   const event = async () => (await eventFor(actor, eventId)).event
-  const add = async (list: string) => accepted(await importRosterFile(actor, eventId, Buffer.from(list), "people.csv"))
+  const add = async (list: string) =>
+    accepted(await editPlan(importRosterFile)(actor, eventId, Buffer.from(list), "people.csv"))
   accepted(await importRoomsFile(actor, Buffer.from("Room,Capacity\nHall,90\nStudio,50\nRefectory,60"), "rooms.csv"))
   if (isListFirst) await add(PEOPLE)
   accepted(await importScheduleFile(actor, eventId, Buffer.from(PROGRAMME), "programme.csv"))
-  if (!isListFirst) {
-    await add(PEOPLE)
-    accepted(await applySignUps(actor, { eventId }))
-  }
+  if (!isListFirst) await add(PEOPLE)
   accepted(await seatEverybody(actor, { eventId }))
   const { draftRevision } = await event()
   accepted(await publishDraft(actor, { eventId, draftRevision, number: 1, answerBy: null }, NOW))
@@ -64,12 +56,10 @@ async function conference(isListFirst = true) {
     eventId,
     add,
     event,
-    async applyAndPublish(number: number) {
-      accepted(await editPlan(applySignUps)(actor, { eventId }))
+    async publish(number: number) {
       const input = { eventId, draftRevision: (await event()).draftRevision, number, answerBy: null }
       accepted(await publishDraft(actor, input, NOW))
     },
-    gaps: () => signUpChangesFor(actor, eventId),
     async schedule(name: string) {
       const { snapshot } = await latestPublished(db(), eventId)
       const { id } = snapshot.people.find((person) => person.name === name)
@@ -87,33 +77,14 @@ async function conference(isListFirst = true) {
   }
 }
 
-test.each([true, false])("a day ticket gives that day's sessions only (list first: %s)", async (isListFirst) => {
-  const { schedule, gaps } = await conference(isListFirst)
-  expect(await schedule("Liam Hart")).toEqual(["Closing plenary"])
-  expect(await schedule("Ida Moss")).toEqual(["Keynote", "Coins", "Panel", "Dinner", "Closing plenary"])
-  expect(await gaps()).toEqual(NO_GAPS)
-})
-
-test("a newcomer gets a full ticket, unless a day is unticked", async () => {
-  const { actor, eventId, schedule, gaps, join } = await conference()
+test("a newcomer comes on all days, and to the dinner that most have signed up for unless that is unticked", async () => {
+  const { actor, eventId, schedule, join } = await conference()
   const { changeId } = await join("Sam Late", [])
   expect(await schedule("Sam Late")).toEqual(["Keynote", "Panel", "Dinner", "Closing plenary"])
-  expect(await db().participation.count({ where: { diet: "No nuts" } })).toBe(1)
-  expect((await gaps()).updated).toEqual([])
+  expect(await db().participation.count({ where: { diet: "No nuts", answers: { some: {} } } })).toBe(1)
   accepted(await undoAndReview(actor, { eventId, changeId }, NOW))
-  const dayTicket = await join("Ruth Adler", ["Keynote", "Dinner"])
-  expect(await schedule("Ruth Adler")).toEqual(["Closing plenary"])
-  expect(await gaps()).toEqual(NO_GAPS)
-  accepted(await undoAndReview(actor, { eventId, changeId: dayTicket.changeId }, NOW))
-})
-
-test("somebody added without sign-ups is named where nearly everybody attends", async () => {
-  const { add, gaps } = await conference()
-  await add("Name,Email\nSam Late,sam@example.org")
-  expect(await gaps()).toMatchObject({
-    updated: [{ title: "Keynote" }],
-    ungrouped: [{ names: ["Sam Late"] }, { title: "Dinner", names: ["Sam Late"] }],
-  })
+  await join("Ruth Adler", ["Dinner"])
+  expect(await schedule("Ruth Adler")).toEqual(["Keynote", "Panel", "Closing plenary"])
 })
 
 test("without layouts or a top table, only the dinner is seated, from table 1", async () => {
@@ -154,49 +125,24 @@ test.each([
   { what: "substitute", name: "Sam Lee", scope: "event" },
   { what: "leave", scope: "event" },
   { what: "joins", name: "Sam Lee", category: "DEPUTY" },
-])("a late change ($what) and its undo publish nobody else's sign-up, switch or removal", async (happened) => {
-  const { actor, eventId, add, schedule, applyAndPublish } = await conference()
+])("a late change ($what) and its undo publish no other newcomer, seat or removal", async (happened) => {
+  const { actor, eventId, add, schedule, publish } = await conference()
   const others = async () => {
     const { snapshot } = await latestPublished(db(), eventId)
     return snapshot.people
       .filter(({ name }) => name !== "Ann Young" && name !== "Sam Lee")
       .map(({ id, name }) => [name, itinerariesOf(snapshot).get(id)])
   }
-  const published = await others()
-  await add(
-    `${PEOPLE.replace("Reed,Both days,Maps", "Reed,Both days,Coins").replace("Friday only,,No", "Both days,,Yes")}\nZoe Park,Both days,Coins,Yes`,
-  )
+  await add(`${PEOPLE.replace("Reed,Both days,Maps", "Reed,Both days,Coins")}\nZoe Park,Both days,Coins,Yes`)
   accepted(await deleteParticipants(actor, { eventId, ids: [await idOf("Eve Hill")] }))
-  accepted(await editPlan(applySignUps)(actor, { eventId }))
+  const published = await others()
+  expect(published.map(([name]) => name)).toEqual(["Tom Reed", "Eve Hill", "Ida Moss", "Liam Hart"])
   const change = changeInput.parse({ eventId, happened: { ...happened, who: await idOf("Ann Young") } })
   const { changeId } = accepted(await makeChange(actor, change, NOW))
   expect(await others()).toEqual(published)
   accepted(await undoAndReview(actor, { eventId, changeId }, NOW))
   expect(await others()).toEqual(published)
-  await applyAndPublish(4)
+  await publish(4)
   for (const name of ["Zoe Park", "Tom Reed"])
     expect(await schedule(name)).toEqual(["Keynote", "Coins", "Panel", "Dinner", "Closing plenary"])
-})
-
-test("a person's sign-up answers are edited, undone, redone and applied", async () => {
-  const { actor, eventId, schedule, gaps, applyAndPublish } = await conference()
-  const id = await idOf("Tom Reed")
-  const keptColumns = [
-    { heading: "Workshop", text: "Coins" },
-    { heading: "Dinner", text: "" },
-  ]
-  accepted(await updateParticipant(actor, { eventId, id, patch: {}, keptColumns }))
-  expect((await rosterPersonFor(actor, eventId, id)).keptFields).toContainEqual({
-    heading: "Workshop",
-    text: "Coins",
-    choices: ["Coins", "Maps"],
-  })
-  expect(await db().auditEntry.count({ where: { action: "people.update", subjectId: id } })).toBe(1)
-  const stepId = String((await db().step.findFirstOrThrow({ orderBy: { id: "desc" } })).id)
-  accepted(await undoOrRedo(actor, { eventId, stepId, redo: false }))
-  expect(await gaps()).toEqual(NO_GAPS)
-  accepted(await undoOrRedo(actor, { eventId, stepId, redo: true }))
-  await applyAndPublish(2)
-  expect(await schedule("Tom Reed")).toEqual(["Keynote", "Coins", "Panel", "Closing plenary"])
-  expect(await db().seatAssignment.count({ where: { participationId: id } })).toBe(0)
 })

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { previewImport } from "@/lib/core/guest-list/queries/import-preview"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
-import { previewImport } from "@/lib/core/people/queries/import-preview"
 import { bulkUpdate, updateParticipant } from "@/lib/core/people/store/edit"
 import { deleteGroup } from "@/lib/core/people/store/groups"
 import { toMinutes } from "@/lib/kernel/interval"

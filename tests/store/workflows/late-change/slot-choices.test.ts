@@ -1,6 +1,5 @@
 import { expect, test } from "vitest"
 import { initialSettings } from "@/lib/core/events/rules/assembly"
-import { signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { loadChangeForm } from "@/lib/workflows/late-change/queries/form"
@@ -24,7 +23,7 @@ test("the desk lists a slot once, with its groups", async () => {
   ])
 })
 
-test("a newcomer is offered the groups of a slot, and is named while they have none", async () => {
+test("a newcomer is offered the groups of a slot", async () => {
   const groupIds: string[] = []
   const { session, asked, desk, confirm } = await lateDesk(async ({ eventId, people, opening }) => {
     const { roomId } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
@@ -41,7 +40,6 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
   })
   const { eventId, organiser } = session
   await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
-  const ungrouped = async () => (await signUpChangesFor(organiser, eventId)).ungrouped.flatMap(({ names }) => names)
   const south = async () =>
     (await latestPublished(db(), eventId)).snapshot.meetings.find(({ id }) => id === groupIds[1]).attend
   const before = await south()
@@ -51,15 +49,11 @@ test("a newcomer is offered the groups of a slot, and is named while they have n
 
   const { changeId } = accepted(await confirm(asked(joins, { answers: { [`meetings:${line.key}`]: groupIds[1] } })))
   expect(await south()).toHaveLength(before.length + 1)
-  expect(await ungrouped()).toEqual([])
   expect(await db().notice.findFirst({ where: { eventId, version: { number: 2 } } })).toMatchObject({
     title: "会议安排变更通知",
   })
   accepted(await undoAndReview(organiser, { eventId, changeId }, later(6)))
   expect(await south()).toEqual(before)
-
-  accepted(await confirm(asked(joins)))
-  expect(await ungrouped()).toEqual(["Ann Lee"])
 })
 
 test("at a congress, a newcomer without a delegation is offered its meeting", async () => {

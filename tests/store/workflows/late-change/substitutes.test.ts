@@ -6,7 +6,7 @@ import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave } from "@/lib/core/leave/store/request"
 import { receiptTallies } from "@/lib/core/notices/queries/receipts"
 import { sumOf } from "@/lib/core/notices/rules/tally"
-import { rosterPageFor } from "@/lib/core/people/queries/roster"
+import { pageOfRoster, rosterFor } from "@/lib/core/people/queries/roster"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { countPeople, markReplaced, replacedCategories, replacementsIn } from "@/lib/core/presence/queries/replaced"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
@@ -73,7 +73,7 @@ test.each(["office", "phone"])(
     const replacements = await replacementsIn(eventId)
     expect(await replacedCategories(replacements)).toHaveLength(1)
     expect(await countPeople(eventId)).toBe(headCount)
-    const { rows } = await rosterPageFor(organiser, eventId, rosterView.parse({}))
+    const { rows } = await pageOfRoster(await rosterFor(organiser, eventId), rosterView.parse({}))
     const position = rows.findIndex(({ id }) => id === who)
     expect(await markReplaced(eventId, rows.slice(position, position + 2), replacements)).toMatchObject([
       { replacedBy: "Ann Lee" },

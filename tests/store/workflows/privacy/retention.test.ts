@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from "vitest"
 import { deleteEvent } from "@/lib/core/events/store/remove"
 import { officeSettings } from "@/lib/core/office/schema"
 import { updateOfficeSettings } from "@/lib/core/office/store/settings"
-import { rosterPageFor } from "@/lib/core/people/queries/roster"
+import { pageOfRoster, rosterFor } from "@/lib/core/people/queries/roster"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
@@ -84,7 +84,9 @@ it("who has an account or another event to come stays", async () => {
 it("phones are masked in lists; looking at one is recorded once an hour, and others find nobody", async () => {
   const phones = async () =>
     new Set(
-      (await rosterPageFor(session.organiser, session.eventId, rosterView.parse({})))?.rows.map((row) => row.phone),
+      (await pageOfRoster(await rosterFor(session.organiser, session.eventId), rosterView.parse({})))?.rows.map(
+        (row) => row.phone,
+      ),
     )
   expect(await phones()).toEqual(new Set(["139****0000"]))
   const input = { eventId: session.eventId, id: session.people.李龚 ?? "" }

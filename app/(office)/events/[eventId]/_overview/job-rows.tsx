@@ -3,8 +3,9 @@ import { getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
+import { listUnmatchedSessions } from "@/lib/core/meetings/queries/unmatched"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { RANKS_PATH } from "@/lib/core/people/rules/ranks-path"
-import { type AttendeeGaps, signUpChangesFor } from "@/lib/core/presence/queries/sign-ups"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -13,7 +14,7 @@ import type { Overview } from "@/lib/workflows/readiness/queries/overview"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { moveIn } from "@/lib/workflows/start/rules/gaps"
-import { applySignUpsAction, moveMeetingsAction } from "../schedule/actions"
+import { moveMeetingsAction } from "../schedule/actions"
 import { seatEverybodyAction } from "../seating/actions"
 import { JobLink, JobRow } from "./job-row"
 
@@ -40,24 +41,15 @@ function PeopleRow({ guide: { people, ranks, placeholders }, base }: RowProps): 
 }
 
 /** Sessions that would not reach their participants, with the way to correct them. */
-function AttendeesRow({ guide: { event }, base, gaps }: RowProps & { gaps: AttendeeGaps }): ReactElement {
+function AttendeesRow({ base, unmatched }: RowProps & { unmatched: readonly MeetingPlan[] }): ReactElement {
   const t = useTranslations("meetings.signUps")
-  const locale = useLocale()
-  const [first] = gaps.unmatched
-  const problems = [
-    ["differ", gaps.updated.map(({ title }) => title)],
-    ["unmatched", gaps.unmatched.map(({ title, scopeText }) => `${title} (${scopeText})`)],
-    ["unclear", gaps.unclear],
-  ] as const
-  const [summary = "", detail] = problems.flatMap(([key, titles]) =>
-    titles.length > 0 ? [t(key, { titles: listed(titles, locale) })] : [],
+  const titles = listed(
+    unmatched.map(({ title, scopeText }) => `${title} (${scopeText})`),
+    useLocale(),
   )
   return (
-    <JobRow job="schedule" state="attention" summary={summary} detail={detail}>
-      <JobLink href={first ? `${base}/schedule?meeting=${first.id}` : `${base}/schedule`}>{t("correct")}</JobLink>
-      {gaps.updated.length > 0 ? (
-        <ActionButton label={t("apply")} action={applySignUpsAction} input={{ eventId: event.id }} />
-      ) : null}
+    <JobRow job="schedule" state="attention" summary={t("unmatched", { titles })}>
+      <JobLink href={`${base}/schedule?meeting=${unmatched[0]?.id}`}>{t("correct")}</JobLink>
     </JobRow>
   )
 }
@@ -66,12 +58,8 @@ function AttendeesRow({ guide: { event }, base, gaps }: RowProps & { gaps: Atten
 async function ScheduleRow(props: RowProps): Promise<ReactElement> {
   const { event, blockers } = props.guide
   const hasConflict = blockers.some(({ mendedAt }) => mendedAt !== "seating")
-  const gaps = hasConflict ? null : await signUpChangesFor(await requireActor(), event.id)
-  return gaps && [gaps.updated, gaps.unmatched, gaps.unclear].some(({ length }) => length > 0) ? (
-    <AttendeesRow {...props} gaps={gaps} />
-  ) : (
-    <SessionsRow {...props} />
-  )
+  const unmatched = hasConflict ? [] : await listUnmatchedSessions(await requireActor(), event.id)
+  return unmatched.length > 0 ? <AttendeesRow {...props} unmatched={unmatched} /> : <SessionsRow {...props} />
 }
 
 function SessionsRow({ guide: { event, meetings, checked, blockers }, base }: RowProps): ReactElement {

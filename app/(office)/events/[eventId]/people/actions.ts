@@ -3,8 +3,10 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { encodedPreview } from "@/lib/core/guest-list/queries/import-preview"
+import { answerCellsInput } from "@/lib/core/guest-list/schema"
+import { setAnswerCells } from "@/lib/core/guest-list/store/edit"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
-import { encodedPreview } from "@/lib/core/people/queries/import-preview"
 import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/core/people/schema"
 import { copyParticipants } from "@/lib/core/people/store/copy"
 import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
@@ -24,7 +26,7 @@ const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
 const upload = inEvent.extend({ file: z.instanceof(File), answers: importAnswers.default({}) })
 
-const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
+const preview = runAside("lib/core/guest-list/queries/import-preview", { encodedPreview })
 const confirm = runAside("lib/workflows/editing/store/aside", { importPeople }, { writes: true })
 
 /** Reads no stored data: checks the file sent with the request. */
@@ -54,6 +56,9 @@ const update = inEvent.extend({
 export const updateParticipantAction = formAction("people.update", update, editPlan(updateParticipant), () => refresh())
 /** An edited cell. The list shows the returned value and is not loaded again. */
 export const editCellAction = formAction("people.update", update, editPlan(updateParticipant))
+export const setAnswersAction = timedAction("people.answer", answerCellsInput, editPlan(setAnswerCells), () =>
+  refresh(),
+)
 /** The whole number of a masked phone. Recorded. */
 export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id: idInput }), (actor, input) =>
   revealPhone(actor, input, clock.now()),

@@ -7,18 +7,27 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { offersFor } from "@/lib/core/directory/queries/offers"
 import { mayTakeFiles } from "@/lib/core/events/policy"
-import { assemblyOf } from "@/lib/core/events/rules/assembly"
-import { rosterPageFor } from "@/lib/core/people/queries/roster"
+import { assemblyOf, hasGuestList } from "@/lib/core/events/rules/assembly"
+import { guestListFor } from "@/lib/core/guest-list/queries/table"
+import { pageOfRoster } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { rosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
 import { markReplaced, replacedCategories, replacementsIn } from "@/lib/core/presence/queries/replaced"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { undoOrRedoAction } from "../history/actions"
-import { SignUpWarning } from "../schedule/sign-up-warning"
-import { bulkUpdateAction, deleteParticipantsAction, editCellAction, revealPhoneAction } from "./actions"
+import { UnmatchedWarning } from "../schedule/unmatched-warning"
+import {
+  bulkUpdateAction,
+  deleteParticipantsAction,
+  editCellAction,
+  revealPhoneAction,
+  setAnswersAction,
+} from "./actions"
 import { AwaitedNames } from "./awaited-names"
+import { Totals } from "./totals"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("people"))("title") }
@@ -29,10 +38,20 @@ type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Recor
 export default async function PeoplePage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const view = rosterView.parse(await searchParams)
-  const roster = await rosterPageFor(actor, (await params).eventId, view)
+  const roster = await guestListFor(actor, (await params).eventId, view, await currentLocale())
   if (!roster) notFound()
+  const ofGuests = await getTranslations("guestList")
   const t = await getTranslations("people")
-  const { event, groups, mayEdit, maySeePersonal, ...list } = roster
+  const {
+    event,
+    groups,
+    mayEdit,
+    maySeePersonal,
+    added = [],
+    totals,
+    replies,
+    ...list
+  } = await pageOfRoster(roster, view)
   const words = await getTranslations("directory")
   const offers = await offersFor(actor, event.id, clock.now())
   const base = `/events/${event.id}/people`
@@ -66,6 +85,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
             </More>
             {mayEdit ? (
               <>
+                {hasGuestList(event) ? <LinkButton href={`${base}/form`}>{ofGuests("form.title")}</LinkButton> : null}
                 <LinkButton href={`${base}/new`}>{t("newAction")}</LinkButton>
                 <LinkButton tone="primary" href={`${base}/import`}>
                   {t("importAction")}
@@ -75,7 +95,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           </>
         }
       />
-      <SignUpWarning eventId={event.id} />
+      <UnmatchedWarning eventId={event.id} />
       {offers.length > 0 ? (
         <div className="mb-4">
           <Callout
@@ -89,6 +109,11 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           />
         </div>
       ) : null}
+      <Totals
+        {...{ totals, replies }}
+        only={view.only}
+        hrefOf={(only) => `${base}?${viewQuery({ ...view, only, page: 1 })}`}
+      />
       {list.total === 0 ? (
         <Panel>
           <EmptyState
@@ -103,12 +128,14 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           eventId={event.id}
           view={view}
           list={{ ...list, rows: await markReplaced(event.id, list.rows, replacements) }}
+          added={added}
           groups={groups}
           mayEdit={mayEdit}
           maySeePersonal={maySeePersonal}
           undoable={mayEdit ? await undoableFor(actor, { eventId: event.id, area: "people" }) : null}
           actions={{
             edit: editCellAction,
+            fill: setAnswersAction,
             reveal: revealPhoneAction,
             bulk: bulkUpdateAction,
             remove: deleteParticipantsAction,

@@ -22,7 +22,7 @@ import { compareVersions, type PublishPageData, publishPageData } from "@/lib/wo
 import { countLeftOut, type ListedChange, listChanges } from "@/lib/workflows/review/queries/changes"
 import { loadCheckers } from "@/lib/workflows/review/queries/checkers"
 import { goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
-import { SignUpWarning } from "../schedule/sign-up-warning"
+import { UnmatchedWarning } from "../schedule/unmatched-warning"
 import { CheckTurnedOff, FollowUpLinks, NoMail, UpToDate } from "./_components/callouts"
 import { ChangesPanel } from "./_components/changes-panel"
 import { CheckStep } from "./_components/check-step"
@@ -154,7 +154,7 @@ export default async function PublishPage({ params, searchParams }: Props) {
   )
   return (
     <>
-      <SignUpWarning eventId={eventId} />
+      <UnmatchedWarning eventId={eventId} />
       {isToReview && !compared ? (
         <Review
           key={number}

@@ -12,7 +12,6 @@ import {
   updateMeetingInput,
 } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
-import { applySignUps } from "@/lib/core/meetings/store/attendees"
 import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
@@ -39,12 +38,6 @@ export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingI
   refresh(),
 )
 export const deleteMeetingAction = timedAction("meeting.delete", deleteMeetingInput, editPlan(deleteMeeting), refresh)
-export const applySignUpsAction = formAction(
-  "meeting.signups",
-  cancelMeetingInput.pick({ eventId: true }),
-  editPlan(applySignUps),
-  () => refresh(),
-)
 export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, editPlan(setAgenda), () => refresh())
 
 /** Previews the effects of a move while the dialog is open. Writes nothing. */

@@ -41,7 +41,7 @@ import {
   setAgendaAction,
   updateMeetingAction,
 } from "./actions"
-import { SignUpWarning } from "./sign-up-warning"
+import { UnmatchedWarning } from "./unmatched-warning"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("schedule"))("title") }
@@ -103,7 +103,7 @@ export default async function SchedulePage({
   const waiving = found.mayWaive ? { waive: waiveFindingAction, unwaive: unwaiveFindingAction } : null
   return (
     <>
-      <SignUpWarning eventId={eventId} />
+      <UnmatchedWarning eventId={eventId} />
       <ScheduleDesk
         eventId={eventId}
         plan={JSON.stringify({ ...found.plan, participants: [] })}

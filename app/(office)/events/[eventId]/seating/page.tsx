@@ -14,7 +14,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
-import { SignUpWarning } from "../schedule/sign-up-warning"
+import { UnmatchedWarning } from "../schedule/unmatched-warning"
 import { seatEverybodyAction } from "./actions"
 
 export async function generateMetadata() {
@@ -83,7 +83,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
           ) : undefined
         }
       />
-      <SignUpWarning eventId={eventId} />
+      <UnmatchedWarning eventId={eventId} />
       <Panel className="!overflow-visible">
         {states.length === 0 ? (
           <EmptyState title={t("empty.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>

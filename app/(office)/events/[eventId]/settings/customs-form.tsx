@@ -80,6 +80,7 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
   const t = useTranslations("events")
   const assembly = useAssembly()
   const words = useRefusalWords()
+  const hasDeclines = settings.eventType === "ordinary" && !isSmall
   const { run, busy, refusal } = useAction(updateSettingsAction, { done: t("settings.saved"), quiet: true })
   const { followsCongressRules } = eventTraits({ settings })
 
@@ -95,6 +96,7 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
       arriveEarlyMinutes: Number(given.arriveEarlyMinutes),
       deputiesInOffice: inOffice === "" ? null : Number(inOffice),
       leaveNeedsSecondPerson: given.leaveNeedsSecondPerson !== undefined,
+      declinesAtOnce: hasDeclines ? given.declinesAtOnce !== undefined : settings.declinesAtOnce,
       secondCheck: isSmall ? settings.secondCheck : given.secondCheck !== undefined,
       checkAfterwards: given.checkAfterwards !== undefined,
     })
@@ -152,6 +154,13 @@ export function CustomsForm({ eventId, settings, isSmall }: Props & { isSmall: b
             />
           </>
         )}
+        {hasDeclines ? (
+          <CheckField
+            name="declinesAtOnce"
+            label={t("customs.declinesAtOnce")}
+            defaultChecked={settings.declinesAtOnce}
+          />
+        ) : null}
         <CheckField
           name="leaveNeedsSecondPerson"
           label={t("customs.leaveNeedsSecondPerson")}

@@ -42,6 +42,8 @@ export type Entry = {
   readonly placeholder?: UnitContact
   /** An address, a number or the user says that another row is this person. */
   isProvenDouble?: boolean
+  /** The further rows of this person, which were joined to this one. */
+  doubles?: readonly Entry[]
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */

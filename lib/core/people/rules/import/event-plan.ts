@@ -78,18 +78,20 @@ export const returningIn = (writes: readonly PersonWrite[]): ListedPerson[] =>
 
 /**
  * Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart.
- * `withdrawn`: the listed people whom the `gone` rows mean.
+ * `withdrawn`: the listed people whom the `gone` rows mean. `addChanges` gets the people in the order of the writes, and may add to what is shown.
  */
 export function planEventPeople(
   entries: readonly Entry[],
   situation: ImportSituation,
   gone: readonly PersonRow[] = [],
+  addChanges?: (people: readonly PlannedPerson[]) => void,
 ): Judged<EventWrites> & { readonly withdrawn: readonly ListedPerson[] } {
   for (const { kept, furtherPhones } of entries)
     if (furtherPhones.length > 0)
       kept.push({ heading: keptWords().furtherPhones, text: listedText(furtherPhones, officeLocale()) })
   for (const entry of entries) markAnswer(entry)
   const { people, newGroups, missing } = planPeople(entries, situation)
+  addChanges?.(people)
   let last = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)
   const offset = offsetOf(people, situation, last)
   const numbered = people.filter(({ entry }) => entry.given.has("listNumber"))
@@ -103,8 +105,8 @@ export function planEventPeople(
     return { said: saidBy(values, given), listNumber: own === write.listed?.listNumber ? null : own, ...write }
   })
   const renumbered = writes.filter(
-    ({ listed, listNumber, changes, keptColumns }) =>
-      listed && !hasLeftList(listed) && listNumber !== null && changes.length === 0 && !keptColumns,
+    ({ listed, listNumber, keptColumns }, at) =>
+      listed && !hasLeftList(listed) && listNumber !== null && people[at]?.shown.length === 0 && !keptColumns,
   ).length
   const matched = writes.map(({ listed }) => listed)
   const withdrawn = findWithdrawn(gone, situation.existing, entries, matched)

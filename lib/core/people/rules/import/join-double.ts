@@ -10,7 +10,8 @@ const JOINED = ["diet", "accessNeeds", "remark"] as const
 const SINGLE = FIELD_NAMES.filter((field) => field !== "listNumber" && !JOINED.some((joined) => joined === field))
 
 /** Adds a person's second row to their first. Where the two contradict each other, the first counts and the second gets a warning. */
-export function joinDouble(first: Entry, { row, values, kept, namesDiet }: Entry): void {
+export function joinDouble(first: Entry, second: Entry): void {
+  const { row, values, kept, namesDiet } = second
   const texts = JOINED.map((field) => ({ field, text: joinNeeds(first.values[field], values[field]) }))
   for (const { field, text } of texts)
     if (text.length > FIELDS[field].limit) row.note(field, "too_long", "error", { limit: FIELDS[field].limit })
@@ -35,6 +36,7 @@ export function joinDouble(first: Entry, { row, values, kept, namesDiet }: Entry
       row.note(field, "double_differs", "warning", { row: first.row.number })
     else take(field, value)
   }
+  first.doubles = [...(first.doubles ?? []), second]
   first.kept.push(...row.kept, ...kept)
   first.namesDiet ||= namesDiet || Boolean(row.values.diet)
 }

@@ -34,7 +34,7 @@ export type ImportSituation = {
   readonly existing: readonly ListedPerson[]
   /** What the newest imported list said, by the ids of `existing`. */
   readonly imported: ReadonlyMap<string, Imported>
-  /** The ids of substitutes, whom no file is expected to name. */
+  /** The ids of substitutes and guests, whom no file is expected to name. */
   readonly substitutes?: ReadonlySet<string>
   readonly groups: readonly GroupRow[]
   /** People of the directory who are not on this list, and have a name, a near name, an address or a number of the file. Oldest first. */

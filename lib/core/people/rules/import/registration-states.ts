@@ -24,6 +24,11 @@ const plain = (text: string): string =>
     .toLowerCase()
     .replace(/[\s_]+/g, " ")
 
+/** Whether a row that is left out was cancelled, and not just declined. */
+export const isCancellation = (heading: string, text: string): boolean =>
+  [heading.replace(/^(?:是否|is )|\?$/giu, ""), text].some((words) => CANCELLED.test(plain(words))) ||
+  plain(text) === "expired"
+
 /** What the few texts of a column say about who comes. Null if the column is about something else. */
 export function readRegistrationStates(
   written: string,

@@ -9,7 +9,7 @@ import { stillListed } from "../entry-kind"
 import type { PersonRow } from "./columns"
 import { type Entry, entriesOf } from "./entry"
 
-const IDENTIFYING = ["familyName", "givenName", "name", "sex", "groupName", "unit", "phone", "email"] as const
+export const IDENTIFYING = ["familyName", "givenName", "name", "sex", "groupName", "unit", "phone", "email"] as const
 
 const isLikely = ({ verdict, email }: PersonMatch<ListedPerson>): boolean =>
   verdict === "namesake" || (verdict === "renamed" && email === "agrees")

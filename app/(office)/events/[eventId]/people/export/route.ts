@@ -2,7 +2,7 @@ import { getTranslations } from "next-intl/server"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
-import { rosterFor } from "@/lib/core/people/queries/roster"
+import { guestListFor } from "@/lib/core/guest-list/queries/table"
 import { inView } from "@/lib/core/people/rules/roster-page"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { columnsInUse } from "@/lib/core/people/rules/roster-view"
@@ -11,20 +11,26 @@ import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { wantsFirstOutput } from "@/lib/platform/first-output"
+import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
 
-/** The list as a workbook, with the same filter and order, and the same permission for phones and needs. */
+/** The list as a workbook, with the same filter, order and chosen columns, and the same permission for phones and needs. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ eventId: string }> }) => {
   const actor = await currentActor()
   if (!actor) return new Response(null, { status: 401 })
-  const roster = await rosterFor(actor, (await params).eventId)
-  if (!roster || !mayTakeFiles(actor)) return new Response(null, { status: 404 })
   const view = rosterView.parse(Object.fromEntries(new URL(request.url).searchParams))
+  const roster = await guestListFor(actor, (await params).eventId, view, await currentLocale())
+  if (!roster || !mayTakeFiles(actor)) return new Response(null, { status: 404 })
   const t = await getTranslations("people")
   const people = inView(roster.rows, view)
   const title = `${roster.event.shortTitle}${t("exportFile")}`
   const assembly = wantsFirstOutput() ? "congress" : assemblyOf(roster.event)
-  const sheet = rosterSheet(people, roster.maySeePersonal, t, { assembly, inUse: columnsInUse(roster.rows) })
+  const sheet = rosterSheet(people, roster.maySeePersonal, t, {
+    assembly,
+    inUse: columnsInUse(roster.rows),
+    added: wantsFirstOutput() ? [] : roster.added,
+    chosen: view.columns === "" ? undefined : ["name", ...view.columns.split(",")],
+  })
   const bytes = await aside("writeWorkbook", [sheet], {
     title,
     author: actor.name,

@@ -1,9 +1,37 @@
 import { expect, test } from "vitest"
 import { eventDays } from "@/lib/core/events/rules/event-days"
-import { daySignUps } from "@/lib/core/meetings/rules/day-tickets"
+import { AnswerImport } from "@/lib/core/guest-list/rules/import/plan"
+import { Doubts } from "@/lib/core/imports/rules/doubts"
 
 /** Thursday to Saturday. */
 const DAYS = eventDays({ startsOn: "2027-01-14", endsOn: "2027-01-16", zone: "Europe/London" })
+
+/** The days of the month that the first of these rows misses, as the import proposes them. */
+function missedBy(rows) {
+  const doubts = new Doubts({}, new Map())
+  const ask = (doubt) => doubts.ask(doubt)
+  const source = { columns: [...new Set(rows.flatMap(Object.keys))].map((heading) => ({ heading, use: "*keep" })) }
+  const entries = rows.map((cells, at) => ({
+    values: { name: `Person ${at}` },
+    row: {
+      source,
+      values: {},
+      ask: (_, doubt) => ask(doubt),
+      kept: Object.entries(cells).map(([heading, text]) => ({ heading, text })),
+    },
+  }))
+  const ownHeadings = { reply: [], days: [], guests: [] }
+  const answers = new AnswerImport(
+    entries,
+    { eventId: "e", days: DAYS, questions: [], sessions: [], replyHeadings: new Set(), ownHeadings },
+    ask,
+  )
+  answers.compare(
+    entries.map((entry) => ({ entry, write: entry, shown: [] })),
+    { attendees: [], imported: new Map() },
+  )
+  return (answers.writes().people[0].absentDays ?? []).map((day) => Number(day.slice(8)))
+}
 
 test.each<[Record<string, string>, number[]]>([
   [{ Ticket: "Friday only" }, [14, 16]],
@@ -33,11 +61,7 @@ test.each<[Record<string, string>, number[]]>([
   [{ "Arrival day": "Thursday" }, []],
   [{ "Registration date": "14 Jan" }, []],
   [{ "Thursday yoga": "No" }, []],
+  [{ Ticket: "Thursday only (includes lunch)" }, [15, 16]],
 ])("with %j somebody misses the days %j", (cells, missed) => {
-  const people = [cells, { "Day 2": "x" }, {}].map((row, index) => ({
-    id: String(index),
-    keptColumns: Object.entries(row).map(([heading, text]) => ({ heading, text })),
-  }))
-  const without = daySignUps(people, DAYS).filter(({ ids }) => !ids.includes("0"))
-  expect(without.map(({ day }) => Number(day.iso.slice(8)))).toEqual(missed)
+  expect(missedBy([cells, { "Day 2": "x" }, {}])).toEqual(missed)
 })

@@ -1,0 +1,217 @@
+import type { ReactElement, ReactNode } from "react"
+import { Hidden, Line, LongText, Send, Tick } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
+import { valuesOf } from "@/lib/core/guest-list/rules/answers"
+import { mostGuestsOf, ofGuests } from "@/lib/core/guest-list/rules/own"
+import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
+import { type Attendee, GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
+import type { OwnQuestion } from "@/lib/core/guest-list/schema/own"
+import { fieldText } from "@/lib/core/people/rules/field-text"
+import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import type { ReplyPage } from "@/lib/workflows/personal-page/store/reply"
+
+type Props = { page: ReplyPage; words: Words }
+
+/** The posted fields as `ownReplyInput` takes them. A guest comes if they are ticked, or if a new one has a name. */
+export function readReply(fields: URLSearchParams): unknown {
+  const text = (name: string): string => (fields.get(name) ?? "").replaceAll("\r\n", "\n")
+  const answersOf = (prefix: string): Record<string, string[]> =>
+    Object.fromEntries(
+      [...fields.keys()]
+        .filter((name) => name.startsWith(prefix))
+        .map((name) => [name.slice(prefix.length), fields.getAll(name)]),
+    )
+  const guests = Array.from({ length: GUEST_LIST_LIMITS.guests }, (_, at) => `guest${at}.`)
+    .filter(
+      (prefix) => fields.has(`${prefix}comes`) || (!fields.has(`${prefix}id`) && text(`${prefix}name`).trim() !== ""),
+    )
+    .map((prefix) => ({
+      id: fields.get(`${prefix}id`) ?? undefined,
+      name: text(`${prefix}name`),
+      diet: text(`${prefix}diet`),
+      answers: answersOf(`${prefix}q.`),
+    }))
+  const days = fields.has("asksDays") ? fields.getAll("days") : undefined
+  return {
+    reply: text("reply"),
+    days,
+    answers: answersOf("q."),
+    guests,
+    diet: text("diet"),
+    accessNeeds: text("accessNeeds"),
+  }
+}
+
+const Group = ({ title, children }: { title: string; children: ReactNode }): ReactElement => (
+  <fieldset className="m-0 mb-3 min-w-0 rounded-lg border border-line bg-white px-3 pt-1 pb-2">
+    <legend className="break-words px-1 font-semibold">{title}</legend>
+    {children}
+  </fieldset>
+)
+
+/** A radio button that need not be chosen, because somebody who declines answers nothing else. */
+const Radio = ({
+  children,
+  ...input
+}: {
+  name: string
+  value: string
+  defaultChecked: boolean
+  disabled?: boolean
+  children: ReactNode
+}): ReactElement => (
+  <label className="flex min-h-11 items-center gap-2">
+    <input type="radio" {...input} className="h-6 w-6 shrink-0" />
+    <span className="min-w-0 break-words">{children}</span>
+  </label>
+)
+
+function QuestionFields({
+  page,
+  words: { t, locale },
+  question,
+  who,
+  prefix,
+}: Props & { question: OwnQuestion; who?: Attendee; prefix: string }): ReactElement {
+  const { id, label, kind, options } = question
+  const name = `${prefix}q.${id}`
+  const values = who ? valuesOf(who, id) : []
+  if (kind === "TEXT") return <LongText name={name} label={label} value={values[0]} max={GUEST_LIST_LIMITS.text} />
+  const hintOf = ({ id: optionId, places, startsAt }: OwnQuestion["options"][number]): string => {
+    const demand = page.demands.get(optionId)
+    const own = who?.reply === "DECLINED" ? undefined : who?.answers.find(({ value }) => value === optionId)
+    const left = (places ?? 0) - (demand?.taken ?? 0)
+    const state = own?.isWaiting
+      ? t("own.waiting", { position: (demand?.waiting.indexOf(own.id) ?? 0) + 1 })
+      : own
+        ? t("own.hasPlace")
+        : left > 0
+          ? t("places.left", { count: left })
+          : t("own.full")
+    return [startsAt && dayAndTime(startsAt, page.event.zone, locale), places !== null && state]
+      .filter(Boolean)
+      .join(" · ")
+  }
+  return (
+    <Group title={label}>
+      {options.map((option) => {
+        const text = (
+          <>
+            {valueText(question, option.id, t)} <small className="block text-ink-2">{hintOf(option)}</small>
+          </>
+        )
+        const isChosen = values.includes(option.id)
+        return kind === "MULTIPLE" ? (
+          <Tick key={option.id} name={name} value={option.id} isTicked={isChosen}>
+            {text}
+          </Tick>
+        ) : (
+          <Radio key={option.id} name={name} value={option.id} defaultChecked={isChosen} disabled={option.hasBegun}>
+            {text}
+          </Radio>
+        )
+      })}
+      {kind === "CHOICE" ? (
+        <Radio name={name} value="" defaultChecked={values.length === 0}>
+          {t("own.none")}
+        </Radio>
+      ) : null}
+    </Group>
+  )
+}
+
+const dietOf = ({ page, words }: Props, who?: Attendee): string =>
+  fieldText("diet", page.needs.get(who?.id ?? "")?.diet, wordsFor(words.locale, "people"))
+
+function GuestFields({ at, ...props }: Props & { at: number }): ReactElement {
+  const {
+    page,
+    words: { t },
+  } = props
+  const guest = page.guests[at]
+  const prefix = `guest${at}.`
+  const fields = (
+    <>
+      <Hidden values={{ [`${prefix}id`]: guest?.id }} />
+      <Tick name={`${prefix}comes`} isTicked={guest !== undefined}>
+        {t(guest ? "own.guestComes" : "own.guestUnnamed")}
+      </Tick>
+      <Line
+        name={`${prefix}name`}
+        label={t("own.guestName")}
+        max={NAME_LIMIT}
+        value={guest?.isUnnamed ? "" : guest?.name}
+      />
+      {ofGuests(page).map((question) => (
+        <QuestionFields key={question.id} {...props} {...{ question, prefix }} who={guest} />
+      ))}
+      <Line name={`${prefix}diet`} label={t("own.guestDiet")} max={FIELDS.diet.limit} value={dietOf(props, guest)} />
+    </>
+  )
+  if (guest) return <Group title={t("own.guest", { number: at + 1 })}>{fields}</Group>
+  return (
+    <details className="mb-3 rounded-lg border border-line bg-white px-3">
+      <summary className="flex min-h-11 items-center text-blue">
+        {t(at === 0 ? "own.addGuest" : "own.addAnother")}
+      </summary>
+      {fields}
+    </details>
+  )
+}
+
+/** The form, which works without scripts. After the deadline it shows the answers and cannot be sent. */
+export function ReplyFields({ link, ...props }: Props & { link: string }): ReactElement {
+  const { page, words } = props
+  const { own, event, days, form, isOpen } = page
+  const { t, locale } = words
+  const when = [...new Set([event.startsOn, event.endsOn])].map((day) => dayText(day, locale)).join(" – ")
+  return (
+    <LinkForm name="reply" action={`/p/${link}/reply`}>
+      <p className="m-0 mb-3 text-ink-2">{when}</p>
+      <fieldset disabled={!isOpen} className="m-0 min-w-0 border-0 p-0">
+        <Group title={t("own.comes", { name: own.name })}>
+          {(["COMING", "DECLINED"] as const).map((reply) => (
+            <Tick
+              key={reply}
+              isOneOf
+              name="reply"
+              value={reply}
+              isTicked={own.reply === reply || (reply === "DECLINED" && own.reply === "ASKED")}
+            >
+              {t(`own.${reply}`)}
+            </Tick>
+          ))}
+        </Group>
+        {days.length > 1 ? (
+          <Group title={t("own.days")}>
+            <Hidden values={{ asksDays: "yes" }} />
+            {days.map((day) => (
+              <Tick key={day} name="days" value={day} isTicked={!own.absentDays.includes(day)}>
+                {dayText(day, locale)}
+              </Tick>
+            ))}
+          </Group>
+        ) : null}
+        {page.questions.map((question) => (
+          <QuestionFields key={question.id} {...props} question={question} who={own} prefix="" />
+        ))}
+        <Line name="diet" label={t("own.diet")} max={FIELDS.diet.limit} value={dietOf(props, own)} />
+        <Line
+          name="accessNeeds"
+          label={t("own.accessNeeds")}
+          max={FIELDS.accessNeeds.limit}
+          value={page.needs.get(own.id)?.accessNeeds}
+        />
+        {[...Array(mostGuestsOf(page)).keys()].map((at) => (
+          <GuestFields key={at} {...props} at={at} />
+        ))}
+        {isOpen ? <Send>{t("own.save")}</Send> : null}
+      </fieldset>
+      <p className="text-ink-2">
+        {isOpen ? t("own.until", { day: dayText(form.lastDay || event.endsOn, locale) }) : t("own.closed")}
+      </p>
+    </LinkForm>
+  )
+}

@@ -1,0 +1,55 @@
+import { answerForm } from "@/app/_link/answer-form"
+import { checkedRoute } from "@/app/_link/checked-route"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import type { FormResult } from "@/app/_link/parts"
+import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { ownReplyInput } from "@/lib/core/guest-list/schema"
+import { refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import { route } from "@/lib/platform/route"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { answerReplyForm, replyPageFor } from "@/lib/workflows/personal-page/store/reply"
+import type { LinkContext } from "../context"
+import { ReplyFields, readReply } from "./fields"
+
+async function replyPage(link: string, result: FormResult | "saved"): Promise<Response> {
+  const delegate = await delegateByToken(link)
+  const page = delegate && (await replyPageFor(delegate, clock.now()))
+  if (!page) return gonePage()
+  const locale = await currentLocale()
+  const t = wordsFor(locale, "guestList")
+  const waits = [page.own, ...page.guests].some(
+    ({ answers, reply }) => reply === "COMING" && answers.some(({ isWaiting }) => isWaiting),
+  )
+  const outcome = result === "saved" ? { done: t(waits ? "own.savedWaiting" : "own.saved") } : result
+  return linkPage(
+    { home: `/p/${link}`, title: page.event.title, ...outcome },
+    <ReplyFields {...{ page, link }} words={{ t, locale }} />,
+  )
+}
+
+/** The attendee's own reply: coming or not, days, choices, guests and needs. */
+export const GET = route({}, async (request: Request, { params }: LinkContext) =>
+  replyPage((await params).link, new URL(request.url).searchParams.has("saved") ? "saved" : {}),
+)
+
+export const POST = checkedRoute(
+  "/reply",
+  { writes: true, bytes: 200_000 },
+  async (request: Request, { params }: LinkContext, arrived) => {
+    const { link } = await params
+    const delegate = await delegateByToken(link)
+    if (!delegate) return gonePage()
+    const reply = ownReplyInput.safeParse(readReply(new URLSearchParams(await request.text())))
+    const outcome = reply.success
+      ? await editPlan(answerReplyForm)(delegate, reply.data, arrived)
+      : refuse({ code: "bad_input" })
+    return answerForm(request, outcome, {
+      next: () => `/p/${link}/reply?saved`,
+      again: ({ words }) => replyPage(link, { refused: words }),
+    })
+  },
+)

@@ -1,0 +1,78 @@
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { type Roster, rosterFor } from "@/lib/core/people/queries/roster"
+import type { RosterView } from "@/lib/core/people/schema/roster-view"
+import { mayReadPresence } from "@/lib/core/presence/policy"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { namesSessions } from "../rules/answers"
+import { daysColumn, partyColumns, questionColumn, replyColumn } from "../rules/columns"
+import { type Total, totalOfDays, totalOfQuestion } from "../rules/totals"
+import { REPLY_STATES, type ReplyState } from "../schema"
+import { loadAttendees, loadDemand } from "./attendees"
+import { loadQuestions } from "./questions"
+import { loadSeatColumns } from "./seats"
+
+/** `replies`: how many have each, if anybody has replied. */
+export type GuestList = Roster & {
+  readonly totals: readonly Total[]
+  readonly replies: readonly { readonly reply: ReplyState; readonly count: number }[]
+}
+
+/**
+ * The list of people with their replies, days, answers and seats. Answers that name no session are personal data. Null when the
+ * actor may not see the event.
+ */
+export async function guestListFor(
+  actor: Actor,
+  eventId: string,
+  view: Pick<RosterView, "columns">,
+  locale: Locale,
+): Promise<GuestList | null> {
+  const roster = await rosterFor(actor, eventId)
+  if (!roster) return null
+  const { event, maySeePersonal, rows } = roster
+  const words = { t: wordsFor(locale, "guestList"), locale }
+  const isOrdinary = hasGuestList(event)
+  const people = await loadAttendees(db(), eventId)
+  const questions = (isOrdinary ? await loadQuestions(db(), eventId) : []).filter(
+    (question) => maySeePersonal || namesSessions(question),
+  )
+  const demands = questions.length > 0 ? await loadDemand(db(), eventId) : new Map()
+  const days = isOrdinary ? eventDays(event).map(({ iso }) => iso) : []
+  const columns = [
+    ...(mayReadPresence(actor) ? [replyColumn(people, isOrdinary, words)] : []),
+    ...(days.length > 1 || people.some(({ absentDays }) => absentDays.length > 0)
+      ? [daysColumn(people, days, words)]
+      : []),
+    ...questions.map((question) => questionColumn(question, demands, words)),
+    ...(isOrdinary ? partyColumns(people, words) : []),
+    ...(await loadSeatColumns(eventId, view.columns === "" ? null : view.columns.split(","), words)),
+  ]
+  const attendees = new Map(people.map((person) => [person.id, person]))
+  for (const row of rows) {
+    const attendee = attendees.get(row.id)
+    if (!attendee) continue
+    row.cells = Object.fromEntries(
+      columns.flatMap(({ id, cell }) => [cell(attendee)].flatMap((own) => (own ? [[id, own]] : []))),
+    )
+    if (attendee.guestOfId) row.guestOfId = attendee.guestOfId
+  }
+  const isShown = (id: string): boolean => columns.some((column) => column.id === id && column.isInUse)
+  const counted = questions.filter(
+    (question) => question.kind !== "TEXT" && (question.isAsked || namesSessions(question)),
+  )
+  return {
+    ...roster,
+    added: columns.map(({ cell: _, ...column }) => column),
+    totals: [
+      ...(isShown("days") && days.length > 1 ? [totalOfDays(people, days, words)] : []),
+      ...counted.map((question) => totalOfQuestion(question, demands, words)),
+    ],
+    replies: (isShown("reply") ? REPLY_STATES : [])
+      .map((reply) => ({ reply, count: people.filter((person) => person.reply === reply).length }))
+      .filter(({ count }) => count > 0),
+  }
+}

@@ -1,0 +1,103 @@
+import type { AddedCell, AddedColumn } from "@/lib/core/people/schema/columns"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { type Attendee, type Demand, type Option, type Question, REPLIES, type ReplyState } from "../schema"
+import { valuesOf } from "./answers"
+import { daysText, dayText, valuesText, valueText, type Words } from "./words"
+
+export type ColumnWithCells = AddedColumn & { cell(attendee: Attendee): AddedCell | null }
+
+const TONES = { COMING: "pine", DECLINED: "seal", NONE: "neutral", ASKED: "amber", REPLACED: "amber" } as const
+
+/** A congress approves leave on its own pages, so its replies are not `isEdited` here. */
+export const replyColumn = (people: readonly Attendee[], isEdited: boolean, { t }: Words): ColumnWithCells => ({
+  id: "reply",
+  label: t("columns.reply"),
+  isInUse: people.some(({ reply }) => reply !== "NONE"),
+  ...(isEdited && { editor: "one", options: REPLIES.map((value) => ({ value, label: t(`reply.${value}`) })) }),
+  cell: ({ reply }) => ({ values: [reply], text: t(`reply.${reply}`), tone: TONES[reply] }),
+})
+
+export const isExpected = (reply: ReplyState): boolean => reply !== "DECLINED" && reply !== "REPLACED"
+
+export function daysColumn(people: readonly Attendee[], days: readonly string[], words: Words): ColumnWithCells {
+  const texts = new Map<string, string>()
+  return {
+    id: "days",
+    label: words.t("columns.days"),
+    isInUse: people.some(({ absentDays }) => absentDays.length > 0),
+    editor: "several",
+    options: days.map((value) => ({ value, label: dayText(value, words.locale) })),
+    cell({ absentDays }) {
+      const text = texts.get(absentDays.join()) ?? daysText(absentDays, days, words)
+      texts.set(absentDays.join(), text)
+      return { values: days.filter((day) => !absentDays.includes(day)), text }
+    },
+  }
+}
+
+/** "4 left", or "full, 2 waiting". Undefined without a limit. */
+export function placesText({ places }: Option, demand: Demand | undefined, t: Words["t"]): string | undefined {
+  if (places === null) return undefined
+  const left = places - (demand?.taken ?? 0)
+  return left > 0 ? t("places.left", { count: left }) : t("places.full", { waiting: demand?.waiting.length ?? 0 })
+}
+
+export function questionColumn(
+  question: Question,
+  demands: ReadonlyMap<string, Demand>,
+  { t }: Words,
+): ColumnWithCells {
+  const { id, label, kind } = question
+  const options = question.options.map((option) => ({
+    value: option.id,
+    label: valueText(question, option.id, t),
+    hint: placesText(option, demands.get(option.id), t),
+  }))
+  return {
+    id,
+    label,
+    isInUse: true,
+    editor: kind === "TEXT" ? "text" : kind === "MULTIPLE" ? "several" : "one",
+    options: kind === "MULTIPLE" || kind === "TEXT" ? options : [...options, { value: "", label: t("noAnswer") }],
+    cell(attendee) {
+      const values = valuesOf(attendee, id)
+      if (values.length === 0) return null
+      const waiting = attendee.answers.find((answer) => answer.questionId === id && answer.isWaiting)
+      const position = (demands.get(waiting?.value ?? "")?.waiting.indexOf(waiting?.id ?? "") ?? -1) + 1
+      return {
+        values,
+        text: valuesText(question, values, t),
+        ...(position > 0 && { note: t("places.waiting", { position }) }),
+      }
+    },
+  }
+}
+
+/** Whom somebody brings, and whose guest they are. */
+export function partyColumns(people: readonly Attendee[], { t }: Words): ColumnWithCells[] {
+  const parties = groupedBy(people, ({ guestOfId }) => guestOfId)
+  const names = new Map(people.map(({ id, name }) => [id, name]))
+  const cellOf = (text = ""): AddedCell | null => (text === "" ? null : { values: [text], text })
+  return [
+    {
+      id: "guests",
+      label: t("columns.guests"),
+      isInUse: people.some(({ guestOfId }) => guestOfId),
+      editor: "text",
+      hint: t("guestsHint"),
+      cell: ({ id }) =>
+        cellOf(
+          parties
+            .get(id)
+            ?.map(({ name, isUnnamed }) => (isUnnamed ? "+1" : name))
+            .join("; "),
+        ),
+    },
+    {
+      id: "host",
+      label: t("columns.host"),
+      isInUse: false,
+      cell: ({ guestOfId }) => cellOf(names.get(guestOfId ?? "")),
+    },
+  ]
+}

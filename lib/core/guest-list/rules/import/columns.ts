@@ -1,0 +1,111 @@
+import type { EventDay } from "@/lib/core/events/rules/event-days"
+import type { Ask } from "@/lib/core/imports/rules/judge"
+import { KEEP } from "@/lib/core/imports/schema/preview"
+import { DECLINES, lettersOf, PERSONAL_DETAIL } from "@/lib/core/meetings/rules/sign-ups"
+import type { Entry } from "@/lib/core/people/rules/import/entry"
+import { SENT_AT } from "@/lib/core/people/rules/import/latest"
+import { GUEST_HEADING } from "@/lib/core/people/rules/import/party"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { GUEST_LIST_LIMITS, type Question } from "../../schema"
+import { daysAskedIn, holdsTickets } from "./days"
+
+/** What a column that is no field of a person is read as. `day`: yes or no for the days in its heading. `text`: kept as written. */
+const USES = ["reply", "days", "day", "CHOICE", "YES_NO", "MEAL", "guests", "text"] as const
+type Use = (typeof USES)[number] | "TEXT"
+
+/** `texts`: its different values. `question`: the one that it answers, if the event has that already. */
+export type AnswerColumn = {
+  readonly heading: string
+  readonly use: Use
+  readonly texts: readonly string[]
+  readonly question?: Question
+}
+
+export type EventAsks = {
+  readonly eventId: string
+  readonly days: readonly EventDay[]
+  readonly questions: readonly Question[]
+  /** The titles and the texts for participants of its sessions. */
+  readonly sessions: readonly string[]
+  /** The headings of the columns that were found to hold replies. */
+  readonly replyHeadings: ReadonlySet<string>
+  /** The headings of an export's own columns, in every language. */
+  readonly ownHeadings: Readonly<Record<"reply" | "days" | "guests", readonly string[]>>
+}
+
+export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
+const MEAL = /\b(?:main(?: course)?|entr[eé]e|starter|dessert|dish|menu|meal)\b|主菜|主食|套餐|餐品/i
+const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|论坛|工作坊|分会场|场次|线路|课程/i
+/** Such a column may name a session, but not its audience. */
+const NO_BOOKING =
+  /speak|present|chair|moderat|title|interest|wait|note|comment|second choice|\btable\b|演讲|主持|题目|候补|备注|桌/i
+
+/** How many cells have each text, by heading. A column without any text is there too. */
+function tally(entries: readonly Entry[]): Map<string, Map<string, number>> {
+  const columns = new Map<string, Map<string, number>>()
+  for (const source of new Set(entries.map(({ row }) => row.source)))
+    for (const { use, heading } of source.columns) if (use === KEEP && heading !== "") columns.set(heading, new Map())
+  for (const { heading, text } of entries.flatMap(({ row }) => row.kept)) {
+    const texts = columns.get(heading) ?? new Map<string, number>()
+    columns.set(heading, texts.set(text, (texts.get(text) ?? 0) + 1))
+  }
+  return columns
+}
+
+function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event: EventAsks): (typeof USES)[number] {
+  const texts = [...counts.keys()]
+  const cells = (fits: (text: string) => boolean): number =>
+    texts.filter(fits).reduce((sum, text) => sum + (counts.get(text) ?? 0), 0)
+  const all = cells(() => true)
+  const [yes = 0, no = 0] = [ACCEPTS, DECLINES].map((words) => cells((text) => words.test(text)))
+  if (daysAskedIn(heading, event.days).length > 0) return "day"
+  if (holdsTickets(heading, texts, event.days)) return "days"
+  if (GUEST_HEADING.test(heading)) return "guests"
+  if (event.replyHeadings.has(heading)) return "reply"
+  if (all === 0 || SENT_AT.test(heading)) return "text"
+  if (
+    texts.every((text) => /^[\d.]+$/.test(text)) &&
+    !OF_SESSIONS.test(heading) &&
+    texts.some((text) => Number(text) > 1)
+  )
+    return "text"
+  if (yes + no === all || (yes > 0 && (yes + no) * 2 > all)) return "YES_NO"
+  if (NO_BOOKING.test(heading) || texts.length > GUEST_LIST_LIMITS.options * 4) return "text"
+  if (MEAL.test(heading)) return "MEAL"
+  const sessions = new Set(event.sessions.map(lettersOf))
+  if (OF_SESSIONS.test(heading) || texts.some((text) => sessions.has(lettersOf(text)))) return "CHOICE"
+  return all >= 4 && texts.length * 2 <= all && texts.length <= 12 && !PERSONAL_DETAIL.test(heading) ? "CHOICE" : "text"
+}
+
+/** The use of each further column. One that answers a question of the event keeps that use, and the others are proposed. */
+export function readColumns(entries: readonly Entry[], event: EventAsks, ask: Ask): AnswerColumn[] {
+  let room = GUEST_LIST_LIMITS.questions - event.questions.length
+  return Array.from(tally(entries), ([heading, counts]): AnswerColumn => {
+    const texts = [...counts.keys()]
+    const question =
+      event.questions.find((known) => known.heading === heading) ??
+      event.questions.find(({ label }) => label === heading)
+    if (question) return { heading, texts, question, use: question.kind === "MULTIPLE" ? "CHOICE" : question.kind }
+    const own = (["reply", "days", "guests"] as const).find((use) => event.ownHeadings[use].includes(heading))
+    const proposed = own ?? proposeUse(heading, counts, event)
+    const fitsQuestion = room > 0 && [heading, ...texts].every(({ length }) => length <= GUEST_LIST_LIMITS.label)
+    const isQuestion = (use: string): boolean => use === "CHOICE" || use === "YES_NO" || use === "MEAL"
+    const offered = USES.filter((use) => (use !== "day" || proposed === "day") && (fitsQuestion || !isQuestion(use)))
+    const assumed = offered.includes(proposed) ? proposed : "text"
+    const repeats =
+      [...counts.values()].some((count) => count > 1) &&
+      texts.length <= GUEST_LIST_LIMITS.options &&
+      !SENT_AT.test(heading)
+    if (texts.length === 0 || (assumed === "text" && !repeats)) return { heading, texts, use: assumed }
+    const answer = ask({
+      key: `use:${event.eventId}:${fingerprint(heading)}`,
+      code: "column_use",
+      data: { heading },
+      options: offered.map((id) => ({ id, label: { word: `guestList.uses.${id}` } })),
+      assumed,
+    })
+    const use = offered.find((id) => id === answer) ?? assumed
+    if (isQuestion(use)) room -= 1
+    return { heading, texts, use }
+  })
+}

@@ -1,0 +1,115 @@
+import type { Change, Shown } from "@/lib/core/imports/schema/preview"
+import type { Imported } from "@/lib/core/people/rules/import/changes"
+import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Attendee, Reply } from "../../schema"
+import { areSame, valuesOf } from "../answers"
+import type { AnswerColumn, EventAsks } from "./columns"
+import type { RowAnswers } from "./values"
+
+/**
+ * What changes for one person. `inFile`: what the file says, for the next import. `partnerAt`: the positions of the people in the
+ * file who join their party.
+ */
+export type PersonAnswers = Pick<RowAnswers, "reply" | "absentDays" | "guests" | "answers"> & {
+  readonly inFile: Record<string, string>
+  partnerAt?: readonly number[]
+}
+
+export type Stored = { readonly attendees: readonly Attendee[]; readonly imported: ReadonlyMap<string, Imported> }
+
+/** `rows` are in the order of `people`. */
+type File = {
+  readonly rows: readonly RowAnswers[]
+  readonly people: readonly PlannedPerson[]
+  readonly columns: readonly AnswerColumn[]
+}
+
+const word = (key: string): Shown => ({ word: `guestList.${key}` })
+
+/**
+ * Finds what the file changes, and adds that to the people's preview. A value counts only if the last file had another, so that a
+ * repeated file does not overwrite a later answer.
+ */
+export function compareAnswers(
+  { rows, people, columns }: File,
+  { attendees, imported }: Stored,
+  event: EventAsks,
+): PersonAnswers[] {
+  const known = new Map(attendees.map((attendee) => [attendee.id, attendee]))
+  const parties = groupedBy(attendees, ({ guestOfId }) => guestOfId)
+  const rowsNamed = groupedBy([...people.keys()], (at) => people[at]?.write.values.name)
+  const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
+  const inParty = new Set<number>()
+  return rows.map((row, at) => {
+    const { write, shown } = people[at] as PlannedPerson
+    const before = known.get(write.listed?.id ?? "")
+    const earlier: Readonly<Record<string, string | undefined>> = imported.get(write.listed?.id ?? "") ?? {}
+    const found: PersonAnswers = { inFile: {}, answers: {} }
+    function isNews(key: string, values: readonly string[], stored: readonly string[], change: Change): boolean {
+      const text = values.toSorted().join("\n")
+      if (text === (earlier[key] ?? "")) return false
+      found.inFile[key] = text
+      if (areSame(values, stored)) return false
+      if (before) shown.push(change)
+      return true
+    }
+    const given = (reply = "NONE"): string[] => (reply === "NONE" ? [] : [reply])
+    const ofReply = (to: Reply): Change => ({
+      label: word("columns.reply"),
+      from: word(`reply.${before?.reply ?? "NONE"}`),
+      to: word(`reply.${to}`),
+    })
+    if (row.reply && isNews("reply", given(row.reply), given(before?.reply), ofReply(row.reply)))
+      found.reply = row.reply
+    const coming = (absent: readonly string[] = []): string =>
+      event.days.flatMap(({ iso }) => (absent.includes(iso) ? [] : iso)).join(" ")
+    const ofDays = { label: word("columns.days"), from: coming(before?.absentDays), to: coming(row.absentDays) }
+    if (row.absentDays && isNews("days", row.absentDays, before?.absentDays ?? [], ofDays))
+      found.absentDays = row.absentDays
+    for (const { heading, question, use } of columns) {
+      const labels = row.answers[heading]
+      const stored =
+        before && question
+          ? valuesOf(before, question.id).map(
+              (value) => question.options.find(({ id }) => id === value)?.label ?? value,
+            )
+          : []
+      const text = (own: readonly string[]): Shown => (use === "YES_NO" && own[0] ? word(own[0]) : own.join("; "))
+      if (
+        labels &&
+        isNews(`answer ${heading}`, labels, stored, { label: heading, from: text(stored), to: text(labels) })
+      )
+        found.answers[heading] = labels
+    }
+    // Somebody who has a row of their own is no further person. Without an address of their own, they join the party.
+    const partners = (row.guests ?? []).flatMap((name) =>
+      rowsNamed.get(name)?.length === 1 ? (rowsNamed.get(name) ?? []) : [],
+    )
+    const joining = partners.filter((other) => {
+      const { listed, values } = (people[other] as PlannedPerson).write
+      return (
+        !inParty.has(at) &&
+        other !== at &&
+        !inParty.has(other) &&
+        !listed &&
+        (values.email === ""
+          ? write.values.email !== "" || other > at
+          : other > at && values.email === write.values.email)
+      )
+    })
+    for (const other of joining) inParty.add(other).add(at)
+    if (joining.length > 0) found.partnerAt = joining
+    const party = (parties.get(before?.id ?? "") ?? []).map(({ name, isUnnamed }) => (isUnnamed ? "" : name))
+    const names = (row.guests ?? []).filter(
+      (name) => party.includes(name) || name === "" || !(rowsNamed.has(name) || listedNames.has(name)),
+    )
+    const marked = (own: readonly string[]): string[] => own.map((name, nth) => name || `+${nth + 1}`)
+    const ofGuests = { label: word("columns.guests"), from: marked(party).join("; "), to: marked(names).join("; ") }
+    const speaksOfGuests = row.guests !== undefined || earlier.guestsInName !== undefined
+    if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests))
+      found.guests = names
+    if (row.guests?.length && columns.every(({ use }) => use !== "guests")) found.inFile.guestsInName = "yes"
+    return found
+  })
+}

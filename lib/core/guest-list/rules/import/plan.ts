@@ -1,0 +1,125 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Ask } from "@/lib/core/imports/rules/judge"
+import { lettersOf } from "@/lib/core/meetings/rules/sign-ups"
+import type { Entry } from "@/lib/core/people/rules/import/entry"
+import { byTimeSent, SENT_AT } from "@/lib/core/people/rules/import/latest"
+import { splitParty } from "@/lib/core/people/rules/import/party"
+import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
+import { NO, type QuestionKind, YES } from "../../schema"
+import { type AnswerColumn, type EventAsks, readColumns } from "./columns"
+import { compareAnswers, type PersonAnswers, type Stored } from "./compare"
+import { type RowAnswers, ValueReader } from "./values"
+
+/** `labels`: the options that the file uses. `id`: the event has the question already. */
+type QuestionWrite = {
+  readonly id?: string
+  readonly heading: string
+  readonly kind: QuestionKind
+  readonly labels: readonly string[]
+}
+
+/** `people` are in the order of the import's. `guestsAt`: the heading of the question to whose sessions guests come. `read`: the headings that are no longer kept as text. */
+export type AnswerWrites = {
+  readonly questions: readonly QuestionWrite[]
+  readonly people: readonly PersonAnswers[]
+  readonly guestsAt: string | null
+  readonly read: readonly string[]
+  readonly hasDays: boolean
+}
+
+const OCCASION = /dinner|banquet|gala|lunch|reception|party|宴|酒会/i
+const REGISTERED = {
+  key: "registered",
+  code: "registered",
+  options: plainOptions("yes", "no"),
+  assumed: "yes",
+  lasting: [],
+}
+
+/** Reads the further columns of a file as answers. Made before the people are planned, because a row with an open question waits. */
+export class AnswerImport {
+  readonly #columns: AnswerColumn[]
+  readonly #rows: Map<Entry, RowAnswers>
+  readonly #read: string[]
+  #people: PersonAnswers[] = []
+
+  constructor(
+    entries: readonly Entry[],
+    private readonly event: EventAsks,
+    ask: Ask,
+  ) {
+    const named = entries.filter(({ placeholder, row }) => !placeholder && !row.isStopped)
+    this.#columns = readColumns(named, event, ask)
+    const reader = new ValueReader(this.#columns, event)
+    const uses = this.#columns.map(({ use }) => use)
+    const isForm = this.#columns.some(
+      ({ heading, use, texts }) =>
+        SENT_AT.test(heading) || (texts.length > 0 && (use === "days" || use === "day" || use === "MEAL")),
+    )
+    const comes = isForm && !uses.includes("reply") && ask(REGISTERED) === "yes"
+    this.#rows = new Map(
+      named.map((entry) => {
+        const read = reader.read(entry)
+        const party = splitParty(entry)
+        if (party)
+          read.guests =
+            party.includes("") && read.guests?.length ? read.guests : [...new Set([...party, ...(read.guests ?? [])])]
+        if (party?.includes("") && !read.guests?.some(Boolean)) read.guests = party
+        return [entry, comes ? { ...read, reply: "COMING" } : read]
+      }),
+    )
+    // The name of a ticket says more than its days.
+    const isTicket = ({ use, heading }: AnswerColumn): boolean =>
+      use === "days" && !event.ownHeadings.days.includes(heading)
+    this.#read = this.#columns
+      .filter((column) => column.use !== "text" && !isTicket(column))
+      .map(({ heading }) => heading)
+    for (const { row } of named) row.kept = row.kept.filter(({ heading }) => !this.#read.includes(heading))
+  }
+
+  /** What the latest of a person's rows says. */
+  #latest(people: readonly PlannedPerson[]): RowAnswers[] {
+    const compare = people.some(({ entry }) => entry.doubles)
+      ? byTimeSent([...this.#rows.keys()].map(({ row }) => row))
+      : () => 0
+    return people.map(({ entry }) => {
+      const rows = [entry, ...(entry.doubles ?? [])]
+        .sort((a, b) => compare(b.row, a.row))
+        .flatMap((own) => this.#rows.get(own) ?? [])
+      const latest = <Key extends "reply" | "absentDays" | "guests">(key: Key): RowAnswers[Key] | undefined =>
+        rows.find((row) => row[key] !== undefined)?.[key]
+      const answers = Object.fromEntries(rows.toReversed().flatMap((row) => Object.entries(row.answers)))
+      return { answers, reply: latest("reply"), absentDays: latest("absentDays"), guests: latest("guests") }
+    })
+  }
+
+  /** Finds what the file changes, and adds that to the preview. */
+  compare(people: readonly PlannedPerson[], stored: Stored): void {
+    this.#people = compareAnswers({ rows: this.#latest(people), people, columns: this.#columns }, stored, this.event)
+  }
+
+  writes(): AnswerWrites {
+    const rows = [...this.#rows.values()]
+    const questions = this.#columns.flatMap(({ heading, use, question }): QuestionWrite[] => {
+      if (use !== "CHOICE" && use !== "YES_NO" && use !== "MEAL" && use !== "TEXT") return []
+      const given = rows.map(({ answers }) => answers[heading] ?? [])
+      const labels = use === "YES_NO" ? [YES, NO] : use === "TEXT" ? [] : [...new Set(given.flat())]
+      const kind = question?.kind ?? (given.some(({ length }) => length > 1) ? "MULTIPLE" : use)
+      return question || labels.length > 0 ? [{ id: question?.id, heading, kind, labels }] : []
+    })
+    const occasion = this.#columns
+      .filter(({ use }) => use === "guests")
+      .map(({ heading }) => OCCASION.exec(heading)?.[0])
+      .find(Boolean)
+    const named = questions.find(
+      ({ kind, heading }) => kind === "YES_NO" && occasion && lettersOf(heading).includes(lettersOf(occasion)),
+    )
+    return {
+      questions,
+      people: this.#people,
+      read: this.#read,
+      guestsAt: named?.heading ?? rows.find(({ guestAt }) => guestAt)?.guestAt ?? null,
+      hasDays: rows.some(({ absentDays }) => absentDays),
+    }
+  }
+}

@@ -1,0 +1,189 @@
+import { type Doubt, joinChosen, KEEP, type Option, splitChosen } from "@/lib/core/imports/schema/preview"
+import { DECLINES, lettersOf } from "@/lib/core/meetings/rules/sign-ups"
+import type { Entry } from "@/lib/core/people/rules/import/entry"
+import { readGuests } from "@/lib/core/people/rules/import/party"
+import { readRegistrationStates } from "@/lib/core/people/rules/import/registration-states"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { saysNone } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
+import { GUEST_LIST_LIMITS, NO, REPLIES, type Reply, YES } from "../../schema"
+import { ACCEPTS, type AnswerColumn, type EventAsks } from "./columns"
+import { daysAskedIn, daysOfTicket } from "./days"
+
+/** What one row says. What its file has no column for is undefined. `answers`: labels or texts, by heading. */
+export type RowAnswers = {
+  reply?: Reply
+  absentDays?: string[]
+  guests?: string[]
+  /** The heading of the question whose yes has brought a guest. */
+  guestAt?: string
+  readonly answers: Record<string, string[]>
+}
+
+type Meaning = Pick<Doubt, "options" | "assumed" | "multiple">
+
+const word =
+  (group: string) =>
+  (id: string): Option => ({ id, label: { word: `guestList.${group}.${id}` } })
+
+const UNDECIDED =
+  /^(?:no reply|pending|maybe|tb[acd]|not (?:sure|yet)|invited|(?:un|not )paid|awaiting.*|wait.*|未回复|待.*|未(?:支付|付款|缴费))$/i
+
+function replyMeaning(text: string): Meaning {
+  const { gone = [], unknown = [] } = readRegistrationStates("RSVP", [text, "yes"], []) ?? {}
+  const isAway = gone.includes(text) || /[请病事公]假/u.test(text)
+  const assumed = UNDECIDED.test(text) ? "NONE" : isAway ? "DECLINED" : unknown.includes(text) ? undefined : "COMING"
+  return { options: REPLIES.map(word("reply")), assumed }
+}
+
+const WITH_GUEST =
+  /^(?:yes\W*)?(?:\+ ?1|(?:with|plus|and) (?:a |my )?(?:one|guest|partner|spouse))\W*$|^(?:是|参加)?[，,]?携/i
+const DOUBTFUL = /wait|cancel|maybe|\bif\b|\bbut\b|\bnot?\b.*\byes|\+|guest|partner|候补|取消/i
+
+function yesMeaning(text: string): Meaning {
+  const options = [YES, "withGuest", NO, "none"].map(word("meanings"))
+  if (WITH_GUEST.test(text)) return { options, assumed: "withGuest" }
+  if (UNDECIDED.test(text) || (saysNone(text) && yesOrNo(text) === null)) return { options, assumed: "none" }
+  if (DOUBTFUL.test(text)) return { options }
+  return { options, assumed: ACCEPTS.test(text) ? YES : DECLINES.test(text) ? NO : undefined }
+}
+
+/** A cell lists several choices if they are parted clearly, or if one of them also stands alone. */
+function choicesIn(text: string, { texts, question, use }: AnswerColumn): string[] {
+  const labels = question?.options.map(({ label }) => label) ?? []
+  if (use === "MEAL" || labels.includes(text) || (question && question.kind !== "MULTIPLE")) return [text]
+  const split = (cell: string, marks: RegExp): string[] =>
+    cell
+      .split(marks)
+      .map((part) => part.trim())
+      .filter(Boolean)
+  return split(text, /[;；|\n]/).flatMap((cell) => {
+    const parts = split(cell, /[,，、]/)
+    return !labels.includes(cell) && parts.some((part) => part !== cell && [...texts, ...labels].includes(part))
+      ? parts
+      : [cell]
+  })
+}
+
+const meansNone = (text: string): boolean =>
+  saysNone(text) || /^(?:no|none|neither|not attending|不参加|无)$/i.test(text)
+
+const OWN = "*own"
+
+/** Reads cells through what their values mean. Each different value is stated or asked once, with its count. */
+export class ValueReader {
+  readonly #doubts = new Map<string, Doubt>()
+  /** By heading, the labels that its values can mean. */
+  readonly #labels = new Map<string, string[]>()
+
+  constructor(
+    private readonly columns: readonly AnswerColumn[],
+    private readonly event: EventAsks,
+  ) {
+    for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL")) {
+      const known = column.question?.options.map(({ label }) => label) ?? []
+      const found = column.texts.flatMap((text) => choicesIn(text, column)).filter((text) => !meansNone(text))
+      this.#labels.set(
+        column.heading,
+        [
+          ...new Map([...known, ...found].toReversed().map((label) => [lettersOf(label) || label, label])).values(),
+        ].reverse(),
+      )
+    }
+  }
+
+  #ask({ row }: Entry, heading: string, value: string, meaningOf: () => Meaning): string | undefined {
+    const key = `value:${this.event.eventId}:${fingerprint(`${heading}\n${value}`)}`
+    const doubt = this.#doubts.get(key) ?? {
+      key,
+      code: "value_meaning",
+      data: { heading, value: value.slice(0, 80) },
+      ...meaningOf(),
+    }
+    this.#doubts.set(key, doubt)
+    const at = row.source.columns.findIndex((column) => column.heading === heading)
+    return row.ask(KEEP as never, doubt, undefined, at < 0 ? KEEP : at)
+  }
+
+  #choice(entry: Entry, { heading, question }: AnswerColumn, text: string): string[] {
+    const labels = (this.#labels.get(heading) ?? []).slice(0, GUEST_LIST_LIMITS.options)
+    const own = labels.find((label) => (lettersOf(label) || label) === (lettersOf(text) || text))
+    const answer = this.#ask(entry, heading, text, () => {
+      const known = question?.options.find(({ label }) => label === own || text.startsWith(`${label} (`))?.label
+      const isNew = question !== undefined && known === undefined
+      const others = labels
+        .filter((label) => label !== own || !isNew)
+        .map((label) => ({ id: fingerprint(label), label }))
+      const options = [
+        ...others,
+        word("meanings")("none"),
+        ...(isNew && own ? [{ id: OWN, label: { word: "guestList.meanings.newOption" } }] : []),
+      ]
+      const meant = known ?? (isNew ? undefined : own)
+      return { options, assumed: meant ? fingerprint(meant) : meansNone(text) ? "none" : undefined }
+    })
+    return answer === OWN && own ? [own] : labels.filter((label) => fingerprint(label) === answer)
+  }
+
+  #days(entry: Entry, heading: string, text: string): string[] | undefined {
+    const all = this.event.days.map(({ iso }) => iso)
+    const answer = this.#ask(entry, heading, text, () => {
+      const named = daysOfTicket(text, this.event.days)
+      const assumed = /^(?:chosen sessions only|仅所选场次)$/i.test(text) ? [] : named.length > 0 ? named : all
+      return { options: all.map((day) => ({ id: day, label: { day } })), multiple: true, assumed: joinChosen(assumed) }
+    })
+    return answer === undefined ? undefined : splitChosen(answer)
+  }
+
+  /** Without a ticket, columns headed by days count. There an empty cell is a no only beside a yes for another day. */
+  #absentDays(entry: Entry, cells: readonly [AnswerColumn, string][]): string[] | undefined {
+    const tickets = cells.filter(([{ use }]) => use === "days")
+    const asked = cells.filter(([{ use }]) => use === "day")
+    if (tickets.length + asked.length === 0) return undefined
+    const all = this.event.days.map(({ iso }) => iso)
+    const given = tickets.flatMap(([{ heading }, text]) =>
+      text === "" ? [] : [this.#days(entry, heading, text) ?? all],
+    )
+    if (given.length > 0) return all.filter((day) => !given.flat().includes(day))
+    const byDay = asked.map(([{ heading }, text]) => ({
+      days: daysAskedIn(heading, this.event.days),
+      answer: text === "" ? "" : this.#ask(entry, heading, text, () => yesMeaning(text)),
+    }))
+    const daysWith = (fits: (answer?: string) => boolean): string[] =>
+      byDay.filter(({ answer }) => fits(answer)).flatMap(({ days }) => days)
+    const coming = daysWith((answer) => answer !== "" && answer !== NO)
+    const hasYes = byDay.some(({ answer }) => answer === YES || answer === "withGuest")
+    return all.filter((day) => !coming.includes(day) && daysWith((answer) => answer === NO || hasYes).includes(day))
+  }
+
+  read(entry: Entry): RowAnswers {
+    const { kept, source } = entry.row
+    const cells = this.columns.flatMap((column): [AnswerColumn, string][] => {
+      const text = kept.find(({ heading }) => heading === column.heading)?.text
+      return text !== undefined || source.columns.some(({ heading }) => heading === column.heading)
+        ? [[column, text ?? ""]]
+        : []
+    })
+    const read: RowAnswers = { answers: {}, absentDays: this.#absentDays(entry, cells) }
+    for (const [column, text] of cells) {
+      const { heading, use } = column
+      if (use === "guests") read.guests = [...(read.guests ?? []), ...readGuests(text)]
+      if (use === "TEXT") read.answers[heading] = text === "" ? [] : [text.slice(0, GUEST_LIST_LIMITS.text)]
+      if (use === "CHOICE" || use === "MEAL")
+        read.answers[heading] =
+          text === "" ? [] : [...new Set(choicesIn(text, column).flatMap((part) => this.#choice(entry, column, part)))]
+      if (use === "YES_NO") {
+        const answer = text === "" ? "none" : this.#ask(entry, heading, text, () => yesMeaning(text))
+        read.answers[heading] = answer === "none" || !answer ? [] : [answer === NO ? NO : YES]
+        if (answer === "withGuest") read.guestAt = heading
+      }
+      if (use === "reply") {
+        const answer = text === "" ? "NONE" : this.#ask(entry, heading, text, () => replyMeaning(text))
+        // Of several columns, a no goes before a yes.
+        read.reply = (["DECLINED", "COMING", "NONE"] as const).find((reply) => reply === answer || reply === read.reply)
+      }
+    }
+    if (read.guestAt && !read.guests?.length) read.guests = [""]
+    return read
+  }
+}

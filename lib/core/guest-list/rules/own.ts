@@ -1,0 +1,44 @@
+import type { Answers, Attendee, OwnReply, Wanted } from "../schema"
+import type { OwnForm } from "../schema/own"
+import { valuesOf } from "./answers"
+
+/** The questions that a host answers for each guest. */
+export const ofGuests = ({ questions }: OwnForm): OwnForm["questions"] =>
+  questions.filter(({ kind }) => kind === "MEAL")
+
+export const mostGuestsOf = ({ form, own, guests }: OwnForm): number =>
+  own.guestOfId ? 0 : Math.max(form.mostGuests, guests.length)
+
+/** Answers to these questions only. An earlier choice that the form does not offer, or whose session has begun, stays. */
+function offeredAnswers(given: Answers, questions: OwnForm["questions"], before?: Attendee): Answers {
+  const entries = questions.map(({ id, kind, options }) => {
+    const values = (given[id] ?? []).filter((value) => value !== "")
+    if (kind === "TEXT") return [id, values] as const
+    const isOpen = (value: string): boolean => options.some((option) => option.id === value && !option.hasBegun)
+    const fixed = before ? valuesOf(before, id).filter((value) => !isOpen(value)) : []
+    const hasBegun = fixed.some((value) => options.some((option) => option.id === value))
+    const chosen = values.filter(isOpen)
+    return [id, kind === "MULTIPLE" ? [...fixed, ...chosen] : hasBegun || chosen.length === 0 ? fixed : chosen] as const
+  })
+  return Object.fromEntries(entries)
+}
+
+/** What an attendee's form changes. A no changes nothing else, so their choices are there if they come after all. */
+export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
+  const { own, days, questions, guests } = form
+  if (reply.reply === "DECLINED") return { id: own.id, reply: "DECLINED" }
+  return {
+    id: own.id,
+    reply: "COMING",
+    absentDays: reply.days && days.filter((day) => !reply.days?.includes(day)),
+    answers: offeredAnswers(reply.answers, questions, own),
+    guests: reply.guests.map((guest) => ({
+      ...guest,
+      answers: offeredAnswers(
+        guest.answers,
+        ofGuests(form),
+        guests.find(({ id }) => id === guest.id),
+      ),
+    })),
+  }
+}

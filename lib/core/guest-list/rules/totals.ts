@@ -1,0 +1,38 @@
+import { type Attendee, type Demand, NO, type Question } from "../schema"
+import { isExpected } from "./columns"
+import { dayText, valueText, type Words } from "./words"
+
+/** `only`: the filter of the table that lists these people. */
+type TotalLine = {
+  readonly label: string
+  readonly only: string
+  readonly count: number
+  readonly places?: number | null
+  readonly waiting?: number
+}
+export type Total = { readonly id: string; readonly title: string; readonly lines: readonly TotalLine[] }
+
+/** How many come on each day, without those who have declined. */
+export const totalOfDays = (people: readonly Attendee[], days: readonly string[], { t, locale }: Words): Total => ({
+  id: "days",
+  title: t("columns.days"),
+  lines: days.map((day) => ({
+    label: dayText(day, locale),
+    only: `days:${day}`,
+    count: people.filter(({ reply, absentDays }) => isExpected(reply) && !absentDays.includes(day)).length,
+  })),
+})
+
+export const totalOfQuestion = (question: Question, demands: ReadonlyMap<string, Demand>, { t }: Words): Total => ({
+  id: question.id,
+  title: question.label,
+  lines: question.options
+    .filter(({ label }) => question.kind !== "YES_NO" || label !== NO)
+    .map(({ id, places }) => ({
+      label: valueText(question, id, t),
+      only: `${question.id}:${id}`,
+      count: demands.get(id)?.taken ?? 0,
+      places,
+      waiting: demands.get(id)?.waiting.length,
+    })),
+})

@@ -1,0 +1,157 @@
+import { z } from "zod"
+import { idInput, isoDay } from "@/lib/core/events/schema"
+import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
+
+/** The options of the first three can stand for sessions. A MEAL is a choice that the caterer's list counts. */
+export const QUESTION_KINDS = ["CHOICE", "MULTIPLE", "YES_NO", "MEAL", "TEXT"] as const
+export type QuestionKind = (typeof QUESTION_KINDS)[number]
+export const mayNameSessions = (kind: QuestionKind): boolean => kind !== "MEAL" && kind !== "TEXT"
+
+/** The labels of the options of a YES_NO. */
+export const YES = "yes"
+export const NO = "no"
+
+/** `questions`: of one event. `options`: of one question. `guests`: of one host. `label` and `text`: characters. */
+export const GUEST_LIST_LIMITS = { questions: 40, options: 60, guests: 9, label: 200, text: 1000 } as const
+
+export const REPLIES = ["COMING", "DECLINED", "NONE"] as const
+export type Reply = (typeof REPLIES)[number]
+/** ASKED: a request to be away waits for approval. REPLACED: a substitute comes. */
+export const REPLY_STATES = [...REPLIES, "ASKED", "REPLACED"] as const
+export type ReplyState = (typeof REPLY_STATES)[number]
+
+/** `day`: the ISO day of its start in the draft; null without a time. */
+type OptionSession = { readonly id: string; readonly title: string; readonly day: string | null }
+export type Option = {
+  readonly id: string
+  readonly label: string
+  readonly places: number | null
+  readonly sessions: readonly OptionSession[]
+}
+export type Question = {
+  readonly id: string
+  readonly label: string
+  readonly kind: QuestionKind
+  readonly heading: string
+  readonly isAsked: boolean
+  readonly options: readonly Option[]
+}
+
+/** `value`: the id of an option, or a text. */
+type Answer = {
+  readonly id: string
+  readonly questionId: string
+  readonly value: string
+  readonly isWaiting: boolean
+}
+
+/** All that somebody has answered. A guest without a reply of their own has their host's. */
+export type Attendee = {
+  readonly id: string
+  readonly personId: string
+  readonly name: string
+  readonly isUnnamed: boolean
+  readonly guestOfId: string | null
+  readonly reply: ReplyState
+  /** They have a row in `Presence` about the whole event. */
+  readonly hasReplied: boolean
+  readonly absentDays: readonly string[]
+  readonly answers: readonly Answer[]
+}
+
+/** Values by question id. An empty list withdraws the answer. */
+export type Answers = Readonly<Record<string, readonly string[]>>
+/** `id`: they are on the list already. `name` "": it is not known. */
+export type WantedGuest = {
+  readonly id?: string
+  readonly name: string
+  readonly answers?: Answers
+  readonly diet?: string
+}
+
+/** A change of somebody's answers. What is undefined stays. `guests` is their whole party. */
+export type Wanted = {
+  readonly id: string
+  readonly reply?: Reply
+  readonly absentDays?: readonly string[]
+  readonly answers?: Answers
+  readonly guests?: readonly WantedGuest[]
+  /** They were added in this transaction. */
+  readonly isNew?: boolean
+}
+
+/** What may have freed or taken places. `newAnswerIds`: the answers that this edit has written. */
+export type Touched = Readonly<Record<"optionIds" | "participationIds" | "newAnswerIds", readonly string[]>>
+
+/** For one option. `waiting`: the ids of the answers that wait for a place, the next first. */
+export type Demand = { readonly taken: number; readonly waiting: readonly string[] }
+
+export type ReplyForm = { isOpen: boolean; lastDay: string; mostGuests: number; guestsAtId: string | null }
+
+export type AnswersRefusal =
+  | { readonly code: "no_such_person" | "no_such_question" | "no_such_day" | "guest_brings_guest" | "party_too_large" }
+  | { readonly code: "answer_not_offered"; readonly question: string }
+
+const label = z.string().trim().min(1).max(GUEST_LIST_LIMITS.label)
+const values = z.array(z.string().trim().max(GUEST_LIST_LIMITS.text)).max(GUEST_LIST_LIMITS.options)
+
+/** One column of the table, for one person or many. `column`: "reply", "days", "guests" or the id of a question. */
+export const answerCellsInput = z.object({
+  eventId: idInput,
+  ids: z.array(idInput).min(1).max(20_000),
+  column: z.string().max(64),
+  values,
+})
+export type AnswerCells = z.output<typeof answerCellsInput>
+
+/** `id` null: it is new. */
+export const questionInput = z.object({
+  eventId: idInput,
+  id: idInput.nullable(),
+  label,
+  kind: z.enum(QUESTION_KINDS),
+  isAsked: z.boolean(),
+  options: z
+    .array(
+      z.object({
+        id: idInput.nullable(),
+        label,
+        places: z.int().min(0).max(100_000).nullable(),
+        meetingIds: z.array(idInput).max(100),
+      }),
+    )
+    .max(GUEST_LIST_LIMITS.options),
+})
+export type QuestionInput = z.output<typeof questionInput>
+
+export const replyFormInput = z.object({
+  eventId: idInput,
+  isOpen: z.boolean().default(false),
+  lastDay: z.union([isoDay, z.literal("")]).default(""),
+  mostGuests: z.coerce.number().int().min(0).max(GUEST_LIST_LIMITS.guests),
+  guestsAtId: z.union([idInput, z.literal("")]).default(""),
+})
+
+export const inviteInput = z.object({
+  eventId: idInput,
+  body: z.string().trim().max(2000).default(""),
+  /** Also those who have replied. */
+  toAll: z.boolean().default(false),
+})
+
+const answers = z.record(idInput, values)
+
+/** What an attendee sends from their link. `days`: those on which they come. */
+export const ownReplyInput = z.object({
+  reply: z.enum(["COMING", "DECLINED"]),
+  days: z.array(isoDay).max(60).optional(),
+  answers,
+  guests: z
+    .array(
+      z.object({ id: idInput.optional(), name: z.string().trim().max(NAME_LIMIT), answers, diet: FIELDS.diet.input }),
+    )
+    .max(GUEST_LIST_LIMITS.guests),
+  diet: FIELDS.diet.input,
+  accessNeeds: FIELDS.accessNeeds.input,
+})
+export type OwnReply = z.output<typeof ownReplyInput>

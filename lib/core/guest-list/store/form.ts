@@ -1,0 +1,97 @@
+import type { z } from "zod"
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { maySendNotices } from "@/lib/core/notices/policy"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { Actor } from "@/lib/kernel/actor"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { dayOf } from "@/lib/kernel/zoned"
+import { inTransaction } from "@/lib/platform/db"
+import { perLanguage, wordsFor } from "@/lib/platform/messages"
+import { loadAttendees } from "../queries/attendees"
+import { loadQuestions, loadReplyForm } from "../queries/questions"
+import { takesAnswers } from "../rules/form"
+import { dayText } from "../rules/words"
+import type { inviteInput, ReplyForm, replyFormInput } from "../schema"
+import { type OpenRefusal, openGuestList } from "./open"
+
+type Saved = Outcome<null, OpenRefusal | { readonly code: "no_such_question" }>
+
+/** Opens or closes the reply form, and sets its deadline and its rule for guests. */
+export const saveReplyForm = (
+  actor: Actor,
+  { eventId, ...input }: z.output<typeof replyFormInput>,
+  now: Date,
+): Promise<Saved> =>
+  inTransaction(async (tx): Promise<Saved> => {
+    const opened = await openGuestList(tx, actor, eventId, now)
+    if (!opened.ok) return opened
+    const questions = (await loadQuestions(tx, eventId)).filter(({ kind }) => kind === "YES_NO")
+    const labelOf = (id: string | null): string => questions.find((question) => question.id === id)?.label ?? ""
+    if (input.guestsAtId !== "" && labelOf(input.guestsAtId) === "") return refuse({ code: "no_such_question" })
+    const before = await loadReplyForm(tx, eventId)
+    const data = { ...input, guestsAtId: input.guestsAtId || null }
+    const summary = ({ isOpen, lastDay, mostGuests, guestsAtId }: ReplyForm) => ({
+      takesAnswers: isOpen,
+      answersUntil: lastDay,
+      mostGuests,
+      guestsAt: labelOf(guestsAtId),
+    })
+    await tx.replyForm.upsert({ where: { eventId }, create: { ...data, eventId }, update: data })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "people.form",
+      subject: { kind: "event", id: eventId, title: opened.value.event.shortTitle },
+      before: summary(before),
+      after: summary(data),
+    })
+    return accept(null)
+  })
+
+type Invited = Outcome<
+  { sent: number; toCall: number },
+  OpenRefusal | { readonly code: "reply_form_closed" | "nobody_to_invite" }
+>
+
+/** Sends people the link to the open form. That needs no published version. The same text goes to nobody twice on one day. */
+export const invitePeople = (
+  actor: Actor,
+  { eventId, body, toAll }: z.output<typeof inviteInput>,
+  now: Date,
+): Promise<Invited> =>
+  inTransaction(async (tx): Promise<Invited> => {
+    const opened = await openGuestList(tx, actor, eventId, now)
+    if (!opened.ok) return opened
+    const access = await eventFor(actor, eventId, tx)
+    if (!access || !maySendNotices(actor, access.membership)) return refuse({ code: "not_allowed" })
+    const { event } = access
+    const form = await loadReplyForm(tx, eventId)
+    if (!takesAnswers(form, event, now)) return refuse({ code: "reply_form_closed" })
+    const to = (await loadAttendees(tx, eventId)).filter(
+      ({ guestOfId, reply }) => !guestOfId && (toAll ? reply !== "DECLINED" : reply === "NONE"),
+    )
+    if (to.length === 0) return refuse({ code: "nobody_to_invite" })
+    const words = perLanguage((locale: Locale) => {
+      const t = wordsFor(locale, "guestList")
+      const days = {
+        from: dayText(event.startsOn, locale),
+        to: dayText(event.endsOn, locale),
+        single: String(event.startsOn === event.endsOn),
+      }
+      const ask = form.lastDay ? t("invitation.askBy", { day: dayText(form.lastDay, locale) }) : t("invitation.ask")
+      const lines = [t("invitation.when", { title: event.title, ...days }), ask]
+      return {
+        title: t("invitation.title", { title: event.shortTitle }),
+        body,
+        lines,
+        short: { kind: "notice" as const, gist: lines.join(" ") },
+      }
+    })
+    const key = `invite:${eventId}:${dayOf(now, event.zone)}:${fingerprint(body)}`
+    const { mails, toCall } = await tellPeople(tx, event, { key, to: to.map(({ id }) => id), words }, now)
+    const subject = { kind: "event", id: eventId, title: event.shortTitle }
+    await writeAudit(tx, actor, { eventId, action: "people.invite", subject, after: { people: to.length, mails } })
+    return accept({ sent: mails, toCall: toCall.length })
+  })

@@ -1,0 +1,119 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { sessionsOfOptions } from "@/lib/core/meetings/rules/attendees"
+import { writeAttendeesIn } from "@/lib/core/meetings/store/attendees"
+import { takePlacesFromProgramme } from "@/lib/core/meetings/store/places"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { newId } from "@/lib/platform/new-id"
+import { loadAttendees } from "../queries/attendees"
+import { loadQuestions } from "../queries/questions"
+import { matchGuests } from "../rules/guests"
+import type { AnswerWrites } from "../rules/import/plan"
+import type { Wanted } from "../schema"
+import { writeAnswers } from "./write"
+
+/** Adds the file's new questions and options, and gives each option the session that it names. They stay if the import is undone. */
+export async function writeImportedQuestions(
+  writing: Writing,
+  { questions, guestsAt, hasDays }: AnswerWrites,
+): Promise<Outcome<unknown>> {
+  const { tx, actor, event } = writing
+  const eventId = event.id
+  if (questions.length === 0 && !hasDays) return accept(null)
+  const known = await loadQuestions(tx, eventId)
+  const optionIds = new Set<string>()
+  for (const [at, { id = newId(), heading, kind, labels }] of questions.entries()) {
+    const before = known.find((question) => question.id === id)
+    const isAsked = kind === "MEAL" || /[?？]$/.test(heading)
+    if (!before)
+      await tx.question.create({
+        data: { id, eventId, heading, kind, isAsked, label: heading, position: known.length + at },
+      })
+    const data = labels
+      .filter((label) => !before?.options.some((option) => option.label === label))
+      .map((label, nth) => ({ id: newId(), questionId: id, label, position: (before?.options.length ?? 0) + nth }))
+    if (data.length > 0) await tx.questionOption.createMany({ data })
+    for (const option of data) optionIds.add(option.id)
+    if (heading === guestsAt && !before)
+      await tx.replyForm.upsert({ where: { eventId }, create: { eventId, guestsAtId: id }, update: { guestsAtId: id } })
+  }
+  const before = await meetingPlansOf(eventId, tx)
+  if (
+    before.length === 0 ||
+    (optionIds.size === 0 &&
+      before.every(({ scopes }) => scopes.every(({ kind, ref }) => kind !== "PERSON" || ref === "")))
+  )
+    return accept(null)
+  // Whoever may import people need not be allowed to edit sessions.
+  const access = await eventFor(actor, eventId, tx)
+  const by = access && mayEditArea(actor, access.membership, "meetings") ? actor : { ...THE_PROGRAM, name: actor.name }
+  const linked = await writeAttendeesIn(tx, by, eventId, ({ meetings }, roster) =>
+    sessionsOfOptions(
+      meetings,
+      roster,
+      roster.signUps?.filter(({ optionId }) => optionIds.has(optionId ?? "")) ?? [],
+      hasDays,
+    ),
+  )
+  if (linked.ok && linked.value.meetings > 0)
+    await takePlacesFromProgramme(tx, before, await meetingPlansOf(eventId, tx))
+  return linked
+}
+
+/** `places`: the people of the import, in its order. */
+export async function writeImportedAnswers(
+  writing: Writing,
+  { questions: columns, people, read }: AnswerWrites,
+  places: readonly { id: string; isNew: boolean }[],
+): Promise<Outcome<unknown>> {
+  const { tx, event } = writing
+  const ids = places.map(({ id }) => id)
+  if (read.length > 0)
+    await tx.$executeRaw`
+      UPDATE "Participation" SET "keptColumns" = (
+        SELECT coalesce(jsonb_agg(cell), '[]') FROM jsonb_array_elements("keptColumns") cell WHERE cell->>'heading' <> ALL(${[...read]}::text[]))
+      WHERE id = ANY(${ids}::text[]) AND EXISTS (SELECT FROM jsonb_array_elements("keptColumns") cell WHERE cell->>'heading' = ANY(${[...read]}::text[]))`
+  const changing = places.flatMap((place, at) => {
+    const { reply, absentDays, guests, answers = {} } = people[at] ?? {}
+    return reply || absentDays || guests || Object.keys(answers).length > 0
+      ? { ...place, reply, absentDays, guests, answers }
+      : []
+  })
+  const questions = changing.length > 0 ? await loadQuestions(tx, event.id) : []
+  const questionOf = new Map(
+    columns.map(({ id, heading }) => [
+      heading,
+      questions.find((known) => (id ? known.id === id : known.heading === heading)),
+    ]),
+  )
+  const hostIds = changing.filter(({ guests, isNew }) => guests && !isNew).map(({ id }) => id)
+  const parties = groupedBy(
+    hostIds.length > 0 ? await loadAttendees(tx, event.id, hostIds) : [],
+    ({ guestOfId }) => guestOfId,
+  )
+  const wanted = changing.map(({ guests, answers, ...person }): Wanted => {
+    const values = Object.entries(answers).flatMap(([heading, labels]) => {
+      const question = questionOf.get(heading)
+      const storedAs = (label: string): string =>
+        question?.options.find((option) => option.label === label)?.id ?? label
+      return question ? [[question.id, labels.map(storedAs)] as const] : []
+    })
+    return {
+      ...person,
+      answers: Object.fromEntries(values),
+      guests: guests && matchGuests(guests, parties.get(person.id) ?? []),
+    }
+  })
+  const written = wanted.length > 0 ? await writeAnswers(writing, wanted) : accept(null)
+  for (const [at, { partnerAt }] of people.entries())
+    if (partnerAt)
+      await tx.participation.updateMany({
+        where: { id: { in: partnerAt.flatMap((other) => ids[other] ?? []) } },
+        data: { guestOfId: ids[at] },
+      })
+  return written
+}

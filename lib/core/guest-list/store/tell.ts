@@ -1,0 +1,53 @@
+import type { Writing } from "@/lib/core/contracts/change"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayOf } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { hasDeclined } from "../queries/attendees"
+
+type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean }
+
+/**
+ * Tells people that they have got a place, or lost it to a lower limit. A guest's host is told for them. Before the reply form is opened
+ * or a version is published nobody knows of their place, and nobody is told.
+ */
+export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: readonly string[]): Promise<void> {
+  if (answerIds.length === 0 || dayOf(now, event.zone) > event.endsOn) return
+  const rows = await tx.$queryRaw<Turned[]>`
+    SELECT coalesce(place."guestOfId", place.id) AS "to", o.id AS "optionId", CASE WHEN q.kind = 'YES_NO' THEN q.label ELSE o.label END AS title,
+      CASE WHEN place."guestOfId" IS NULL THEN '' ELSE person.name END AS guest, a."isWaiting"
+    FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = o."questionId"
+      JOIN "Participation" place ON place.id = a."participationId" JOIN "Person" person ON person.id = place."personId"
+    WHERE a.id = ANY(${[...answerIds]}::text[]) AND q."eventId" = ${event.id} AND NOT ${hasDeclined(Prisma.sql`place.id`)}
+      AND (EXISTS (SELECT FROM "ReplyForm" WHERE "eventId" = ${event.id} AND "isOpen")
+        OR EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = ${event.id} AND status = 'PUBLISHED'))
+    ORDER BY a.id`
+  const byPerson = groupedBy(rows, ({ to }) => to)
+  if (byPerson.size === 0) return
+  await tellPeople(
+    tx,
+    event,
+    {
+      key: `place:${newId()}`,
+      to: [...byPerson.keys()],
+      words(locale, id) {
+        const t = wordsFor(locale, "guestList")
+        const own = byPerson.get(id) ?? []
+        const lines = own.map(({ title, guest, isWaiting }) =>
+          t(isWaiting ? "told.waiting" : "told.placed", { title, guest, own: String(guest === "") }),
+        )
+        const about = own.map(({ optionId, guest }) => `place ${optionId} ${guest}`)
+        return {
+          title: t(own.some(({ isWaiting }) => isWaiting) ? "told.waitingTitle" : "told.placedTitle"),
+          body: "",
+          lines,
+          about,
+          short: { kind: "notice", gist: lines.join(" ") },
+        }
+      },
+    },
+    now,
+  )
+}

@@ -1,0 +1,197 @@
+import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { storedDiet } from "@/lib/core/people/rules/needs"
+import { inParts } from "@/lib/core/people/store/in-parts"
+import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { officeLocale } from "@/lib/kernel/office-profile"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { loadAttendees } from "../queries/attendees"
+import { loadQuestions, loadReplyForm } from "../queries/questions"
+import { areSame, checkAnswers, followHost, valuesOf, withoutDroppedDays } from "../rules/answers"
+import { daysText, valuesText } from "../rules/words"
+import {
+  type AnswersRefusal,
+  type Attendee,
+  GUEST_LIST_LIMITS,
+  type Question,
+  type Wanted,
+  type WantedGuest,
+} from "../schema"
+import { followReplies, writeParties } from "./guests"
+import { settlePlaces } from "./places"
+import { writeReplies } from "./reply"
+
+export type WriteRefusal = AnswersRefusal | AnswerRefusal
+
+/** `party`: the guests that they had. */
+type Change = { readonly before: Attendee; readonly wanted: Wanted; readonly party: readonly Attendee[] }
+type Context = { readonly questions: readonly Question[]; readonly days: readonly string[] }
+
+function findFault({ before, wanted, party }: Change, { questions, days }: Context): AnswersRefusal | null {
+  const { guests = [], absentDays = [], answers = {} } = wanted
+  if (absentDays.some((day) => !days.includes(day))) return { code: "no_such_day" }
+  if (guests.length > 0 && before.guestOfId) return { code: "guest_brings_guest" }
+  if (guests.length > GUEST_LIST_LIMITS.guests) return { code: "party_too_large" }
+  const ids = guests.flatMap(({ id }) => id ?? [])
+  if (new Set(ids).size < ids.length || ids.some((id) => party.every((guest) => guest.id !== id)))
+    return { code: "no_such_person" }
+  return (
+    [answers, ...guests.map((guest) => guest.answers ?? {})].map((own) => checkAnswers(own, questions)).find(Boolean) ??
+    null
+  )
+}
+
+const nameGiven = ({ name, isUnnamed }: Attendee): string => (isUnnamed ? "" : name)
+
+/** Writes who the guests are, and returns what changes for each of them. */
+async function changesOfGuests(writing: Writing, changes: readonly Change[], context: Context): Promise<Change[]> {
+  const parties = changes
+    .map((change) => {
+      const known: WantedGuest[] = change.party.map((guest) => ({ id: guest.id, name: nameGiven(guest) }))
+      return { change, host: change.before, before: change.party, wanted: change.wanted.guests ?? known }
+    })
+    .filter(({ before, wanted }) => before.length + wanted.length > 0)
+  if (parties.length === 0) return []
+  const { tx, event } = writing
+  const ids = await writeParties(writing, parties)
+  const { guestsAtId } = await loadReplyForm(tx, event.id)
+  const stored = new Map((await loadAttendees(tx, event.id, ids.flat())).map((guest) => [guest.id, guest]))
+  const own = new Set(changes.map(({ before }) => before.id))
+  const found: Change[] = []
+  for (const [at, { change, wanted }] of parties.entries())
+    for (const [nth, guest] of wanted.entries()) {
+      const before = stored.get(ids[at]?.[nth] ?? "")
+      if (!before || own.has(before.id)) continue
+      const { absentDays, answers } = followHost(change, guest.id ? before : undefined, { ...context, guestsAtId })
+      found.push({
+        before,
+        party: [],
+        wanted: { id: before.id, absentDays, answers: { ...answers, ...guest.answers } },
+      })
+      if (guest.diet !== undefined)
+        await tx.participation.update({ where: { id: before.id }, data: { diet: storedDiet(guest.diet) } })
+    }
+  return found
+}
+
+async function writeDays({ tx }: Writing, changes: readonly Change[]): Promise<void> {
+  const differing = changes.filter(
+    ({ before, wanted }) => wanted.absentDays && !areSame(before.absentDays, wanted.absentDays),
+  )
+  for (const same of groupedBy(differing, ({ wanted }) => wanted.absentDays?.toSorted().join()).values())
+    await tx.participation.updateMany({
+      where: { id: { in: same.map(({ before }) => before.id) } },
+      data: { absentDays: same[0]?.wanted.absentDays?.toSorted() },
+    })
+}
+
+/** An answer that stays keeps its row, and so its place. New ones queue in the order of `changes`. */
+async function writeChoices({ tx, now }: Writing, changes: readonly Change[], { questions }: Context) {
+  const texts = new Set(questions.filter(({ kind }) => kind === "TEXT").map(({ id }) => id))
+  const gone = changes.flatMap(({ before, wanted }) =>
+    before.answers.filter(({ questionId, value }) => wanted.answers?.[questionId]?.includes(value) === false),
+  )
+  const added = changes.flatMap(({ before, wanted }) =>
+    Object.entries(wanted.answers ?? {}).flatMap(([questionId, values]) =>
+      values
+        .filter((value) => !valuesOf(before, questionId).includes(value))
+        .map((value) => ({
+          participationId: before.id,
+          questionId,
+          chosenAt: now,
+          ...(texts.has(questionId) ? { optionId: null, text: value } : { optionId: value }),
+        })),
+    ),
+  )
+  const newAnswerIds = added.map(() => newId()).sort()
+  if (gone.length > 0) await tx.questionAnswer.deleteMany({ where: { id: { in: gone.map(({ id }) => id) } } })
+  for (const data of inParts(added.map((row, at) => ({ ...row, id: newAnswerIds[at] }))))
+    await tx.questionAnswer.createMany({ data })
+  const optionIds = [
+    ...gone.filter(({ questionId }) => !texts.has(questionId)).map(({ value }) => value),
+    ...added.flatMap(({ optionId }) => optionId ?? []),
+  ]
+  return { newAnswerIds, optionIds: [...new Set(optionIds)] }
+}
+
+/** Each person's differences in the office's words. Nothing for somebody whose answers stay. */
+function auditRecords(eventId: string, changes: readonly Change[], { questions, days }: Context): AuditRecord[] {
+  const locale = officeLocale()
+  const t = wordsFor(locale, "guestList")
+  const partyText = (names: readonly string[]): string => names.map((name) => name || "+1").join("; ")
+  return changes.flatMap(({ before, wanted, party }) => {
+    const { reply, absentDays, guests, answers = {} } = wanted
+    const lines = [
+      reply && [t("columns.reply"), t(`reply.${before.reply}`), t(`reply.${reply}`)],
+      absentDays && [
+        t("columns.days"),
+        ...[before.absentDays, absentDays].map((own) => daysText(own, days, { t, locale })),
+      ],
+      guests && [t("columns.guests"), partyText(party.map(nameGiven)), partyText(guests.map(({ name }) => name))],
+      ...questions.map((question) => {
+        const values = answers[question.id]
+        return (
+          values && [
+            question.label,
+            ...[valuesOf(before, question.id), values].map((own) => valuesText(question, own.toSorted(), t)),
+          ]
+        )
+      }),
+    ].flatMap((line) => (line && line[1] !== line[2] ? [line] : []))
+    const side = (at: number) => ({ answers: Object.fromEntries(lines.map((line) => [line[0], line[at]])) })
+    const subject = { kind: "participation", id: before.id, title: before.name }
+    return lines.length > 0 ? { eventId, action: "people.answer", subject, before: side(1), after: side(2) } : []
+  })
+}
+
+/**
+ * The one writer of replies, days, answers and guests: for the table, an import and an attendee's own form. Returns how many people's
+ * answers differ. The caller has checked permissions, locked the event and raised its revision.
+ */
+export async function writeAnswers(
+  writing: Writing,
+  all: readonly Wanted[],
+): Promise<Outcome<{ changed: number }, WriteRefusal>> {
+  const { tx, actor, event, now } = writing
+  const context = { questions: await loadQuestions(tx, event.id), days: eventDays(event).map(({ iso }) => iso) }
+  const people = await loadAttendees(
+    tx,
+    event.id,
+    all.map(({ id }) => id),
+  )
+  const known = new Map(people.map((person) => [person.id, person]))
+  const parties = groupedBy(people, ({ guestOfId }) => guestOfId)
+  const own: Change[] = []
+  for (const wanted of all) {
+    const before = known.get(wanted.id)
+    if (!before) return refuse({ code: "no_such_person" })
+    const change = { before, wanted, party: parties.get(before.id) ?? [] }
+    const fault = findFault(change, context)
+    if (fault) return refuse(fault)
+    own.push({ ...change, wanted: withoutDroppedDays(wanted, before, context.questions, context.days.length) })
+  }
+  const ofGuests = groupedBy(await changesOfGuests(writing, own, context), ({ before }) => before.guestOfId)
+  const changes = own.flatMap((change) => [change, ...(ofGuests.get(change.before.id) ?? [])])
+  await writeDays(writing, changes)
+  const chosen = await writeChoices(writing, changes, context)
+  const replies = own.flatMap(({ before, wanted: { reply, isNew } }) =>
+    reply && reply !== before.reply ? { before, reply, isNew } : [],
+  )
+  const replied = await writeReplies(writing, replies)
+  if (!replied.ok) return replied
+  const hostIds = own
+    .filter(({ before, wanted }) => wanted.reply !== undefined || ofGuests.has(before.id))
+    .map(({ before }) => before.id)
+  const following = ofGuests.size > 0 ? await followReplies(tx, hostIds, now) : []
+  await settlePlaces(tx, { ...chosen, participationIds: [...replies.map(({ before }) => before.id), ...following] })
+  // An import has its own entry, which counts the people whom it adds.
+  const added = new Set(all.filter(({ isNew }) => isNew).map(({ id }) => id))
+  const logged = changes.filter(({ before }) => !added.has(before.id) && !added.has(before.guestOfId ?? ""))
+  const records = auditRecords(event.id, logged, context)
+  for (const part of inParts(records)) await writeAudits(tx, actor, part)
+  return accept({ changed: records.length })
+}

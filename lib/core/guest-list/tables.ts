@@ -1,0 +1,56 @@
+import { z } from "zod"
+import { calendarDay } from "@/lib/core/events/schema"
+import {
+  cascading,
+  choice,
+  code,
+  count,
+  day,
+  flag,
+  id,
+  inEvent,
+  instant,
+  label,
+  named,
+  of,
+  perhaps,
+  personal,
+  thisTimeOnly,
+  whole,
+} from "@/lib/kernel/tables/columns"
+import { planTable, recordTable } from "@/lib/kernel/tables/table"
+import { QUESTION_KINDS } from "./schema"
+
+export const guestListTables = {
+  Question: planTable({
+    ...inEvent,
+    label: label(named),
+    kind: choice(QUESTION_KINDS),
+    heading: label(),
+    isAsked: code(z.boolean().default(true)),
+    position: whole,
+  }),
+  QuestionOption: planTable({ id, questionId: of("Question"), label: label(named), places: count, position: whole }),
+  QuestionAnswer: recordTable(
+    {
+      id,
+      participationId: of("Participation"),
+      questionId: of("Question"),
+      optionId: cascading(perhaps("QuestionOption")),
+      text: personal(),
+      chosenAt: instant,
+      isWaiting: flag,
+    },
+    { unique: [["participationId", "optionId"]] },
+  ),
+  ReplyForm: planTable(
+    {
+      eventId: of("Event"),
+      isOpen: thisTimeOnly(flag),
+      lastDay: thisTimeOnly(day(z.union([calendarDay, z.literal("")]).default(""))),
+      mostGuests: whole,
+      guestsAtId: perhaps("Question"),
+    },
+    { key: ["eventId"] },
+  ),
+}

@@ -1,0 +1,64 @@
+import type { Touched } from "@/lib/core/guest-list/schema"
+import { netChanges } from "@/lib/core/undo-steps/rules/rows"
+import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
+import { isSame } from "@/lib/kernel/same"
+
+const TABLES = ["QuestionAnswer", "QuestionOption", "Presence", "Participation"]
+
+const netOf = (noted: readonly RowChange[]): RowChange[] =>
+  netChanges(
+    noted.filter(({ table }) => TABLES.includes(table)),
+    () => ["id"],
+  )
+
+const idsIn = (changes: readonly RowChange[], column: string): string[] => [
+  ...new Set(
+    changes.flatMap(({ was, becomes }) => [(becomes ?? was)?.[column]].filter((id) => typeof id === "string")),
+  ),
+]
+
+/** What may free or take a place, or keep somebody's guests away. Null if nothing does. */
+export function findTouched(noted: readonly RowChange[]): Touched | null {
+  const net = netOf(noted)
+  const of = (table: string): RowChange[] => net.filter((change) => change.table === table)
+  const leave = of("Presence").filter(({ was, becomes }) =>
+    [was, becomes].some((row) => row?.answer === "LEAVE" && row.decision === "APPROVED"),
+  )
+  const listing = of("Participation").filter(
+    ({ was, becomes }) => was && becomes && was.listedUntil !== becomes.listedUntil,
+  )
+  const optionIds = [...idsIn(of("QuestionAnswer"), "optionId"), ...idsIn(of("QuestionOption"), "id")]
+  const participationIds = [...idsIn(leave, "participationId"), ...idsIn(listing, "id")]
+  const newAnswerIds = idsIn(
+    of("QuestionAnswer").filter(({ was }) => !was),
+    "id",
+  )
+  return optionIds.length + participationIds.length > 0 ? { optionIds, participationIds, newAnswerIds } : null
+}
+
+/** `participationIds`: whose sessions may differ. `turnedIds`: the answers that have got a place, or lost it. */
+export type Answered = Readonly<Record<"participationIds" | "optionIds" | "turnedIds", readonly string[]>> & {
+  readonly hasDays: boolean
+}
+
+/** How an edit has changed choices and days. Null if it has not. */
+export function findAnswered(noted: readonly RowChange[]): Answered | null {
+  const net = netOf(noted)
+  const answers = net.filter(
+    ({ table, was, becomes }) => table === "QuestionAnswer" && (becomes ?? was)?.optionId && !isSame(was, becomes),
+  )
+  const days = net.filter(
+    ({ table, was, becomes }) =>
+      table === "Participation" && was && becomes && !isSame(was.absentDays, becomes.absentDays),
+  )
+  if (answers.length + days.length === 0) return null
+  return {
+    participationIds: [...new Set([...idsIn(answers, "participationId"), ...idsIn(days, "id")])],
+    optionIds: idsIn(answers, "optionId"),
+    turnedIds: idsIn(
+      answers.filter(({ was, becomes }) => was && becomes),
+      "id",
+    ),
+    hasDays: days.length > 0,
+  }
+}

@@ -1,0 +1,32 @@
+import type { Reporting } from "@/lib/core/contracts/change"
+import { tellAboutPlaces } from "@/lib/core/guest-list/store/tell"
+import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
+import { fillInSeats } from "@/lib/seating/store/seat-everybody"
+import { rewriteOwnSchedules } from "@/lib/session/itineraries/store/follow-answers"
+import { writingIn } from "@/lib/workflows/late-change/store/absences"
+import { attempt } from "@/lib/workflows/publishing/store/carry-out"
+import type { Answered } from "../rules/answers"
+
+/** Changed choices and days reach people's own schedules at once. Seats follow in the draft, and are announced with the next version. */
+export async function followAnswers(
+  reporting: Reporting,
+  { participationIds, optionIds, turnedIds, hasDays }: Answered,
+): Promise<void> {
+  const { tx } = reporting
+  const events = await tx.participation.groupBy({
+    by: ["eventId"],
+    where: { id: { in: [...participationIds] } },
+    orderBy: { eventId: "asc" },
+  })
+  for (const { eventId } of events) {
+    const writing = await writingIn(reporting, eventId)
+    if (!writing) continue
+    await rewriteOwnSchedules(tx, eventId, participationIds)
+    await tellAboutPlaces(writing, turnedIds)
+    const meeting = hasDays ? {} : { scopes: { some: { optionId: { in: [...optionIds] } } } }
+    const charts = seatsByGivenRank(writing.event.settings)
+      ? await tx.seatingPlan.findMany({ where: { eventId, meeting }, select: { meetingId: true } })
+      : []
+    for (const { meetingId } of charts) await attempt(tx, () => fillInSeats(writing, meetingId))
+  }
+}

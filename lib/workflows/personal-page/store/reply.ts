@@ -1,0 +1,96 @@
+import { writeAudit } from "@/lib/core/audit/store"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import { loadDemand } from "@/lib/core/guest-list/queries/attendees"
+import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
+import { mostGuestsOf, wantedBy } from "@/lib/core/guest-list/rules/own"
+import type { Demand, OwnReply } from "@/lib/core/guest-list/schema"
+import type { OwnForm } from "@/lib/core/guest-list/schema/own"
+import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
+import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
+import { lockPresence } from "@/lib/core/presence/store/say"
+import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { PLAN_KEY, planAsPublished } from "@/lib/session/itineraries/queries/stored-plan"
+
+async function loadForm(
+  tx: Tx,
+  { eventId, participationId }: DelegateActor,
+  now: Date,
+): Promise<(OwnForm & { event: EventHead }) | null> {
+  const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null
+  const version = await tx.planVersion.findFirst({
+    where: { eventId, status: "PUBLISHED" },
+    orderBy: { number: "desc" },
+    select: PLAN_KEY,
+  })
+  const sessions = version ? (await planAsPublished(tx, version)).meetings.filter(({ cancelled }) => !cancelled) : []
+  const published = new Map(
+    sessions
+      .toSorted((a, b) => (b.startsAt ?? "").localeCompare(a.startsAt ?? ""))
+      .flatMap(({ live, startsAt }) =>
+        (live?.optionIds ?? []).map((id) => [id, startsAt ? new Date(startsAt) : null] as const),
+      ),
+  )
+  const form = event && (await loadOwnForm(tx, event, participationId, published, now))
+  return event && form && { ...form, event }
+}
+
+type Needs = { readonly diet: string; readonly accessNeeds: string }
+export type ReplyPage = OwnForm & {
+  readonly event: EventHead
+  readonly demands: ReadonlyMap<string, Demand>
+  /** Of the attendee and their guests, by participation id. */
+  readonly needs: ReadonlyMap<string, Needs>
+}
+
+/** The holder's own reply form. Null if the event has none. */
+export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<ReplyPage | null> {
+  const form = await loadForm(db(), delegate, now)
+  if (!form) return null
+  const ids = [form.own, ...form.guests].map(({ id }) => id)
+  const needs = await db().participation.findMany({
+    where: { id: { in: ids } },
+    select: { id: true, diet: true, accessNeeds: true },
+  })
+  return {
+    ...form,
+    demands: await loadDemand(db(), delegate.eventId, true),
+    needs: new Map(needs.map(({ id, ...own }) => [id, own])),
+  }
+}
+
+/** The ticks that seating reads follow the written needs. */
+async function writeNeeds(tx: Tx, delegate: DelegateActor, { accessNeeds, ...typed }: Needs): Promise<void> {
+  const diet = storedDiet(typed.diet)
+  const { participationId: id, eventId, name } = delegate
+  const before = await tx.participation.findUniqueOrThrow({ where: { id }, select: { diet: true, accessNeeds: true } })
+  if (before.diet === diet && before.accessNeeds === accessNeeds) return
+  const was = needsFrom(before.accessNeeds)
+  const is = needsFrom(accessNeeds)
+  const ticks = (["wheelchair", "nearExit"] as const)
+    .filter((tick) => was[tick] !== is[tick])
+    .map((tick) => [tick, is[tick]])
+  await tx.participation.update({ where: { id }, data: { diet, accessNeeds, ...Object.fromEntries(ticks) } })
+  const subject = { kind: "participation", id, title: name }
+  await writeAudit(tx, delegate, { eventId, action: "people.update", subject, before, after: { diet, accessNeeds } })
+}
+
+type Replied = Outcome<{ changed: number }, WriteRefusal | { readonly code: "reply_form_closed" | "reply_needs_day" }>
+
+/** Stores an attendee's answers. They count at once, and write no version. */
+export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>
+  inTransaction(async (tx): Promise<Replied> => {
+    const person = await lockPresence(tx, delegate.eventId, delegate.participationId)
+    const form = person && (await loadForm(tx, delegate, now))
+    if (!form?.isOpen) return refuse({ code: "reply_form_closed" })
+    const isComing = reply.reply === "COMING"
+    if (isComing && reply.guests.length > mostGuestsOf(form)) return refuse({ code: "party_too_large" })
+    const hadDays = form.own.absentDays.length < form.days.length
+    if (isComing && reply.days?.length === 0 && hadDays) return refuse({ code: "reply_needs_day" })
+    await raiseDraft(tx, delegate.eventId)
+    if (isComing) await writeNeeds(tx, delegate, reply)
+    return writeAnswers({ tx, actor: delegate, event: form.event, now }, [wantedBy(reply, form)])
+  })
