@@ -27,6 +27,12 @@ export function askedFor(
 export function LeaveLine({ words, link, leave, what }: Props) {
   const { t } = words
   const standing = receiptStateOf(leave)
+  if (leave.waitingSince)
+    return (
+      <StandingBadge words={words} standing={standing}>
+        {t("leave.onWaitingList")}
+      </StandingBadge>
+    )
   return (
     <div className="mt-[0.3em] flex flex-wrap items-center gap-x-3 gap-y-1 text-[0.9em]">
       {what === "" ? null : <span>{what}</span>}

@@ -16,8 +16,8 @@ export const GUEST_LIST_LIMITS = { questions: 40, options: 60, guests: 9, label:
 
 export const REPLIES = ["COMING", "DECLINED", "NONE"] as const
 export type Reply = (typeof REPLIES)[number]
-/** ASKED: a request to be away waits for approval. REPLACED: a substitute comes. */
-export const REPLY_STATES = [...REPLIES, "ASKED", "REPLACED"] as const
+/** ASKED: a request to be away waits for approval. REPLACED: a substitute comes. WAITING: they would come, but the event is full. */
+export const REPLY_STATES = [...REPLIES, "ASKED", "REPLACED", "WAITING"] as const
 export type ReplyState = (typeof REPLY_STATES)[number]
 
 /** `day`: the ISO day of its start in the draft; null without a time. */
@@ -72,7 +72,7 @@ export type WantedGuest = {
 /** A change of somebody's answers. What is undefined stays. `guests` is their whole party. */
 export type Wanted = {
   readonly id: string
-  readonly reply?: Reply
+  readonly reply?: Reply | "WAITING"
   readonly absentDays?: readonly string[]
   readonly answers?: Answers
   readonly guests?: readonly WantedGuest[]
@@ -86,7 +86,19 @@ export type Touched = Readonly<Record<"optionIds" | "participationIds" | "newAns
 /** For one option. `waiting`: the ids of the answers that wait for a place, the next first. */
 export type Demand = { readonly taken: number; readonly waiting: readonly string[] }
 
-export type ReplyForm = { isOpen: boolean; lastDay: string; mostGuests: number; guestsAtId: string | null }
+/** `presenceIds`: the answers that an edit has begun with a yes, or ended with a return. `addsGuests`: it adds more than it removes. */
+export type Joining = { readonly presenceIds: readonly string[]; readonly addsGuests: boolean }
+
+/** A host who waits for a place at the event. `size` includes their guests. */
+export type WaitingParty = { readonly id: string; readonly size: number }
+
+export type ReplyForm = {
+  isOpen: boolean
+  lastDay: string
+  places: number | null
+  mostGuests: number
+  guestsAtId: string | null
+}
 
 export type AnswersRefusal =
   | { readonly code: "no_such_person" | "no_such_question" | "no_such_day" | "guest_brings_guest" | "party_too_large" }
@@ -128,6 +140,7 @@ export const replyFormInput = z.object({
   eventId: idInput,
   isOpen: z.boolean().default(false),
   lastDay: z.union([isoDay, z.literal("")]).default(""),
+  places: z.int().min(1).max(100_000).optional(),
   mostGuests: z.coerce.number().int().min(0).max(GUEST_LIST_LIMITS.guests),
   guestsAtId: z.union([idInput, z.literal("")]).default(""),
 })

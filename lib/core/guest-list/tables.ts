@@ -48,6 +48,7 @@ export const guestListTables = {
       eventId: of("Event"),
       isOpen: thisTimeOnly(flag),
       lastDay: thisTimeOnly(day(z.union([calendarDay, z.literal("")]).default(""))),
+      places: count,
       mostGuests: whole,
       guestsAtId: perhaps("Question"),
     },

@@ -49,6 +49,7 @@ export const presenceTables = {
       decisionNote: prose(),
       beginsAt: moment,
       returnedAt: moment,
+      waitingSince: moment,
       endedAt: moment,
     },
     { internal: "decidedById" },

@@ -2,6 +2,7 @@ import type { ReactElement, ReactNode } from "react"
 import { Hidden, Line, LongText, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { valuesOf } from "@/lib/core/guest-list/rules/answers"
+import { isExpected } from "@/lib/core/guest-list/rules/columns"
 import { mostGuestsOf, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
 import { type Attendee, GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
@@ -81,7 +82,7 @@ function QuestionFields({
   if (kind === "TEXT") return <LongText name={name} label={label} value={values[0]} max={GUEST_LIST_LIMITS.text} />
   const hintOf = ({ id: optionId, places, startsAt }: OwnQuestion["options"][number]): string => {
     const demand = page.demands.get(optionId)
-    const own = who?.reply === "DECLINED" ? undefined : who?.answers.find(({ value }) => value === optionId)
+    const own = who && isExpected(who.reply) ? who.answers.find(({ value }) => value === optionId) : undefined
     const left = (places ?? 0) - (demand?.taken ?? 0)
     const state = own?.isWaiting
       ? t("own.waiting", { position: (demand?.waiting.indexOf(own.id) ?? 0) + 1 })
@@ -170,6 +171,11 @@ export function ReplyFields({ link, ...props }: Props & { link: string }): React
   return (
     <LinkForm name="reply" action={`/p/${link}/reply`}>
       <p className="m-0 mb-3 text-ink-2">{when}</p>
+      {page.position > 0 || page.isFull ? (
+        <p className="m-0 mb-3 rounded-lg border border-amber bg-amber-soft px-3 py-2">
+          {page.position > 0 ? t("own.waitingForEvent", { position: page.position }) : t("own.eventFull")}
+        </p>
+      ) : null}
       <fieldset disabled={!isOpen} className="m-0 min-w-0 border-0 p-0">
         <Group title={t("own.comes", { name: own.name })}>
           {(["COMING", "DECLINED"] as const).map((reply) => (
@@ -178,7 +184,7 @@ export function ReplyFields({ link, ...props }: Props & { link: string }): React
               isOneOf
               name="reply"
               value={reply}
-              isTicked={own.reply === reply || (reply === "DECLINED" && own.reply === "ASKED")}
+              isTicked={own.reply === reply || own.reply === (reply === "DECLINED" ? "ASKED" : "WAITING")}
             >
               {t(`own.${reply}`)}
             </Tick>

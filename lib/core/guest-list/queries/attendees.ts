@@ -1,6 +1,6 @@
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import type { Attendee, Demand } from "../schema"
+import type { Attendee, Demand, WaitingParty } from "../schema"
 
 /** SQL: the row `said` of `Presence` is somebody's standing answer about the whole event. */
 export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId" IS NULL AND said."meetingId" IS NULL AND said."from" IS NULL`
@@ -10,9 +10,35 @@ export const hasDeclined = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (SE
   WHERE said."participationId" = ${id} AND ${ABOUT_EVENT} AND said.answer = 'LEAVE' AND said.decision = 'APPROVED')`
 
 const replyOf = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`(SELECT CASE WHEN said.answer = 'ATTEND' THEN 'COMING'
+    WHEN said."waitingSince" IS NOT NULL THEN 'WAITING'
     WHEN said.decision = 'PENDING' THEN 'ASKED' WHEN said.decision = 'REFUSED' THEN 'NONE'
     WHEN said.answer = 'LEAVE' THEN 'DECLINED' ELSE 'REPLACED' END
   FROM "Presence" said WHERE said."participationId" = ${id} AND ${ABOUT_EVENT} LIMIT 1)`
+
+const OWN_REPLY = Prisma.sql`LATERAL (SELECT ${replyOf(Prisma.sql`place.id`)} AS reply OFFSET 0) own`
+const HOST_REPLY = replyOf(Prisma.sql`place."guestOfId"`)
+
+/** SQL: the `ReplyState` of `place`, given `OWN_REPLY`. */
+const REPLY = Prisma.sql`CASE WHEN place."guestOfId" IS NOT NULL AND own.reply = 'DECLINED' AND ${HOST_REPLY} = 'WAITING' THEN 'WAITING'
+  ELSE coalesce(own.reply, CASE WHEN place."standsForId" IS NOT NULL THEN 'COMING'
+    WHEN place."guestOfId" IS NOT NULL THEN replace(${HOST_REPLY}, 'REPLACED', 'COMING') END, 'NONE') END`
+
+/** How many people have said that they come, with their guests. `hostId`: this party counts also if it has not replied. */
+export async function countComing(tx: Tx, eventId: string, hostId = ""): Promise<number> {
+  const [row] = await tx.$queryRaw<{ count: number }[]>`
+    SELECT count(*)::int FROM "Participation" place, ${OWN_REPLY}, LATERAL (SELECT ${REPLY} AS reply OFFSET 0) state
+    WHERE place."eventId" = ${eventId} AND NOT place."tasksOnly" AND place."listedUntil" IS NULL
+      AND (state.reply = 'COMING' OR (state.reply = 'NONE' AND ${hostId} IN (place.id, place."guestOfId")))`
+  return row?.count ?? 0
+}
+
+/** The parties that wait for a place at the event, the next first. */
+export const loadWaitingParties = (tx: Tx, eventId: string): Promise<WaitingParty[]> => tx.$queryRaw`
+  SELECT host.id, 1 + (SELECT count(*)::int FROM "Participation" guest JOIN "Presence" said ON said."participationId" = guest.id
+    WHERE guest."guestOfId" = host.id AND guest."listedUntil" IS NULL AND ${ABOUT_EVENT} AND said."saidById" = host.id) AS size
+  FROM "Presence" waiting JOIN "Participation" host ON host.id = waiting."participationId"
+  WHERE waiting."waitingSince" IS NOT NULL AND waiting."endedAt" IS NULL AND host."eventId" = ${eventId} AND host."listedUntil" IS NULL
+  ORDER BY waiting."waitingSince", waiting.id`
 
 /** Everybody on the list with their answers, or else these people and their guests. Callers check permissions. */
 export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly string[]): Promise<Attendee[]> {
@@ -23,12 +49,11 @@ export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly stri
     SELECT coalesce(json_agg(attendee), '[]')::text AS people FROM (
       SELECT place.id, place."personId", (SELECT name FROM "Person" WHERE id = place."personId") AS name, place."isUnnamed", place."guestOfId",
         coalesce(principal."absentDays", place."absentDays") AS "absentDays", own.reply IS NOT NULL AS "hasReplied",
-        coalesce(own.reply, CASE WHEN principal.id IS NOT NULL THEN 'COMING'
-          WHEN place."guestOfId" IS NOT NULL THEN replace(${replyOf(Prisma.sql`place."guestOfId"`)}, 'REPLACED', 'COMING') END, 'NONE') AS reply,
+        ${REPLY} AS reply,
         ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting")
           FROM "QuestionAnswer" WHERE "participationId" = place.id ORDER BY id) AS answers
       FROM "Participation" place LEFT JOIN "Participation" principal ON principal.id = place."standsForId",
-        LATERAL (SELECT ${replyOf(Prisma.sql`place.id`)} AS reply OFFSET 0) own
+        ${OWN_REPLY}
       WHERE place."eventId" = ${eventId} AND NOT place."tasksOnly" AND place."listedUntil" IS NULL ${among}
       ORDER BY place."listNumber", place.id) attendee`
   return JSON.parse(row?.people ?? "[]")

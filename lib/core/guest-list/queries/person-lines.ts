@@ -15,9 +15,9 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
         FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = a."questionId"
         WHERE a."participationId" = place.id AND a."isWaiting" ORDER BY a.id) AS "waitsFor"
     FROM (SELECT) one LEFT JOIN "ReplyForm" form ON form."eventId" = e.id AND NOT place."tasksOnly") state,
-    LATERAL (SELECT (SELECT said.answer FROM "Presence" said WHERE said."participationId" = place.id AND ${ABOUT_EVENT}
+    LATERAL (SELECT (SELECT CASE WHEN said."waitingSince" IS NULL THEN said.answer::text ELSE 'WAITING' END FROM "Presence" said WHERE said."participationId" = place.id AND ${ABOUT_EVENT}
       AND said.decision IS DISTINCT FROM 'REFUSED' LIMIT 1) AS answer) own
-  WHERE "hasForm" OR "waitsFor" <> '{}'`
+  WHERE "hasForm" OR "waitsFor" <> '{}' OR answer = 'WAITING'`
 
 /** Whoever has not replied is asked to, and the others find their reply among their pages. */
 export const lines: PersonLines["lines"] = (given, { now }) =>
@@ -29,6 +29,7 @@ export const lines: PersonLines["lines"] = (given, { now }) =>
       sentence: { key: `personLines.${key}`, values },
       ...(hasForm && { path: "/reply" }),
     })
+    if (answer === "WAITING") return [line("stay", "waitingForEvent")]
     return [
       ...(isOpen && answer === null ? [line("toDo", "ask")] : []),
       ...(isOpen && answer !== null ? [line("stay", "change", { comes: String(answer === "ATTEND") })] : []),

@@ -11,7 +11,7 @@ export const loadQuestions = (tx: Tx, eventId: string): Promise<Question[]> => t
     FROM "QuestionOption" o WHERE o."questionId" = q.id) AS options
   FROM "Question" q JOIN "Event" e ON e.id = q."eventId" WHERE e.id = ${eventId} ORDER BY q.position, q.id`
 
-const CLOSED: ReplyForm = { isOpen: false, lastDay: "", mostGuests: 0, guestsAtId: null }
+const CLOSED: ReplyForm = { isOpen: false, lastDay: "", places: null, mostGuests: 0, guestsAtId: null }
 
 /** Callers check permissions. */
 export const loadReplyForm = async (tx: Tx, eventId: string): Promise<ReplyForm> =>

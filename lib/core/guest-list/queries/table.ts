@@ -9,10 +9,10 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { namesSessions } from "../rules/answers"
 import { daysColumn, partyColumns, questionColumn, replyColumn } from "../rules/columns"
-import { type Total, totalOfDays, totalOfQuestion } from "../rules/totals"
+import { type Total, totalOfDays, totalOfPlaces, totalOfQuestion } from "../rules/totals"
 import { REPLY_STATES, type ReplyState } from "../schema"
 import { loadAttendees, loadDemand } from "./attendees"
-import { loadQuestions } from "./questions"
+import { loadQuestions, loadReplyForm } from "./questions"
 import { loadSeatColumns } from "./seats"
 
 /** `replies`: how many have each, if anybody has replied. */
@@ -60,6 +60,7 @@ export async function guestListFor(
     )
     if (attendee.guestOfId) row.guestOfId = attendee.guestOfId
   }
+  const places = isOrdinary ? (await loadReplyForm(db(), eventId)).places : null
   const isShown = (id: string): boolean => columns.some((column) => column.id === id && column.isInUse)
   const counted = questions.filter(
     (question) => question.kind !== "TEXT" && (question.isAsked || namesSessions(question)),
@@ -68,6 +69,7 @@ export async function guestListFor(
     ...roster,
     added: columns.map(({ cell: _, ...column }) => column),
     totals: [
+      ...(places !== null && isShown("reply") ? [totalOfPlaces(people, places, words)] : []),
       ...(isShown("days") && days.length > 1 ? [totalOfDays(people, days, words)] : []),
       ...counted.map((question) => totalOfQuestion(question, demands, words)),
     ],

@@ -6,7 +6,14 @@ import { daysText, dayText, valuesText, valueText, type Words } from "./words"
 
 export type ColumnWithCells = AddedColumn & { cell(attendee: Attendee): AddedCell | null }
 
-const TONES = { COMING: "pine", DECLINED: "seal", NONE: "neutral", ASKED: "amber", REPLACED: "amber" } as const
+const TONES = {
+  COMING: "pine",
+  DECLINED: "seal",
+  NONE: "neutral",
+  ASKED: "amber",
+  REPLACED: "amber",
+  WAITING: "amber",
+} as const
 
 /** A congress approves leave on its own pages, so its replies are not `isEdited` here. */
 export const replyColumn = (people: readonly Attendee[], isEdited: boolean, { t }: Words): ColumnWithCells => ({
@@ -17,7 +24,7 @@ export const replyColumn = (people: readonly Attendee[], isEdited: boolean, { t 
   cell: ({ reply }) => ({ values: [reply], text: t(`reply.${reply}`), tone: TONES[reply] }),
 })
 
-export const isExpected = (reply: ReplyState): boolean => reply !== "DECLINED" && reply !== "REPLACED"
+export const isExpected = (reply: ReplyState): boolean => !["DECLINED", "REPLACED", "WAITING"].includes(reply)
 
 export function daysColumn(people: readonly Attendee[], days: readonly string[], words: Words): ColumnWithCells {
   const texts = new Map<string, string>()

@@ -12,6 +12,21 @@ type TotalLine = {
 }
 export type Total = { readonly id: string; readonly title: string; readonly lines: readonly TotalLine[] }
 
+/** How much of the event's limit is used. */
+export const totalOfPlaces = (people: readonly Attendee[], places: number, { t }: Words): Total => ({
+  id: "places",
+  title: t("form.places"),
+  lines: [
+    {
+      label: t("reply.COMING"),
+      only: "reply:COMING",
+      count: people.filter(({ reply }) => reply === "COMING").length,
+      places,
+      waiting: people.filter(({ reply }) => reply === "WAITING").length,
+    },
+  ],
+})
+
 /** How many come on each day, without those who have declined. */
 export const totalOfDays = (people: readonly Attendee[], days: readonly string[], { t, locale }: Words): Total => ({
   id: "days",

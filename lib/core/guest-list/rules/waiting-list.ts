@@ -1,3 +1,5 @@
+import type { WaitingParty } from "../schema"
+
 /** An answer that asks for a place. `isNew`: it was written in this edit, and so has not held its place yet. */
 export type Claim = {
   readonly id: string
@@ -17,4 +19,16 @@ export function givePlaces(claims: readonly Claim[], places: number | null): Set
   return new Set(
     [...coming.filter(holds), ...coming.filter((claim) => !holds(claim))].slice(0, places).map(({ id }) => id),
   )
+}
+
+/** The hosts whose parties get the free places of the event. A party is never divided, so a smaller one may pass it. */
+export function admitParties(waiting: readonly WaitingParty[], free: number): string[] {
+  const admitted: string[] = []
+  let left = free
+  for (const { id, size } of waiting) {
+    if (size > left) continue
+    admitted.push(id)
+    left -= size
+  }
+  return admitted
 }

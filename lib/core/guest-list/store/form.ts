@@ -12,14 +12,16 @@ import { inTransaction } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
+import { isExpected } from "../rules/columns"
 import { takesAnswers } from "../rules/form"
 import { dayText } from "../rules/words"
 import type { inviteInput, ReplyForm, replyFormInput } from "../schema"
+import { fillEvent } from "./event-limit"
 import { type OpenRefusal, openGuestList } from "./open"
 
 type Saved = Outcome<null, OpenRefusal | { readonly code: "no_such_question" }>
 
-/** Opens or closes the reply form, and sets its deadline and its rule for guests. */
+/** Opens or closes the reply form, and sets its deadline, its limit and its rule for guests. */
 export const saveReplyForm = (
   actor: Actor,
   { eventId, ...input }: z.output<typeof replyFormInput>,
@@ -32,10 +34,11 @@ export const saveReplyForm = (
     const labelOf = (id: string | null): string => questions.find((question) => question.id === id)?.label ?? ""
     if (input.guestsAtId !== "" && labelOf(input.guestsAtId) === "") return refuse({ code: "no_such_question" })
     const before = await loadReplyForm(tx, eventId)
-    const data = { ...input, guestsAtId: input.guestsAtId || null }
-    const summary = ({ isOpen, lastDay, mostGuests, guestsAtId }: ReplyForm) => ({
+    const data = { ...input, places: input.places ?? null, guestsAtId: input.guestsAtId || null }
+    const summary = ({ isOpen, lastDay, places, mostGuests, guestsAtId }: ReplyForm) => ({
       takesAnswers: isOpen,
       answersUntil: lastDay,
+      mostPeople: places,
       mostGuests,
       guestsAt: labelOf(guestsAtId),
     })
@@ -47,6 +50,7 @@ export const saveReplyForm = (
       before: summary(before),
       after: summary(data),
     })
+    await fillEvent(opened.value)
     return accept(null)
   })
 
@@ -70,7 +74,7 @@ export const invitePeople = (
     const form = await loadReplyForm(tx, eventId)
     if (!takesAnswers(form, event, now)) return refuse({ code: "reply_form_closed" })
     const to = (await loadAttendees(tx, eventId)).filter(
-      ({ guestOfId, reply }) => !guestOfId && (toAll ? reply !== "DECLINED" : reply === "NONE"),
+      ({ guestOfId, reply }) => !guestOfId && (toAll ? isExpected(reply) : reply === "NONE"),
     )
     if (to.length === 0) return refuse({ code: "nobody_to_invite" })
     const words = perLanguage((locale: Locale) => {

@@ -16,6 +16,8 @@ export type Asked = {
   decisionNote: string
   /** Only if it began in the course of its scope. */
   beginsAt: Date | null
+  /** Set if it is no request, but a place on the event's waiting list. */
+  waitingSince?: Date | null
 }
 /**
  * As the office sees it. `title`: of the meeting, or of the notice that asked for something else than coming to the event
@@ -47,9 +49,18 @@ type Row = Omit<Asked, "scope" | "answer" | "decision"> & {
 
 /** An absence, from its row. Null for a row that says that somebody comes. */
 function askedOf(row: Row): Asked | null {
-  const { id, answer, decision, reason, decisionNote, beginsAt } = row
+  const { id, answer, decision, reason, decisionNote, beginsAt, waitingSince } = row
   if (answer === "ATTEND" || decision === null) return null
-  return { id, scope: scopeOf(row), answer, reason, decision, decisionNote, beginsAt }
+  return {
+    id,
+    scope: scopeOf(row),
+    answer,
+    reason,
+    decision,
+    decisionNote,
+    beginsAt,
+    ...(waitingSince && { waitingSince }),
+  }
 }
 
 /** The delegate's own requests, oldest first. */
@@ -67,7 +78,7 @@ export async function askedIn(actor: Actor, eventId: string): Promise<AskedBy[] 
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadPresence(actor)) return null
   const rows = await db().presence.findMany({
-    where: { participation: { eventId }, ...ABSENCES },
+    where: { participation: { eventId }, ...ABSENCES, waitingSince: null },
     include: {
       meeting: { select: { title: true } },
       notice: { select: { title: true } },

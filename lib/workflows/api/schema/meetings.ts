@@ -35,7 +35,9 @@ export const participantRow = z
     reply: z
       .enum(REPLY_STATES)
       .optional()
-      .describe("ASKED: their request to be away awaits approval. Left out for an account that may not read replies."),
+      .describe(
+        "ASKED: their request to be away awaits approval. WAITING: the event is full. Left out for an account that may not read replies.",
+      ),
     days: z
       .array(z.string())
       .describe("The ISO days on which they come. They also attend their `choices` on other days."),

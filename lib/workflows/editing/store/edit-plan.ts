@@ -1,3 +1,4 @@
+import { checkEventLimit } from "@/lib/core/guest-list/store/event-limit"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
@@ -24,12 +25,14 @@ const withConsequences =
         await watchPlans(tx)
         const written = await work(tx)
         if (!written.ok) return written
-        const edited = await takeEdited(tx, reporting.now)
+        const edited = await takeEdited(reporting)
         const losses = lossesOf(edited)
         if (!isSame(losses, known)) {
           expected = losses
           return refuse({ code: "changed_meanwhile" })
         }
+        const fits = actor.kind === "delegate" ? await checkEventLimit(tx, actor, edited.joining) : null
+        if (fits?.ok === false) return fits
         const checked = await checkConflicts(tx)
         if (!checked.ok) return checked
         // Undo takes the rows back, and these then follow again.

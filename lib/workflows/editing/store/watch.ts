@@ -1,15 +1,20 @@
+import type { Reporting } from "@/lib/core/contracts/change"
+import type { Joining } from "@/lib/core/guest-list/schema"
+import { fillEvent } from "@/lib/core/guest-list/store/event-limit"
 import { followReplies } from "@/lib/core/guest-list/store/guests"
 import { settlePlaces } from "@/lib/core/guest-list/store/places"
 import { type OpenedMeetings, plansOpenedIn } from "@/lib/core/meetings/store/open"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Tx } from "@/lib/platform/db"
-import { type Answered, findAnswered, findTouched } from "../rules/answers"
+import { writingIn } from "@/lib/workflows/late-change/store/absences"
+import { type Answered, findAnswered, findJoining, findReplying, findTouched } from "../rules/answers"
 import { findChanges, type PlanChanges } from "../rules/changes"
 import { compareMeetings, type MeetingChanges } from "../rules/meetings"
 
 export type Edited = PlanChanges & {
   readonly answered: Answered | null
+  readonly joining: Joining
   readonly plans: readonly (MeetingChanges & Pick<OpenedMeetings, "event">)[]
 }
 
@@ -39,10 +44,30 @@ async function completeAnswers(tx: Tx, noted: readonly RowChange[], now: Date): 
   return takeNoted(tx)
 }
 
+/** Gives the places that the edit has freed at an event to those who wait. Returns the rows that this has changed. */
+async function fillEvents(reporting: Reporting, noted: readonly RowChange[]): Promise<RowChange[]> {
+  const { tx } = reporting
+  const { participationIds, eventIds } = findReplying(noted)
+  if (participationIds.length + eventIds.length === 0) return []
+  const events = await tx.$queryRaw<{ id: string }[]>`
+    SELECT DISTINCT host."eventId" AS id FROM "Presence" waiting JOIN "Participation" host ON host.id = waiting."participationId"
+    WHERE waiting."waitingSince" IS NOT NULL AND waiting."endedAt" IS NULL AND host."eventId" IN (
+      SELECT unnest(${eventIds}::text[]) UNION SELECT "eventId" FROM "Participation" WHERE id = ANY(${participationIds}::text[]))
+    ORDER BY 1`
+  if (events.length === 0) return []
+  await watchPlans(tx)
+  for (const { id } of events) {
+    const writing = await writingIn(reporting, id)
+    if (writing) await unnoted(tx, () => fillEvent(writing))
+  }
+  return takeNoted(tx)
+}
+
 /** Ends `watchPlans`, and compares the plans with what they were. */
-export async function takeEdited(tx: Tx, now: Date): Promise<Edited> {
+export async function takeEdited(reporting: Reporting): Promise<Edited> {
+  const { tx, now } = reporting
   const written = await takeNoted(tx)
-  const noted = [...written, ...(await completeAnswers(tx, written, now))]
+  const noted = [...written, ...(await completeAnswers(tx, written, now)), ...(await fillEvents(reporting, written))]
   const eventIds = noted.flatMap(({ was, becomes }) =>
     was?.category === "AUDITOR" || becomes?.category === "AUDITOR" ? String((was ?? becomes)?.eventId) : [],
   )
@@ -51,6 +76,7 @@ export async function takeEdited(tx: Tx, now: Date): Promise<Edited> {
   return {
     ...findChanges(noted, new Set(single.map(({ id }) => id))),
     answered: findAnswered(noted),
+    joining: findJoining(written),
     plans: plansOpenedIn(tx).map(({ event, initial, meetings }) => ({ event, ...compareMeetings(initial, meetings) })),
   }
 }

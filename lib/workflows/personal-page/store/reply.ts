@@ -2,11 +2,12 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
-import { loadDemand } from "@/lib/core/guest-list/queries/attendees"
+import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/attendees"
 import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
 import { mostGuestsOf, wantedBy } from "@/lib/core/guest-list/rules/own"
 import type { Demand, OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnForm } from "@/lib/core/guest-list/schema/own"
+import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
 import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -42,6 +43,10 @@ type Needs = { readonly diet: string; readonly accessNeeds: string }
 export type ReplyPage = OwnForm & {
   readonly event: EventHead
   readonly demands: ReadonlyMap<string, Demand>
+  /** A yes would put them on the waiting list. */
+  readonly isFull: boolean
+  /** Their number on the event's waiting list; 0 if they are not on it. */
+  readonly position: number
   /** Of the attendee and their guests, by participation id. */
   readonly needs: ReadonlyMap<string, Needs>
 }
@@ -55,8 +60,12 @@ export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<
     where: { id: { in: ids } },
     select: { id: true, diet: true, accessNeeds: true },
   })
+  const { id, guestOfId, reply } = form.own
+  const waiting = reply === "WAITING" ? await loadWaitingParties(db(), delegate.eventId) : []
   return {
     ...form,
+    isFull: reply !== "COMING" && (await countFreePlaces(db(), delegate.eventId)) <= 0,
+    position: waiting.findIndex((party) => party.id === id || party.id === guestOfId) + 1,
     demands: await loadDemand(db(), delegate.eventId, true),
     needs: new Map(needs.map(({ id, ...own }) => [id, own])),
   }
@@ -92,5 +101,10 @@ export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: D
     if (isComing && reply.days?.length === 0 && hadDays) return refuse({ code: "reply_needs_day" })
     await raiseDraft(tx, delegate.eventId)
     if (isComing) await writeNeeds(tx, delegate, reply)
-    return writeAnswers({ tx, actor: delegate, event: form.event, now }, [wantedBy(reply, form)])
+    const isAsking = isComing && form.own.reply !== "COMING"
+    const waits = isAsking && reply.guests.length >= (await countFreePlaces(tx, delegate.eventId))
+    const wanted = wantedBy(reply, form)
+    return writeAnswers({ tx, actor: delegate, event: form.event, now }, [
+      waits ? { ...wanted, reply: "WAITING" } : wanted,
+    ])
   })

@@ -84,7 +84,7 @@ export async function conference() {
     publishIfChanged: async () => (await unpublished()).length > 0 && publish(),
     openForm: async (settings = {}) =>
       accepted(
-        await saveReplyForm(
+        await editPlan(saveReplyForm)(
           actor,
           { eventId, isOpen: true, lastDay: "", mostGuests: 1, guestsAtId: "", ...settings },
           NOW,

@@ -106,6 +106,15 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
               <CheckField name="isOpen" label={t("form.isOpen")} defaultChecked={form.isOpen} />
               <DayField name="lastDay" label={t("form.lastDay")} defaultValue={form.lastDay} />
               <TextField
+                name="places"
+                type="number"
+                min={1}
+                max={100_000}
+                label={t("form.places")}
+                hint={t("form.placesHint")}
+                defaultValue={form.places ?? ""}
+              />
+              <TextField
                 name="mostGuests"
                 type="number"
                 required
