@@ -49,7 +49,7 @@ const config = {
       headers: [{ key: "Content-Type", value: "text/html; charset=utf-8" }],
     })),
     // A personal link (or a door's) must not get into search engines.
-    ...["/p/:path*", "/s/:path*", "/n/:path*", "/door/:path*", "/screen/:path*"].map((source) => ({
+    ...["/p/:path*", "/s/:path*", "/n/:path*", "/r/:path*", "/door/:path*", "/screen/:path*"].map((source) => ({
       source,
       headers: [{ key: "X-Robots-Tag", value: "noindex, nofollow" }],
     })),

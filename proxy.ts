@@ -17,7 +17,7 @@ import { problemOf, responseOf } from "@/lib/workflows/api/store/answers"
 
 const FIXED_SCRIPTS = [scriptHash(KEEP_PRESSES)]
 /** Addresses that ask for no session, or ask themselves: the delegates' pages, those at doors, signing in. */
-const OPEN = /^\/(?:p|s|n|screen|door|sign-in|claim|change-password|second-factor|api|feeds|metrics)(?:\/|$)/
+const OPEN = /^\/(?:p|s|n|r|screen|door|sign-in|claim|change-password|second-factor|api|feeds|metrics)(?:\/|$)/
 
 /**
  * In front of every page: gives it its policy, refuses addresses and forms no page could read, and stands in while the database is away. In front of the office's
@@ -78,7 +78,7 @@ function toSignIn(request: NextRequest): NextResponse {
  */
 export const config = {
   matcher: [
-    "/((?!_next/|api/|own/|check-in$|s/|n/|screen/|p/[^/]+(?:/check-in|/seen|/tasks|/day|/unit|/bulletins|/follow-up|/materials(?:/[^/]+){0,2}|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
+    "/((?!_next/|api/|own/|check-in$|s/|n/|r/|screen/|p/[^/]+(?:/check-in|/seen|/tasks|/day|/unit|/bulletins|/follow-up|/materials(?:/[^/]+){0,2}|/live/[^/]+/news)?$|.*\\.(?:ico|ics|js|png|svg|webmanifest)$).*)",
     "/((?!_next/).*%.*)",
   ],
 }

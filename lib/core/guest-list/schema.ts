@@ -154,6 +154,15 @@ export const inviteInput = z.object({
 
 const answers = z.record(idInput, values)
 
+/** Somebody who puts themselves on the list, by registering or at the front desk. */
+export const newcomerInput = z.object({
+  name: z.string().trim().min(1).max(NAME_LIMIT),
+  unit: FIELDS.unit.input.default(""),
+  email: FIELDS.email.input.default(""),
+  phone: FIELDS.phone.input.default(""),
+})
+export type Newcomer = z.output<typeof newcomerInput>
+
 /** What an attendee sends from their link. `days`: those on which they come. */
 export const ownReplyInput = z.object({
   reply: z.enum(["COMING", "DECLINED"]),

@@ -68,6 +68,7 @@ import { links } from "@/lib/workflows/links/noun"
 import { placeholders } from "@/lib/workflows/placeholders/noun"
 import { publishing } from "@/lib/workflows/publishing/noun"
 import { readiness } from "@/lib/workflows/readiness/noun"
+import { registration } from "@/lib/workflows/registration/noun"
 import { review } from "@/lib/workflows/review/noun"
 import { smallMeetings } from "@/lib/workflows/small-meetings/noun"
 import { start } from "@/lib/workflows/start/noun"
@@ -134,6 +135,7 @@ export const DECLARED = [
   deputyRecord,
   runSheet,
   holidays,
+  registration,
   // From here on, a noun may also ask this list.
   readiness,
   commandBoard,

@@ -3,6 +3,7 @@ import { checkedRoute } from "@/app/_link/checked-route"
 import { gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
 import type { FormResult } from "@/app/_link/parts"
+import { readReply } from "@/app/_link/reply-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
 import { refuse } from "@/lib/kernel/outcome"
@@ -13,7 +14,7 @@ import { route } from "@/lib/platform/route"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { answerReplyForm, replyPageFor } from "@/lib/workflows/personal-page/store/reply"
 import type { LinkContext } from "../context"
-import { ReplyFields, readReply } from "./fields"
+import { OwnReplyForm } from "./form"
 
 async function replyPage(link: string, result: FormResult | "saved"): Promise<Response> {
   const delegate = await delegateByToken(link)
@@ -27,7 +28,7 @@ async function replyPage(link: string, result: FormResult | "saved"): Promise<Re
   const outcome = result === "saved" ? { done: t(waits ? "own.savedWaiting" : "own.saved") } : result
   return linkPage(
     { home: `/p/${link}`, title: page.event.title, ...outcome },
-    <ReplyFields {...{ page, link }} words={{ t, locale }} />,
+    <OwnReplyForm {...{ page, link }} words={{ t, locale }} />,
   )
 }
 

@@ -3,25 +3,18 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
-import type { OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
+import type { BlankForm, OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
 import { loadQuestions, loadReplyForm } from "./questions"
 
-/**
- * What an attendee is asked, and has answered. An option that stands for a session is offered once that is published. Null if the
- * event has no reply form for them.
- */
-export async function loadOwnForm(
+/** What the reply form asks. An option that stands for a session is offered once that is published. Callers check permissions. */
+export async function loadBlankForm(
   tx: Tx,
   event: EventHead,
-  participationId: string,
   published: PublishedOptions,
   now: Date,
-): Promise<OwnForm | null> {
-  const form = hasGuestList(event) ? await loadReplyForm(tx, event.id) : null
-  const people = form?.isOpen ? await loadAttendees(tx, event.id, [participationId]) : []
-  const own = people.find(({ id }) => id === participationId)
-  if (!form || !own) return null
+): Promise<BlankForm> {
+  const form = await loadReplyForm(tx, event.id)
   const questions = (await loadQuestions(tx, event.id)).flatMap((question): OwnQuestion[] => {
     const options = question.options
       .filter(({ id, sessions }) => published.has(id) || sessions.length === 0)
@@ -33,12 +26,19 @@ export async function loadOwnForm(
     return question.isAsked && isWhole ? [{ ...question, options }] : []
   })
   const days = eventDays(event).map(({ iso }) => iso)
-  return {
-    form,
-    isOpen: takesAnswers(form, event, now),
-    days,
-    own,
-    guests: people.filter((person) => person !== own),
-    questions,
-  }
+  return { form, isOpen: takesAnswers(form, event, now), days, questions }
+}
+
+/** What an attendee is asked, and has answered. Null if the event has no reply form for them. */
+export async function loadOwnForm(
+  tx: Tx,
+  event: EventHead,
+  participationId: string,
+  published: PublishedOptions,
+  now: Date,
+): Promise<OwnForm | null> {
+  const blank = hasGuestList(event) ? await loadBlankForm(tx, event, published, now) : null
+  const people = blank?.form.isOpen ? await loadAttendees(tx, event.id, [participationId]) : []
+  const own = people.find(({ id }) => id === participationId)
+  return blank && own ? { ...blank, own, guests: people.filter((person) => person !== own) } : null
 }

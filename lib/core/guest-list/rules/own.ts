@@ -1,5 +1,5 @@
 import type { Answers, Attendee, OwnReply, Wanted } from "../schema"
-import type { OwnForm } from "../schema/own"
+import type { BlankForm, OwnForm } from "../schema/own"
 import { valuesOf } from "./answers"
 
 /** The questions that a host answers for each guest. */
@@ -42,3 +42,29 @@ export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
     })),
   }
 }
+
+/** Why a yes cannot be taken; null if it can. */
+export function findReplyFault(
+  reply: OwnReply,
+  form: OwnForm,
+): { readonly code: "party_too_large" | "reply_needs_day" } | null {
+  if (reply.reply === "DECLINED") return null
+  if (reply.guests.length > mostGuestsOf(form)) return { code: "party_too_large" }
+  const hadDays = form.own.absentDays.length < form.days.length
+  return reply.days?.length === 0 && hadDays ? { code: "reply_needs_day" } : null
+}
+
+/** Somebody who is not on the list, and so holds no place. */
+export const STRANGER: Attendee = {
+  id: "",
+  personId: "",
+  name: "",
+  isUnnamed: false,
+  guestOfId: null,
+  reply: "DECLINED",
+  hasReplied: false,
+  absentDays: [],
+  answers: [],
+}
+
+export const formOfStranger = (form: BlankForm): OwnForm => ({ ...form, own: STRANGER, guests: [] })

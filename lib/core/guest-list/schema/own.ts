@@ -1,4 +1,5 @@
-import type { Attendee, Option, Question, ReplyForm } from "../schema"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Attendee, Demand, Option, OwnReply, Question, ReplyForm } from "../schema"
 
 /** The published start of each session, by the id of an option that it is for. Cancelled sessions are left out. */
 export type PublishedOptions = ReadonlyMap<string, Date | null>
@@ -7,11 +8,17 @@ export type PublishedOptions = ReadonlyMap<string, Date | null>
 type OwnOption = Option & { readonly startsAt: Date | null; readonly hasBegun: boolean }
 export type OwnQuestion = Omit<Question, "options"> & { readonly options: readonly OwnOption[] }
 
-export type OwnForm = {
+export type BlankForm = {
   readonly form: ReplyForm
   readonly isOpen: boolean
   readonly days: readonly string[]
-  readonly own: Attendee
-  readonly guests: readonly Attendee[]
   readonly questions: readonly OwnQuestion[]
+}
+export type OwnForm = BlankForm & { readonly own: Attendee; readonly guests: readonly Attendee[] }
+
+/** What the fields of a reply are drawn from. `needs`: of the attendee and their guests, by participation id. */
+export type ShownForm = OwnForm & {
+  readonly event: EventHead
+  readonly demands: ReadonlyMap<string, Demand>
+  readonly needs: ReadonlyMap<string, Pick<OwnReply, "diet" | "accessNeeds">>
 }

@@ -17,6 +17,7 @@ import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
 import { jobs as veterans } from "@/lib/veterans/store/jobs"
 import { editPlanAs } from "@/lib/workflows/editing/store/edit-plan"
 import { jobs as publishing } from "@/lib/workflows/publishing/store/jobs"
+import { jobs as registration } from "@/lib/workflows/registration/store/jobs"
 
 /** The work that the server repeats for each noun. */
 export const JOBS: ByNoun<readonly Job[]> = {
@@ -36,5 +37,6 @@ export const JOBS: ByNoun<readonly Job[]> = {
   buses,
   "follow-up": followUp,
   suggestions,
+  registration,
   publishing,
 }

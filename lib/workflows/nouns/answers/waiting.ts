@@ -32,6 +32,7 @@ import { waiting as lateChange, leadingToDesk } from "@/lib/workflows/late-chang
 import { waiting as lessons } from "@/lib/workflows/lessons/store/waiting"
 import { waiting as links } from "@/lib/workflows/links/queries/waiting"
 import { waiting as publishing } from "@/lib/workflows/publishing/queries/waiting"
+import { waiting as registration } from "@/lib/workflows/registration/queries/waiting"
 import { waiting as smallMeetings } from "@/lib/workflows/small-meetings/store/waiting"
 import { waiting as year } from "@/lib/workflows/year/queries/waiting"
 
@@ -64,6 +65,7 @@ export const WAITING: ByNoun<Waiting> = {
   replies,
   polls,
   "deputy-record": deputyRecord,
+  registration,
   publishing,
   "small-meetings": smallMeetings,
   year,

@@ -4,9 +4,9 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/attendees"
 import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
-import { mostGuestsOf, wantedBy } from "@/lib/core/guest-list/rules/own"
-import type { Demand, OwnReply } from "@/lib/core/guest-list/schema"
-import type { OwnForm } from "@/lib/core/guest-list/schema/own"
+import { findReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
+import type { OwnReply } from "@/lib/core/guest-list/schema"
+import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
 import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
@@ -14,7 +14,7 @@ import { lockPresence } from "@/lib/core/presence/store/say"
 import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
-import { PLAN_KEY, planAsPublished } from "@/lib/session/itineraries/queries/stored-plan"
+import { loadPublishedOptions } from "@/lib/session/itineraries/queries/published-options"
 
 async function loadForm(
   tx: Tx,
@@ -22,33 +22,17 @@ async function loadForm(
   now: Date,
 ): Promise<(OwnForm & { event: EventHead }) | null> {
   const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null
-  const version = await tx.planVersion.findFirst({
-    where: { eventId, status: "PUBLISHED" },
-    orderBy: { number: "desc" },
-    select: PLAN_KEY,
-  })
-  const sessions = version ? (await planAsPublished(tx, version)).meetings.filter(({ cancelled }) => !cancelled) : []
-  const published = new Map(
-    sessions
-      .toSorted((a, b) => (b.startsAt ?? "").localeCompare(a.startsAt ?? ""))
-      .flatMap(({ live, startsAt }) =>
-        (live?.optionIds ?? []).map((id) => [id, startsAt ? new Date(startsAt) : null] as const),
-      ),
-  )
+  const published = await loadPublishedOptions(tx, eventId)
   const form = event && (await loadOwnForm(tx, event, participationId, published, now))
   return event && form && { ...form, event }
 }
 
 type Needs = { readonly diet: string; readonly accessNeeds: string }
-export type ReplyPage = OwnForm & {
-  readonly event: EventHead
-  readonly demands: ReadonlyMap<string, Demand>
+export type ReplyPage = ShownForm & {
   /** A yes would put them on the waiting list. */
   readonly isFull: boolean
   /** Their number on the event's waiting list; 0 if they are not on it. */
   readonly position: number
-  /** Of the attendee and their guests, by participation id. */
-  readonly needs: ReadonlyMap<string, Needs>
 }
 
 /** The holder's own reply form. Null if the event has none. */
@@ -96,9 +80,8 @@ export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: D
     const form = person && (await loadForm(tx, delegate, now))
     if (!form?.isOpen) return refuse({ code: "reply_form_closed" })
     const isComing = reply.reply === "COMING"
-    if (isComing && reply.guests.length > mostGuestsOf(form)) return refuse({ code: "party_too_large" })
-    const hadDays = form.own.absentDays.length < form.days.length
-    if (isComing && reply.days?.length === 0 && hadDays) return refuse({ code: "reply_needs_day" })
+    const fault = findReplyFault(reply, form)
+    if (fault) return refuse(fault)
     await raiseDraft(tx, delegate.eventId)
     if (isComing) await writeNeeds(tx, delegate, reply)
     const isAsking = isComing && form.own.reply !== "COMING"

@@ -8,6 +8,9 @@ import { invitePeople, saveReplyForm } from "@/lib/core/guest-list/store/form"
 import { deleteQuestion, saveQuestion } from "@/lib/core/guest-list/store/questions"
 import { timedAction } from "@/lib/platform/action"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { decideRegistrationsInput, registrationSettingsInput } from "@/lib/workflows/registration/schema"
+import { decideRegistrations } from "@/lib/workflows/registration/store/admit"
+import { saveRegistrationSettings } from "@/lib/workflows/registration/store/settings"
 
 const oneQuestion = z.object({ eventId: idInput, id: idInput })
 
@@ -16,4 +19,16 @@ export const inviteAction = timedAction("people.invite", inviteInput, editPlan(i
 export const saveQuestionAction = timedAction("people.question", questionInput, editPlan(saveQuestion), () => refresh())
 export const deleteQuestionAction = timedAction("people.question_delete", oneQuestion, editPlan(deleteQuestion), () =>
   refresh(),
+)
+export const saveRegistrationAction = timedAction(
+  "registration.settings",
+  registrationSettingsInput,
+  editPlan(saveRegistrationSettings),
+  () => refresh(),
+)
+export const decideRegistrationsAction = timedAction(
+  "registration.decide",
+  decideRegistrationsInput,
+  editPlan(decideRegistrations),
+  () => refresh(),
 )

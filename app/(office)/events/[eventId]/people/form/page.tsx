@@ -16,8 +16,10 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { registrationFor } from "@/lib/workflows/registration/queries/office"
 import { deleteQuestionAction, inviteAction, saveReplyFormAction } from "./actions"
 import { QuestionDialog } from "./question-dialog"
+import { PendingRegistrations, RegistrationSettings } from "./registration"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("guestList"))("form.title") }
@@ -27,7 +29,8 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
   const actor = await requireActor()
   const { eventId } = await params
   const found = await replyFormFor(actor, eventId)
-  if (!found) notFound()
+  const overview = await registrationFor(actor, eventId, clock.now())
+  if (!found || !overview) notFound()
   const { event, form, questions, demands, unanswered } = found
   const [t, locale] = await Promise.all([getTranslations("guestList"), currentLocale()])
   const sessions = found.sessions.map(({ id, title, startsAt }) => ({
@@ -61,6 +64,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
           </>
         }
       />
+      <PendingRegistrations {...{ eventId, overview }} />
       <div className="grid items-start gap-4 lg:grid-cols-[2fr_1fr]">
         <Panel title={t("form.questions")} aside={<QuestionDialog {...{ eventId, sessions }} />}>
           <p className="m-0 px-4 py-3 text-ink-2 text-sm">{t("form.always")}</p>
@@ -100,42 +104,50 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
             </section>
           ))}
         </Panel>
-        <Panel title={t("form.settings")}>
-          <div className="p-4">
-            <ActionForm action={saveReplyFormAction} fixed={{ eventId }} submit={t("save")} done={t("form.saved")}>
-              <CheckField name="isOpen" label={t("form.isOpen")} defaultChecked={form.isOpen} />
-              <DayField name="lastDay" label={t("form.lastDay")} defaultValue={form.lastDay} />
-              <TextField
-                name="places"
-                type="number"
-                min={1}
-                max={100_000}
-                label={t("form.places")}
-                hint={t("form.placesHint")}
-                defaultValue={form.places ?? ""}
-              />
-              <TextField
-                name="mostGuests"
-                type="number"
-                required
-                min={0}
-                max={GUEST_LIST_LIMITS.guests}
-                label={t("form.mostGuests")}
-                defaultValue={form.mostGuests}
-              />
-              <SelectField name="guestsAtId" label={t("form.guestsAt")} defaultValue={form.guestsAtId ?? ""}>
-                <option value="">{t("form.guestsAsHost")}</option>
-                {questions
-                  .filter(({ kind }) => kind === "YES_NO")
-                  .map(({ id, label, options }) => (
-                    <option key={id} value={id}>
-                      {t("form.guestsOnly", { title: options[0]?.sessions[0]?.title ?? label })}
-                    </option>
-                  ))}
-              </SelectField>
-            </ActionForm>
-          </div>
-        </Panel>
+        <div className="flex min-w-0 flex-col gap-4">
+          <Panel title={t("form.settings")}>
+            <div className="p-4">
+              <ActionForm action={saveReplyFormAction} fixed={{ eventId }} submit={t("save")} done={t("form.saved")}>
+                <CheckField
+                  key={String(form.isOpen)}
+                  name="isOpen"
+                  label={t("form.isOpen")}
+                  defaultChecked={form.isOpen}
+                />
+                <DayField name="lastDay" label={t("form.lastDay")} defaultValue={form.lastDay} />
+                <TextField
+                  name="places"
+                  type="number"
+                  min={1}
+                  max={100_000}
+                  label={t("form.places")}
+                  hint={t("form.placesHint")}
+                  defaultValue={form.places ?? ""}
+                />
+                <TextField
+                  name="mostGuests"
+                  type="number"
+                  required
+                  min={0}
+                  max={GUEST_LIST_LIMITS.guests}
+                  label={t("form.mostGuests")}
+                  defaultValue={form.mostGuests}
+                />
+                <SelectField name="guestsAtId" label={t("form.guestsAt")} defaultValue={form.guestsAtId ?? ""}>
+                  <option value="">{t("form.guestsAsHost")}</option>
+                  {questions
+                    .filter(({ kind }) => kind === "YES_NO")
+                    .map(({ id, label, options }) => (
+                      <option key={id} value={id}>
+                        {t("form.guestsOnly", { title: options[0]?.sessions[0]?.title ?? label })}
+                      </option>
+                    ))}
+                </SelectField>
+              </ActionForm>
+            </div>
+          </Panel>
+          <RegistrationSettings {...{ eventId, overview, isOpen }} />
+        </div>
       </div>
     </>
   )

@@ -1,22 +1,20 @@
 import type { ReactElement, ReactNode } from "react"
-import { Hidden, Line, LongText, Send, Tick } from "@/components/ui/link-fields"
-import { LinkForm } from "@/components/ui/link-form"
+import { Hidden, Line, LongText, Tick } from "@/components/ui/link-fields"
 import { valuesOf } from "@/lib/core/guest-list/rules/answers"
 import { isExpected } from "@/lib/core/guest-list/rules/columns"
 import { mostGuestsOf, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
-import { type Attendee, GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
-import type { OwnQuestion } from "@/lib/core/guest-list/schema/own"
+import { type Attendee, GUEST_LIST_LIMITS, type OwnReply } from "@/lib/core/guest-list/schema"
+import type { OwnQuestion, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
-import type { ReplyPage } from "@/lib/workflows/personal-page/store/reply"
 
-type Props = { page: ReplyPage; words: Words }
+type Props = { page: ShownForm; words: Words }
 
 /** The posted fields as `ownReplyInput` takes them. A guest comes if they are ticked, or if a new one has a name. */
-export function readReply(fields: URLSearchParams): unknown {
+export function readReply(fields: URLSearchParams): Omit<OwnReply, "reply"> & { reply: string } {
   const text = (name: string): string => (fields.get(name) ?? "").replaceAll("\r\n", "\n")
   const answersOf = (prefix: string): Record<string, string[]> =>
     Object.fromEntries(
@@ -45,7 +43,7 @@ export function readReply(fields: URLSearchParams): unknown {
   }
 }
 
-const Group = ({ title, children }: { title: string; children: ReactNode }): ReactElement => (
+export const Group = ({ title, children }: { title: string; children: ReactNode }): ReactElement => (
   <fieldset className="m-0 mb-3 min-w-0 rounded-lg border border-line bg-white px-3 pt-1 pb-2">
     <legend className="break-words px-1 font-semibold">{title}</legend>
     {children}
@@ -162,62 +160,36 @@ function GuestFields({ at, ...props }: Props & { at: number }): ReactElement {
   )
 }
 
-/** The form, which works without scripts. After the deadline it shows the answers and cannot be sent. */
-export function ReplyFields({ link, ...props }: Props & { link: string }): ReactElement {
+/** Days, choices, needs and guests: what an attendee's reply and a registration both ask. They work without scripts. */
+export function AnswerFields(props: Props): ReactElement {
   const { page, words } = props
-  const { own, event, days, form, isOpen } = page
+  const { own, days } = page
   const { t, locale } = words
-  const when = [...new Set([event.startsOn, event.endsOn])].map((day) => dayText(day, locale)).join(" – ")
   return (
-    <LinkForm name="reply" action={`/p/${link}/reply`}>
-      <p className="m-0 mb-3 text-ink-2">{when}</p>
-      {page.position > 0 || page.isFull ? (
-        <p className="m-0 mb-3 rounded-lg border border-amber bg-amber-soft px-3 py-2">
-          {page.position > 0 ? t("own.waitingForEvent", { position: page.position }) : t("own.eventFull")}
-        </p>
-      ) : null}
-      <fieldset disabled={!isOpen} className="m-0 min-w-0 border-0 p-0">
-        <Group title={t("own.comes", { name: own.name })}>
-          {(["COMING", "DECLINED"] as const).map((reply) => (
-            <Tick
-              key={reply}
-              isOneOf
-              name="reply"
-              value={reply}
-              isTicked={own.reply === reply || own.reply === (reply === "DECLINED" ? "ASKED" : "WAITING")}
-            >
-              {t(`own.${reply}`)}
+    <>
+      {days.length > 1 ? (
+        <Group title={t("own.days")}>
+          <Hidden values={{ asksDays: "yes" }} />
+          {days.map((day) => (
+            <Tick key={day} name="days" value={day} isTicked={!own.absentDays.includes(day)}>
+              {dayText(day, locale)}
             </Tick>
           ))}
         </Group>
-        {days.length > 1 ? (
-          <Group title={t("own.days")}>
-            <Hidden values={{ asksDays: "yes" }} />
-            {days.map((day) => (
-              <Tick key={day} name="days" value={day} isTicked={!own.absentDays.includes(day)}>
-                {dayText(day, locale)}
-              </Tick>
-            ))}
-          </Group>
-        ) : null}
-        {page.questions.map((question) => (
-          <QuestionFields key={question.id} {...props} question={question} who={own} prefix="" />
-        ))}
-        <Line name="diet" label={t("own.diet")} max={FIELDS.diet.limit} value={dietOf(props, own)} />
-        <Line
-          name="accessNeeds"
-          label={t("own.accessNeeds")}
-          max={FIELDS.accessNeeds.limit}
-          value={page.needs.get(own.id)?.accessNeeds}
-        />
-        {[...Array(mostGuestsOf(page)).keys()].map((at) => (
-          <GuestFields key={at} {...props} at={at} />
-        ))}
-        {isOpen ? <Send>{t("own.save")}</Send> : null}
-      </fieldset>
-      <p className="text-ink-2">
-        {isOpen ? t("own.until", { day: dayText(form.lastDay || event.endsOn, locale) }) : t("own.closed")}
-      </p>
-    </LinkForm>
+      ) : null}
+      {page.questions.map((question) => (
+        <QuestionFields key={question.id} {...props} question={question} who={own} prefix="" />
+      ))}
+      <Line name="diet" label={t("own.diet")} max={FIELDS.diet.limit} value={dietOf(props, own)} />
+      <Line
+        name="accessNeeds"
+        label={t("own.accessNeeds")}
+        max={FIELDS.accessNeeds.limit}
+        value={page.needs.get(own.id)?.accessNeeds}
+      />
+      {[...Array(mostGuestsOf(page)).keys()].map((at) => (
+        <GuestFields key={at} {...props} at={at} />
+      ))}
+    </>
   )
 }

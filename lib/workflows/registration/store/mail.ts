@@ -1,0 +1,38 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { loadSignature } from "@/lib/core/notices/queries/mail-writer"
+import { enqueue } from "@/lib/core/notices/store/outbox"
+import type { Registration } from "@/lib/generated/prisma/client"
+import { readerLocale } from "@/lib/kernel/office-profile"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { REGISTRATION_LIMITS } from "../schema"
+
+type Letter = { readonly topic: "confirm"; readonly address: string } | { readonly topic: "declined" }
+
+export const mailKeyOf = (id: string, topic: Letter["topic"]): string => `registration:${topic}:${id}`
+
+/** Writes to somebody who is not on the list. Anybody can have typed the address, so the mail repeats nothing that was typed. */
+export async function mailRegistrant(
+  { tx, event, now }: { readonly tx: Tx; readonly event: EventHead; readonly now: Date },
+  { id, email, language }: Pick<Registration, "id" | "email" | "language">,
+  letter: Letter,
+): Promise<void> {
+  const t = wordsFor(readerLocale(language), "registration")
+  const { title } = event
+  const paragraphs =
+    letter.topic === "confirm"
+      ? [
+          t("mail.confirm.text", { title, hours: REGISTRATION_LIMITS.hoursToConfirm }),
+          letter.address,
+          t("mail.confirm.ignore"),
+        ]
+      : [t("mail.declined.text", { title })]
+  const payload = {
+    to: email,
+    name: "",
+    eventId: "",
+    subject: t(`mail.${letter.topic}.subject`, { title: event.shortTitle }),
+    text: [...paragraphs, ...(await loadSignature(tx, event))].join("\n\n"),
+  }
+  await enqueue(tx, [{ kind: "registration", dedupeKey: mailKeyOf(id, letter.topic), payload }], now)
+}
