@@ -2,6 +2,7 @@ import { mayEditArea } from "@/lib/core/events/policy"
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import type { Area, Membership } from "@/lib/core/events/schema"
 import type { AreasOff, OptionalArea } from "@/lib/core/office/schema/areas"
+import { mayKeepDoor } from "@/lib/day/attendance/policy"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
 import { mayBook } from "@/lib/schedule/bookings/policy"
 
@@ -64,6 +65,8 @@ type Page = {
   runs?: true
   /** Only a congress has it. */
   congress?: true
+  /** Only an event with a guest list has it, for those who check people in. */
+  atDesk?: true
 }
 
 /**
@@ -86,6 +89,7 @@ export const EVENT_PAGES = {
   materials: { entry: "logistics", path: "/materials", office: true },
   costs: { entry: "logistics", path: "/costs", office: true, area: "logistics" },
   command: { entry: "onSite", path: "/command", office: true },
+  desk: { entry: "checkIn", path: "/desk", atDesk: true },
   attendance: { entry: "onSite", path: "/attendance" },
   runSheets: { entry: "onSite", path: "/run-sheets" },
   bulletins: { entry: "onSite", path: "/bulletins", office: true, congress: true },
@@ -215,9 +219,10 @@ export const eventPagesOf = (
   assembly: Assembly = "congress",
 ): EventPage[] =>
   (Object.keys(EVENT_PAGES) as EventPage[]).filter((key) => {
-    const { area, office, runs, congress }: Page = EVENT_PAGES[key]
+    const { area, office, runs, congress, atDesk }: Page = EVENT_PAGES[key]
     if (isOff(key, off) || (congress && !ASSEMBLIES[assembly].hasPresidium)) return false
     if (entryOfPage(key, assembly) === null) return false
+    if (atDesk) return ASSEMBLIES[assembly].hasOpenSessions && mayKeepDoor(actor, membership)
     if (runs) return isRunning(actor)
     if (office && actor.role === "DOOR") return false
     return !area || actor.role !== "CLERK" || (membership?.areas.includes(area) ?? false)

@@ -17,6 +17,7 @@ export const MANUAL_PAGES = [
   "start",
   "importing",
   "people",
+  "guest-list",
   "schedule",
   "conflicts",
   "seats",
@@ -65,6 +66,7 @@ export const manualPageNamed = (name: string): ManualPage | undefined => MANUAL_
 const ENGLISH_PAGES = [
   { name: "getting-started", covers: ["first-steps", "today", "start", "undo"] },
   { name: "importing", covers: ["people"] },
+  { name: "guest-list", covers: [] },
   { name: "meetings", covers: ["small-meeting", "next-meeting", "meeting-page", "schedule"] },
   { name: "conflicts", covers: ["rooms"] },
   { name: "seating", covers: ["seats", "printing", "rank"] },

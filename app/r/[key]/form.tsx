@@ -36,13 +36,13 @@ const typedAttendee = (id: string, name: string, answers: Answers): Attendee => 
 })
 
 /** The form with what was typed into it, for a refusal. */
-function filledIn(page: ShownForm, { days = page.days, answers, guests, ...needs }: OwnReply): ShownForm {
+function filledIn(page: ShownForm, { days = [...page.days], answers, guests, ...needs }: OwnReply): ShownForm {
   const absentDays = page.days.filter((day) => !days.includes(day))
   return {
     ...page,
     own: { ...typedAttendee("own", "", answers), absentDays },
     guests: guests.map((guest, at) => typedAttendee(`guest${at}`, guest.name, guest.answers)),
-    needs: new Map([
+    needs: new Map<string, Pick<OwnReply, "diet" | "accessNeeds">>([
       ["own", needs],
       ...guests.map(({ diet }, at) => [`guest${at}`, { diet, accessNeeds: "" }] as const),
     ]),

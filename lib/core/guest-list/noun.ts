@@ -8,6 +8,11 @@ export const guestList = {
   changes: [
     { kinds: [...AWAY, "removed"], tables: "QuestionAnswer", followedBy: "lib/core/guest-list/store/places.ts" },
     {
+      kinds: [...AWAY, "removed", ...GONE],
+      tables: "DeskCheckIn",
+      notConcerned: "It records who came, which no later change alters.",
+    },
+    {
       kinds: ["added", ...DETAILS, ...GONE, ...OF_MEETING, ...DAYS, ...LOSSES],
       notConcerned: "An answer names an option, and stands whenever and wherever its session is held.",
     },

@@ -89,6 +89,9 @@ export type Demand = { readonly taken: number; readonly waiting: readonly string
 /** `presenceIds`: the answers that an edit has begun with a yes, or ended with a return. `addsGuests`: it adds more than it removes. */
 export type Joining = { readonly presenceIds: readonly string[]; readonly addsGuests: boolean }
 
+/** Somebody came on this ISO day. `isAtDesk`: the front desk checked them in, and not only the door of a session. */
+export type Arrival = { readonly id: string; readonly day: string; readonly at: Date; readonly isAtDesk: boolean }
+
 /** A host who waits for a place at the event. `size` includes their guests. */
 export type WaitingParty = { readonly id: string; readonly size: number }
 

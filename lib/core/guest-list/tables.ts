@@ -43,6 +43,10 @@ export const guestListTables = {
     },
     { unique: [["participationId", "optionId"]] },
   ),
+  DeskCheckIn: recordTable(
+    { participationId: of("Participation"), day: day(calendarDay), at: instant },
+    { key: ["participationId", "day"] },
+  ),
   ReplyForm: planTable(
     {
       eventId: of("Event"),

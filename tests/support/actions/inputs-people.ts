@@ -28,6 +28,13 @@ export const peopleInputs: Record<string, Trial> = {
   // The seeded event is a congress. tests/store/core/guest-list has these at an ordinary one.
   setAnswersAction: { input: { eventId, ids: [personId], column: "reply", values: ["COMING"] }, ...OF_ORDINARY },
   saveReplyFormAction: { input: { eventId, isOpen: true, lastDay: "", mostGuests: 1, guestsAtId: "" }, ...OF_ORDINARY },
+  saveRegistrationAction: {
+    input: { eventId, isOn: true, needsApproval: false, privacyNote: "仅用于会务" },
+    ...OF_ORDINARY,
+  },
+  decideRegistrationsAction: { input: { eventId, ids: [groupId], isApproved: true }, ...OF_ORDINARY },
+  deskCheckInAction: { input: { eventId, day: "2027-01-12", ids: [personId], isHere: true }, ...OF_ORDINARY },
+  walkInAction: { input: { eventId, day: "2027-01-12", name: "丁一", unit: "", email: "" }, ...OF_ORDINARY },
   inviteAction: { input: { eventId, body: "欢迎", toAll: false }, ...OF_ORDINARY },
   saveQuestionAction: {
     input: { eventId, id: null, label: "尺码", kind: "TEXT", isAsked: true, options: [] },

@@ -72,6 +72,7 @@ import { COMMAND_LIMITS, PAGE_LIMITS } from "@/lib/workflows/event-file/rules/bu
 import { KEPT_PRINTS, MOST_NOTES as MOST_HANDBOOK_NOTES } from "@/lib/workflows/handbook/schema"
 import { LONGEST_NOTICE } from "@/lib/workflows/holidays/schema"
 import { LESSON_LIMITS } from "@/lib/workflows/lessons/schema"
+import { REGISTRATION_LIMITS as REGISTRATION } from "@/lib/workflows/registration/schema"
 import { MOST_FILES as MOST_DROPPED } from "@/lib/workflows/start/schema"
 import { YEAR_LIMITS } from "@/lib/workflows/year/schema"
 
@@ -295,6 +296,10 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       rate: `${api.REQUESTS_A_MINUTE} a minute for a token; ${MOST_TOKENS} tokens for an account`,
     },
     { input: "A form of a personal link", rate: `${PER_MINUTE} a minute for a person` },
+    {
+      input: "Registration by link",
+      rate: n`${REGISTRATION.perSender} forms an hour from one IP address, and ${REGISTRATION.perAddress} confirmation emails a day to one address; ${REGISTRATION.undecided} entries of an event may await confirmation or approval; a list of ${REGISTRATION.listed} people takes no more`,
+    },
     {
       input: "Signing in",
       rate: `in ${WINDOW_MINUTES} minutes, ${SIGN_IN.place} wrong passwords for an account from one place, ${SIGN_IN.account} for an account, ${SIGN_IN.address} from an address`,

@@ -8,9 +8,10 @@ import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { namesSessions } from "../rules/answers"
-import { daysColumn, partyColumns, questionColumn, replyColumn } from "../rules/columns"
-import { type Total, totalOfDays, totalOfPlaces, totalOfQuestion } from "../rules/totals"
+import { cameColumn, daysColumn, partyColumns, questionColumn, replyColumn } from "../rules/columns"
+import { type Total, totalOfArrivals, totalOfDays, totalOfPlaces, totalOfQuestion } from "../rules/totals"
 import { REPLY_STATES, type ReplyState } from "../schema"
+import { loadArrivals } from "./arrivals"
 import { loadAttendees, loadDemand } from "./attendees"
 import { loadQuestions, loadReplyForm } from "./questions"
 import { loadSeatColumns } from "./seats"
@@ -42,11 +43,15 @@ export async function guestListFor(
   )
   const demands = questions.length > 0 ? await loadDemand(db(), eventId) : new Map()
   const days = isOrdinary ? eventDays(event).map(({ iso }) => iso) : []
+  const listed = new Set(people.map(({ id }) => id))
+  const showsArrivals = isOrdinary && mayReadPresence(actor)
+  const arrivals = showsArrivals ? (await loadArrivals(db(), event)).filter(({ id }) => listed.has(id)) : []
   const columns = [
     ...(mayReadPresence(actor) ? [replyColumn(people, isOrdinary, words)] : []),
     ...(days.length > 1 || people.some(({ absentDays }) => absentDays.length > 0)
       ? [daysColumn(people, days, words)]
       : []),
+    ...(showsArrivals ? [cameColumn(arrivals, words)] : []),
     ...questions.map((question) => questionColumn(question, demands, words)),
     ...(isOrdinary ? partyColumns(people, words) : []),
     ...(await loadSeatColumns(eventId, view.columns === "" ? null : view.columns.split(","), words)),
@@ -71,6 +76,7 @@ export async function guestListFor(
     totals: [
       ...(places !== null && isShown("reply") ? [totalOfPlaces(people, places, words)] : []),
       ...(isShown("days") && days.length > 1 ? [totalOfDays(people, days, words)] : []),
+      ...(isShown("came") ? [totalOfArrivals(arrivals, days, words)] : []),
       ...counted.map((question) => totalOfQuestion(question, demands, words)),
     ],
     replies: (isShown("reply") ? REPLY_STATES : [])

@@ -1,6 +1,15 @@
 import type { AddedCell, AddedColumn } from "@/lib/core/people/schema/columns"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Attendee, type Demand, type Option, type Question, REPLIES, type ReplyState } from "../schema"
+import { listed } from "@/lib/kernel/listed"
+import {
+  type Arrival,
+  type Attendee,
+  type Demand,
+  type Option,
+  type Question,
+  REPLIES,
+  type ReplyState,
+} from "../schema"
 import { valuesOf } from "./answers"
 import { daysText, dayText, valuesText, valueText, type Words } from "./words"
 
@@ -38,6 +47,28 @@ export function daysColumn(people: readonly Attendee[], days: readonly string[],
       const text = texts.get(absentDays.join()) ?? daysText(absentDays, days, words)
       texts.set(absentDays.join(), text)
       return { values: days.filter((day) => !absentDays.includes(day)), text }
+    },
+  }
+}
+
+/** The days on which somebody was checked in. */
+export function cameColumn(arrivals: readonly Arrival[], { t, locale }: Words): ColumnWithCells {
+  const byPerson = groupedBy(arrivals, ({ id }) => id)
+  return {
+    id: "came",
+    label: t("columns.came"),
+    isInUse: arrivals.length > 0,
+    cell({ id }) {
+      const values = byPerson.get(id)?.map(({ day }) => day)
+      return values
+        ? {
+            values,
+            text: listed(
+              values.map((day) => dayText(day, locale)),
+              locale,
+            ),
+          }
+        : null
     },
   }
 }

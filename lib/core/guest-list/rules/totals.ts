@@ -1,4 +1,4 @@
-import { type Attendee, type Demand, NO, type Question } from "../schema"
+import { type Arrival, type Attendee, type Demand, NO, type Question } from "../schema"
 import { isExpected } from "./columns"
 import { dayText, valueText, type Words } from "./words"
 
@@ -35,6 +35,20 @@ export const totalOfDays = (people: readonly Attendee[], days: readonly string[]
     label: dayText(day, locale),
     only: `days:${day}`,
     count: people.filter(({ reply, absentDays }) => isExpected(reply) && !absentDays.includes(day)).length,
+  })),
+})
+
+export const totalOfArrivals = (
+  arrivals: readonly Arrival[],
+  days: readonly string[],
+  { t, locale }: Words,
+): Total => ({
+  id: "came",
+  title: t("columns.came"),
+  lines: days.map((day) => ({
+    label: dayText(day, locale),
+    only: `came:${day}`,
+    count: arrivals.filter((arrival) => arrival.day === day).length,
   })),
 })
 

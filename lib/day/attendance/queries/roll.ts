@@ -68,6 +68,10 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
 
 const digests = new Recent<string>(20_000)
 
+/** What a device knows of the check-in code of a personal link. */
+export const digestOfLink = (tokenHash: string): string =>
+  digests.get(tokenHash) ?? digests.set(tokenHash, codeDigest(checkInCode(tokenHash)))
+
 async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
   const rows = await db().$queryRaw<
     { id: string; tail: string; card: string | null; tokenHash: string | null; revoked: boolean }[]
@@ -87,7 +91,7 @@ async function doorIndex(eventId: string, roll: Roll): Promise<DoorIndex> {
     if (roll.people[place]?.expected || roll.people[place]?.mayCome) tails[place] = tail
     if (card) cards[card] = place
     const list = ended ? revoked : codes
-    if (tokenHash) list[digests.get(tokenHash) ?? digests.set(tokenHash, codeDigest(checkInCode(tokenHash)))] = place
+    if (tokenHash) list[digestOfLink(tokenHash)] = place
   }
   return {
     searchKeys: roll.people.map(({ name }) => knownSearchKey(splitAnnotation(name).name)),

@@ -22,7 +22,7 @@ import { type QuorumBody, quorumRuleOf } from "./quorum"
 export type HeldMeeting = SnapshotMeeting & { readonly startsAt: string; readonly endsAt: string }
 type Listed = PlanSnapshot["people"][number]
 
-const attendersOf = ({ attend, chair, speak }: SnapshotMeeting): string[] => [...attend, ...chair, ...speak]
+export const attendersOf = ({ attend, chair, speak }: SnapshotMeeting): string[] => [...attend, ...chair, ...speak]
 
 /** The meetings of a plan at which people can be checked in, by time. */
 export const heldMeetings = oncePer((plan: PlanSnapshot): HeldMeeting[] =>

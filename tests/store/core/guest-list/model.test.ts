@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { deskFor } from "@/lib/day/attendance/queries/desk"
 import { readRoll } from "@/lib/day/attendance/queries/roll"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -66,7 +67,7 @@ function createModel(file) {
 }
 
 test.each([1, 2, 3])(
-  "imports, edits and answers in any order: table, phone, seats, caterer and door agree with a model (seed %i)",
+  "imports, edits and answers in any order: table, phone, seats, caterer, desk and door agree with a model (seed %i)",
   async (seed) => {
     const random = randomOf(seed)
     const pick = (values) => values[random(values.length)]
@@ -156,11 +157,22 @@ test.each([1, 2, 3])(
         expect(await forum.schedule(who), `${about}: phone of ${who}`).toEqual(model.sessionsOf(who))
       }
       for (const { id, title } of meetings.filter((meeting) => !["Panel", "Dinner"].includes(meeting.title))) {
-        const { people } = await readRoll({ eventId, meetingId: id }, NOW)
+        // A session that nobody attends has no register.
+        const { people = [] } = (await readRoll({ eventId, meetingId: id }, NOW)) ?? {}
         expect(
           named(people.filter(({ expected, away }) => expected && !away).map((person) => person.id)),
           `${about}: door of ${title}`,
         ).toEqual(attending(title))
+      }
+      for (const day of [THURSDAY, FRIDAY]) {
+        const { lines } = await deskFor(actor, eventId, day, NOW, "en")
+        const expected = NAMES.filter((who) =>
+          model.sessionsOf(who).some((own) => (own === "Closing plenary") === (day === FRIDAY)),
+        )
+        expect(
+          named(lines.flatMap(({ id, unexpected }) => (unexpected ? [] : id))),
+          `${about}: desk on ${day}`,
+        ).toEqual(expected)
       }
       const plan = await cateringPlan(actor, accepted(await planToPrint(actor, eventId, "latest")))
       const needs = new Map((await loadDiners(eventId)).map(({ id, meal }) => [id, { diet: "", access: "", meal }]))

@@ -63,6 +63,13 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "GET /s/[token]/handling/[assignmentId]": "replies belong to no event; tried in tests/store/deputies/replies",
   "app/(office)/suggestions/handling/[assignmentId]/page.tsx":
     "replies belong to no event; tried in tests/store/deputies/replies",
+  "app/(office)/events/[eventId]/people/form/page.tsx":
+    "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
+  "app/(office)/events/[eventId]/desk/page.tsx":
+    "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
+  "GET /p/[link]/reply": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
+  "GET /r/[key]": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
+  "GET /r/[key]/[token]": "only of an ordinary event; its readers are tried in tests/store/core/guest-list",
   "GET /metrics": "figures of the server",
   "GET /check-in": "an empty page; what a door fetches is tried in tests/store/day/attendance",
   "app/(office)/rooms/bookings/[bookingId]/page.tsx":

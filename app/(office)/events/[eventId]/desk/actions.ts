@@ -1,0 +1,10 @@
+"use server"
+
+import { refresh } from "next/cache"
+import { deskCheckInInput, walkInInput } from "@/lib/day/attendance/schema/desk"
+import { addWalkIn, checkInAtDesk } from "@/lib/day/attendance/store/desk"
+import { timedAction } from "@/lib/platform/action"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+
+export const deskCheckInAction = timedAction("desk.check_in", deskCheckInInput, checkInAtDesk, () => refresh())
+export const walkInAction = timedAction("desk.walk_in", walkInInput, editPlan(addWalkIn), () => refresh())

@@ -1,0 +1,69 @@
+import { notFound } from "next/navigation"
+import { getTranslations } from "next-intl/server"
+import { LinkButton } from "@/components/ui/button"
+import { KeepFresh } from "@/components/ui/keep-fresh"
+import { PageHead } from "@/components/ui/page-head"
+import { Callout } from "@/components/ui/panel"
+import { mayEditArea } from "@/lib/core/events/policy"
+import { dayText } from "@/lib/core/guest-list/rules/words"
+import { deskFor } from "@/lib/day/attendance/queries/desk"
+import { dayOf } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
+import { DeskList } from "./desk-list"
+
+export async function generateMetadata() {
+  return { title: (await getTranslations("attendance.desk"))("title") }
+}
+
+type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ day?: string }> }
+
+export default async function DeskPage({ params, searchParams }: Props) {
+  const actor = await requireActor()
+  const [{ eventId }, query, locale, t] = await Promise.all([
+    params,
+    searchParams,
+    currentLocale(),
+    getTranslations("attendance.desk"),
+  ])
+  const now = clock.now()
+  const { event, membership, day, days, lines } = (await deskFor(actor, eventId, query.day, now, locale)) ?? notFound()
+  const came = lines.filter(({ cameAt }) => cameAt !== "").length
+  const awaited = lines.filter(({ cameAt, unexpected }) => cameAt === "" && !unexpected).length
+  return (
+    <>
+      <KeepFresh seconds={20} />
+      <PageHead
+        title={t("title")}
+        lead={t("lead", { day: dayText(day, locale), came, awaited })}
+        actions={
+          came > 0 && mayEditArea(actor, membership, "people") ? (
+            <LinkButton href={`/events/${eventId}/people?only=came:${day}`}>{t("whoCame")}</LinkButton>
+          ) : null
+        }
+      />
+      {days.length > 1 ? (
+        <nav aria-label={t("days")} className="mb-3 flex flex-wrap gap-2">
+          {days.map((iso) => (
+            <LinkButton
+              key={iso}
+              size="sm"
+              href={`?day=${iso}`}
+              aria-current={iso === day || undefined}
+              className={iso === day ? "!border-ink !bg-ink !text-white" : ""}
+            >
+              {dayText(iso, locale)}
+            </LinkButton>
+          ))}
+        </nav>
+      ) : null}
+      {day === dayOf(now, event.zone) ? null : (
+        <div className="mb-3">
+          <Callout tone="amber" title={t("notToday", { day: dayText(day, locale) })} />
+        </div>
+      )}
+      <DeskList {...{ eventId, day, lines }} />
+    </>
+  )
+}

@@ -1,0 +1,113 @@
+import type { EventAccess } from "@/lib/core/events/queries/access"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { loadArrivals } from "@/lib/core/guest-list/queries/arrivals"
+import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
+import { daysText, type Words } from "@/lib/core/guest-list/rules/words"
+import type { Attendee, Question } from "@/lib/core/guest-list/schema"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import { nameOrder } from "@/lib/core/people/rules/name-order"
+import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { Actor } from "@/lib/kernel/actor"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { mayKeepDoor } from "../policy"
+import { attendersOf, heldMeetings, seatsAtMeeting } from "../rules/roll"
+import type { DeskLine } from "../schema/desk"
+import { digestOfLink } from "./roll"
+
+type DayPlan = (person: Attendee) => { readonly isCalled: boolean; readonly sessions: string[] }
+
+/** What somebody attends on a day: by the published plan, and by their choices if they were added after it. */
+function planOfDay(plan: PlanSnapshot | undefined, questions: readonly Question[], day: string, { t }: Words): DayPlan {
+  const meetings = (plan ? heldMeetings(plan) : [])
+    .filter(({ startsAt }) => plan && dayOf(new Date(startsAt), plan.event.zone) === day)
+    .map((meeting) => ({
+      ...meeting,
+      ids: new Set(attendersOf(meeting)),
+      seats: plan && seatsAtMeeting(plan, meeting.id)?.seats,
+    }))
+  const options = new Map(
+    questions
+      .flatMap((question) => question.options)
+      .map(({ id, sessions }) => [id, sessions.filter((session) => session.day === day)]),
+  )
+  return ({ id, answers }) => {
+    const chosen = answers.flatMap(({ value, isWaiting }) => (isWaiting ? [] : (options.get(value) ?? [])))
+    const texts = new Map(chosen.map((session) => [session.id, session.title]))
+    for (const { id: meetingId, title, seats } of meetings) {
+      const seat = seats?.get(id)
+      if (!seat) continue
+      const { row, at } = seatValues(seatName(seat))
+      texts.set(meetingId, `${title}: ${t("seat", { row, at, label: seat.label })}`)
+    }
+    return { isCalled: chosen.length > 0 || meetings.some(({ ids }) => ids.has(id)), sessions: [...texts.values()] }
+  }
+}
+
+export type Desk = EventAccess & {
+  readonly day: string
+  readonly days: readonly string[]
+  readonly lines: readonly DeskLine[]
+}
+
+/** The front desk on this day, or else today or the event's nearest day. Null unless the actor may check people in at this ordinary event. */
+export async function deskFor(
+  actor: Actor,
+  eventId: string,
+  wanted: string | undefined,
+  now: Date,
+  locale: Locale,
+): Promise<Desk | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !hasGuestList(access.event) || !mayKeepDoor(actor, access.membership)) return null
+  const { event } = access
+  const days = eventDays(event).map(({ iso }) => iso)
+  const day = days.find((iso) => iso === wanted) ?? days.find((iso) => iso >= dayOf(now, event.zone)) ?? event.endsOn
+  const words = { t: wordsFor(locale, "guestList"), locale }
+  const planOf = planOfDay(
+    (await latestPublished(db(), eventId))?.snapshot,
+    await loadQuestions(db(), eventId),
+    day,
+    words,
+  )
+  const arrivals = new Map(
+    (await loadArrivals(db(), event)).filter((came) => came.day === day).map((came) => [came.id, came]),
+  )
+  const rows = await db().$queryRaw<{ id: string; unit: string; hashes: string[] }[]>`
+    SELECT place.id, person.unit, ARRAY(SELECT "tokenHash" FROM "PersonalLink" WHERE "participationId" = place.id AND "revokedAt" IS NULL) AS hashes
+    FROM "Participation" place JOIN "Person" person ON person.id = place."personId" WHERE place."eventId" = ${eventId}`
+  const details = new Map(rows.map((row) => [row.id, row]))
+  const people = (await loadAttendees(db(), eventId)).map((person, at) => ({
+    ...person,
+    groupId: null,
+    groupPosition: 0,
+    listNumber: at + 1,
+  }))
+  const lines = nameOrder(people, event.settings).map((person): DeskLine => {
+    const { id, name, guestOfId, reply, absentDays } = person
+    const { isCalled, sessions } = planOf(person)
+    const isAway = reply === "DECLINED" || reply === "REPLACED" || reply === "WAITING"
+    const came = arrivals.get(id)
+    return {
+      id,
+      name,
+      guestOfId,
+      unit: details.get(id)?.unit ?? "",
+      searchKey: knownSearchKey(name),
+      codes: details.get(id)?.hashes.map(digestOfLink) ?? [],
+      unexpected: isAway ? reply : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
+      days: isAway || (days.length === 1 && absentDays.length === 0) ? "" : daysText(absentDays, days, words),
+      sessions: isAway ? [] : sessions,
+      cameAt: came ? timeOf(came.at, event.zone) : "",
+      isAtDesk: came?.isAtDesk ?? false,
+    }
+  })
+  return { ...access, day, days, lines }
+}

@@ -1,0 +1,35 @@
+import { z } from "zod"
+import { idInput, isoDay } from "@/lib/core/events/schema"
+import { GUEST_LIST_LIMITS, newcomerInput, type ReplyState } from "@/lib/core/guest-list/schema"
+
+/** `ids`: one person, or a party. `isHere` false takes a check-in back. */
+export const deskCheckInInput = z.object({
+  eventId: idInput,
+  day: isoDay,
+  ids: z
+    .array(idInput)
+    .min(1)
+    .max(GUEST_LIST_LIMITS.guests + 1),
+  isHere: z.boolean(),
+})
+
+export const walkInInput = newcomerInput.omit({ phone: true }).extend({ eventId: idInput, day: isoDay })
+
+/** Somebody as the front desk sees them on one day. */
+export type DeskLine = {
+  readonly id: string
+  readonly name: string
+  readonly unit: string
+  readonly searchKey: string
+  /** The digests of the codes on their badge and phone. */
+  readonly codes: readonly string[]
+  readonly guestOfId: string | null
+  /** Why they are not expected on this day; null if they are. */
+  readonly unexpected: Extract<ReplyState, "DECLINED" | "REPLACED" | "WAITING"> | "OTHER_DAYS" | null
+  readonly days: string
+  /** The day's sessions that they have chosen or have a seat at, each with that seat. */
+  readonly sessions: readonly string[]
+  /** The time of their check-in; "" without one. */
+  readonly cameAt: string
+  readonly isAtDesk: boolean
+}

@@ -1,0 +1,81 @@
+import type { z } from "zod"
+import { writeAudits } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { raiseDraft } from "@/lib/core/events/store/draft"
+import { inEventAs } from "@/lib/core/events/store/lock"
+import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
+import { cleanValues } from "@/lib/core/people/rules/clean"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { mayKeepDoor } from "../policy"
+import type { deskCheckInInput, walkInInput } from "../schema/desk"
+
+type OnDay = { readonly eventId: string; readonly day: string }
+
+const atDesk = (
+  actor: Actor,
+  { eventId, day }: OnDay,
+  now: Date,
+  work: (writing: Writing) => Promise<Outcome<null>>,
+): Promise<Outcome<null>> =>
+  inEventAs(actor, eventId, mayKeepDoor, async (tx, event) => {
+    if (!hasGuestList(event)) return refuse({ code: "no_guest_list" })
+    if (eventDays(event).every(({ iso }) => iso !== day)) return refuse({ code: "no_such_day" })
+    return work({ tx, actor, event, now })
+  })
+
+async function writeCheckIns(
+  { tx, actor, event, now }: Writing,
+  day: string,
+  ids: readonly string[],
+  isHere: boolean,
+): Promise<Outcome<null>> {
+  const people = await tx.participation.findMany({
+    where: { eventId: event.id, id: { in: [...ids] }, ...ON_LIST },
+    select: { id: true, person: { select: { name: true } }, deskCheckIns: { where: { day } } },
+  })
+  if (people.length < new Set(ids).size) return refuse({ code: "no_such_person" })
+  const changed = people.filter(({ deskCheckIns }) => deskCheckIns.length > 0 !== isHere)
+  if (changed.length === 0) return accept(null)
+  if (isHere)
+    await tx.deskCheckIn.createMany({ data: changed.map(({ id }) => ({ participationId: id, day, at: now })) })
+  else await tx.deskCheckIn.deleteMany({ where: { day, participationId: { in: [...ids] } } })
+  await writeAudits(
+    tx,
+    actor,
+    changed.map(({ id, person }) => ({
+      eventId: event.id,
+      action: isHere ? "desk.check_in" : "desk.take_back",
+      subject: { kind: "participation", id, title: person.name },
+      after: { checkedInFor: day },
+    })),
+  )
+  return accept(null)
+}
+
+/** Checks people in for a day, or takes that back. A second check-in keeps the time of the first. */
+export const checkInAtDesk = (
+  actor: Actor,
+  input: z.output<typeof deskCheckInInput>,
+  now: Date,
+): Promise<Outcome<null>> =>
+  atDesk(actor, input, now, (writing) => writeCheckIns(writing, input.day, input.ids, input.isHere))
+
+/** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */
+export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now: Date): Promise<Outcome<null>> =>
+  atDesk(actor, input, now, async (writing) => {
+    const { tx, event } = writing
+    const cleaned = cleanValues(input)
+    if (!cleaned.ok) return cleaned
+    const { name, unit, email, day } = cleaned.value
+    const person = { name: { equals: name, mode: "insensitive" }, ...(unit && { unit }) } as const
+    if ((await tx.participation.count({ where: { eventId: event.id, person, ...ON_LIST } })) > 0)
+      return refuse({ code: "walk_in_listed", name })
+    await raiseDraft(tx, event.id)
+    const absentDays = eventDays(event).flatMap(({ iso }) => (iso === day ? [] : iso))
+    const added = await addNewcomer(writing, { name, unit, email, phone: "" }, { reply: "COMING", absentDays })
+    return added.ok ? writeCheckIns(writing, day, [added.value], true) : added
+  })

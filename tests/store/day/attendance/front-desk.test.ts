@@ -1,0 +1,99 @@
+import { expect, test } from "vitest"
+import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { deskFor } from "@/lib/day/attendance/queries/desk"
+import { checkInCode } from "@/lib/day/attendance/rules/codes"
+import { findAtDesk } from "@/lib/day/attendance/rules/desk"
+import { addWalkIn, checkInAtDesk } from "@/lib/day/attendance/store/desk"
+import { enterAttendance, voidEntries } from "@/lib/day/attendance/store/enter"
+import { db } from "@/lib/platform/db"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { conference, FRIDAY, THURSDAY } from "@/tests/store/core/guest-list/conference"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase({ forEachTest: true })
+
+const MORNING = new Date(`${THURSDAY}T09:40:00Z`)
+const PEOPLE = `Name,Email,RSVP,Ticket,Workshop,Dinner
+Ann Young,ann@example.org,Yes,Both days,Maps,Yes
+Tom Reed,tom@example.org,Yes,Friday only,,No
+Eve Hill,eve@example.org,No,Both days,Coins,No`
+
+async function frontDesk() {
+  const forum = await conference()
+  const { actor, eventId, idOf } = forum
+  await forum.addProgramme()
+  accepted(await forum.addPeople(PEOPLE))
+  accepted(await seatEverybody(actor, { eventId }))
+  await forum.publish()
+  const door = await makeUser("door", "DOOR", { eventId })
+  const lines = async (day) => (await deskFor(door, eventId, day, MORNING, "en")).lines
+  const checkIn = async (name, more = {}, now = MORNING) =>
+    checkInAtDesk(door, { eventId, day: THURSDAY, ids: [await idOf(name)], isHere: true, ...more }, now)
+  const whoCame = async () =>
+    Object.fromEntries(
+      Object.entries(await forum.table()).flatMap(([name, row]) =>
+        row["Checked in"] ? [[name, row["Checked in"]]] : [],
+      ),
+    )
+  return { ...forum, door, lines, checkIn, whoCame }
+}
+
+test("the desk shows who is expected today, with their days, choices and table", async () => {
+  const { lines, linkOf } = await frontDesk()
+  expect(await lines()).toMatchObject([
+    { name: "Eve Hill", unexpected: "DECLINED", sessions: [] },
+    { name: "Tom Reed", unexpected: "OTHER_DAYS", days: "Fri 15 Jan" },
+    { name: "Ann Young", unexpected: null, sessions: ["Maps", expect.stringMatching(/^Dinner: Table \d/)] },
+  ])
+  expect((await lines(FRIDAY)).map(({ unexpected }) => unexpected)).toEqual(["DECLINED", null, null])
+  const code = checkInCode(linkTokenHash(await linkOf("Tom Reed")))
+  for (const typed of ["reed", code]) expect(findAtDesk(await lines(), typed)).toMatchObject([{ name: "Tom Reed" }])
+})
+
+test("a check-in counts for its day, keeps its first time, and can be taken back", async () => {
+  const { checkIn, lines, whoCame } = await frontDesk()
+  accepted(await checkIn("Ann Young"))
+  accepted(await checkIn("Ann Young", {}, new Date(`${THURSDAY}T11:00:00Z`)))
+  expect([(await lines()).at(-1).cameAt, (await lines(FRIDAY)).at(-1).cameAt]).toEqual(["09:40", ""])
+  expect(await checkIn("Ann Young", { day: "2027-01-16" })).toMatchObject({ refusal: { code: "no_such_day" } })
+  expect(await whoCame()).toEqual({ "Ann Young": "Thu 14 Jan" })
+  accepted(await checkIn("Ann Young", { isHere: false }))
+  expect(await whoCame()).toEqual({})
+})
+
+test("one list has those who came by the desk, by a session's door, and as a walk-in", async () => {
+  const { actor, eventId, door, idOf, checkIn, whoCame, table } = await frontDesk()
+  const { id: meetingId } = await db().meeting.findFirstOrThrow({ where: { title: "Keynote" } })
+  const entry = { eventId, meetingId, kind: "IN", way: "paper", time: "09:35", reason: "list" }
+  accepted(await enterAttendance(actor, { ...entry, participationIds: [await idOf("Ann Young")] }, MORNING))
+  accepted(await checkIn("Tom Reed"))
+  const walkIn = (name) => editPlan(addWalkIn)(door, { eventId, day: THURSDAY, name, unit: "", email: "" }, MORNING)
+  accepted(await walkIn("Ida Moss"))
+  expect(await walkIn("ida moss")).toMatchObject({ refusal: { code: "walk_in_listed" } })
+  expect(Object.keys(await whoCame()).sort()).toEqual(["Ann Young", "Ida Moss", "Tom Reed"])
+  expect((await table())["Ida Moss"]).toMatchObject({ Reply: "Coming", Days: "Thu 14 Jan" })
+  const { nonce } = await db().registerEntry.findFirstOrThrow()
+  accepted(await voidEntries(actor, { eventId, meetingId, nonce, reason: "mistake" }, MORNING))
+  expect(await whoCame()).not.toHaveProperty("Ann Young")
+})
+
+test("only those who may check people in have the desk, and only for their event's people", async () => {
+  const { eventId, door, idOf } = await frontDesk()
+  const input = { eventId, day: THURSDAY, ids: [await idOf("Ann Young")], isHere: true }
+  for (const [user, code] of [
+    [await makeUser("checker", "CHECKER", { eventId }), "not_allowed"],
+    [await makeUser("other door", "DOOR"), "no_such_event"],
+  ]) {
+    expect(await deskFor(user, eventId, undefined, MORNING, "en")).toBeNull()
+    expect(await checkInAtDesk(user, input, MORNING)).toMatchObject({ refusal: { code } })
+    expect(await addWalkIn(user, { ...input, name: "Ida Moss", unit: "", email: "" }, MORNING)).toMatchObject({
+      refusal: { code },
+    })
+  }
+  expect(await checkInAtDesk(door, { ...input, ids: [eventId] }, MORNING)).toMatchObject({
+    refusal: { code: "no_such_person" },
+  })
+})
