@@ -91,7 +91,10 @@ it("phones are masked in lists; looking at one is recorded once an hour, and oth
   expect(await phones()).toEqual(new Set(["139****0000"]))
   const input = { eventId: session.eventId, id: session.people.李龚 ?? "" }
   const now = new Date()
-  expect(accepted(await revealPhone(session.organiser, input, now))).toEqual({ phone: "13900000000" })
+  expect(accepted(await revealPhone(session.organiser, input, now))).toEqual({
+    phone: "13900000000",
+    email: "ligong@example.cn",
+  })
   accepted(await revealPhone(session.organiser, input, now))
   expect(await handOutsAbout([input.id])).toMatchObject([{ action: "people.reveal", title: "李龚", people: 1 }])
   accepted(await revealPhone(session.second, input, now))
