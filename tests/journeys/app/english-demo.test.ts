@@ -1,28 +1,12 @@
-import { expect, inject, test } from "vitest"
+import { expect, test } from "vitest"
 import { messagesOf } from "@/lib/platform/messages"
-import { grantToProgram } from "@/lib/platform/postgres/grants"
-import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
+import { openPage, PHONE } from "@/tests/support/browser"
 import { chineseIn } from "@/tests/support/chinese-text"
-import { makeDatabase } from "@/tests/support/clone"
-import { runScript, said } from "@/tests/support/crash"
+import { IN_LONDON, useEnglishDemo } from "../steps/english-demo"
 import { lookAt, pressButton, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
-const IN_LONDON = { locale: "en-GB", timezoneId: "Europe/London" }
-let link = ""
-
-useBrowser({
-  settings: () => ({ HUIWU_DEMO: "1" }),
-  database: async () => {
-    const demo = await makeDatabase(null)
-    const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
-    const run = runScript("tests/support/scripts/load-english-demo.ts", [], settings)
-    ;[, link = ""] = await said(run, /"delegateLink":"([^"]+)"/)
-    await run.ended
-    await grantToProgram(demo.url, demo.programUrl)
-    return demo
-  },
-})
+const demo = useEnglishDemo()
 
 /** What next-intl shows for a message that lacks an argument: "people.import.title". */
 const MESSAGE_KEY = new RegExp(
@@ -78,8 +62,8 @@ test("no page that the organiser can reach has Chinese or a congress on it", asy
 
 test("an attendee whose browser speaks French gets the organisation's English", async () => {
   const page = await openPage({ locale: "fr-FR", viewport: PHONE })
-  expect((await crawl(page, [link])).faults).toEqual([])
-  await page.goto(link)
+  expect((await crawl(page, [demo.link])).faults).toEqual([])
+  await page.goto(demo.link)
   await page.getByRole("link", { name: "中文" }).waitFor()
   await lookAt(page, "en-phone")
 })

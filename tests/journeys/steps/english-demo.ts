@@ -1,0 +1,26 @@
+import { inject } from "vitest"
+import { grantToProgram } from "@/lib/platform/postgres/grants"
+import { useBrowser } from "@/tests/support/browser"
+import { makeDatabase } from "@/tests/support/clone"
+import { runScript, said } from "@/tests/support/crash"
+
+export const IN_LONDON = { locale: "en-GB", timezoneId: "Europe/London" }
+
+/** `useBrowser` with the English demo. The result gets the path of an attendee's page when the demo is loaded. */
+export function useEnglishDemo() {
+  const loaded = { link: "" }
+  useBrowser({
+    settings: () => ({ HUIWU_DEMO: "1" }),
+    database: async () => {
+      const demo = await makeDatabase(null)
+      const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
+      const run = runScript("tests/support/scripts/load-english-demo.ts", [], settings)
+      ;[, loaded.link = ""] = await said(run, /"delegateLink":"([^"]+)"/)
+      await run.ended
+      await grantToProgram(demo.url, demo.programUrl)
+      return demo
+    },
+  })
+
+  return loaded
+}
