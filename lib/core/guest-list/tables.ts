@@ -10,11 +10,11 @@ import {
   id,
   inEvent,
   instant,
-  label,
   named,
   of,
   perhaps,
   personal,
+  prose,
   thisTimeOnly,
   whole,
 } from "@/lib/kernel/tables/columns"
@@ -24,13 +24,13 @@ import { QUESTION_KINDS } from "./schema"
 export const guestListTables = {
   Question: planTable({
     ...inEvent,
-    label: label(named),
+    label: prose(named),
     kind: choice(QUESTION_KINDS),
-    heading: label(),
+    heading: prose(),
     isAsked: code(z.boolean().default(true)),
     position: whole,
   }),
-  QuestionOption: planTable({ id, questionId: of("Question"), label: label(named), places: count, position: whole }),
+  QuestionOption: planTable({ id, questionId: of("Question"), label: prose(named), places: count, position: whole }),
   QuestionAnswer: recordTable(
     {
       id,
