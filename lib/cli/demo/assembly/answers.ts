@@ -60,6 +60,8 @@ export async function collectAnswers(organiser: UserActor, eventId: string): Pro
   await set(members.slice(0, PLACES + 2), workshop.id, workshop.options[0]?.id)
   await set(members.slice(PLACES + 2, PLACES + 16), workshop.id, workshop.options[1]?.id)
 
+  await set(members.slice(0, PLACES + 16), "reply", "COMING")
+
   const diners = await db().participation.findMany({
     where: { eventId, person: { isPlaceholder: false } },
     orderBy: { listNumber: "asc" },
