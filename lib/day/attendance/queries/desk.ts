@@ -40,14 +40,14 @@ function planOfDay(plan: PlanSnapshot | undefined, questions: readonly Question[
   )
   return ({ id, answers }) => {
     const chosen = answers.flatMap(({ value, isWaiting }) => (isWaiting ? [] : (options.get(value) ?? [])))
-    const texts = new Map(chosen.map((session) => [session.id, session.title]))
-    for (const { id: meetingId, title, seats } of meetings) {
+    const published = meetings.flatMap(({ id: meetingId, title, seats }) => {
       const seat = seats?.get(id)
-      if (!seat) continue
-      const { row, at } = seatValues(seatName(seat))
-      texts.set(meetingId, `${title}: ${t("seat", { row, at, label: seat.label })}`)
-    }
-    return { isCalled: chosen.length > 0 || meetings.some(({ ids }) => ids.has(id)), sessions: [...texts.values()] }
+      if (seat) return `${title}: ${t("seat", { ...seatValues(seatName(seat)), label: seat.label })}`
+      return chosen.some((session) => session.id === meetingId) ? title : []
+    })
+    const others = chosen.filter((session) => meetings.every((meeting) => meeting.id !== session.id))
+    const sessions = [...published, ...others.map(({ title }) => title)]
+    return { isCalled: chosen.length > 0 || meetings.some(({ ids }) => ids.has(id)), sessions }
   }
 }
 
