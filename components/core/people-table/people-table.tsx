@@ -6,6 +6,7 @@ import { useMemo, useState } from "react"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { type PageHistory, useHistory } from "@/components/core/undo/use-history"
 import { useUndoKeys } from "@/components/core/undo/use-undo-keys"
+import { buttonClass } from "@/components/ui/button"
 import { AddressPages } from "@/components/ui/list/pages"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
@@ -37,6 +38,8 @@ type Props = {
   /** Own changes of people that can be taken back. Null when the user may not edit. */
   undoable: Undoable | null
   actions: PeopleActions
+  /** Exports the rows and columns that are shown. */
+  exportHref?: string
 }
 
 /** The event's people: search, filter, sort, group, edit cells, select, change or delete several. */
@@ -84,6 +87,11 @@ export function PeopleTable(props: Props) {
           shown={list.shown}
           hrefOf={(ids) => address.addressOf({ columns: ids, page: list.page })}
         />
+        {props.exportHref ? (
+          <a href={props.exportHref} className={buttonClass("plain")}>
+            {t("table.export")}
+          </a>
+        ) : null}
         {mayEdit ? <UndoButtons history={history} /> : null}
       </FilterBar>
       {chosen.chosen.size > 0 ? (

@@ -74,6 +74,9 @@ export function rosterPage<P extends RosterPerson>(people: readonly P[], view: R
   }
 }
 
+/** These are hidden at first where a list has answers, so that the answers fit on the screen. */
+const BEHIND_ANSWERS: readonly string[] = ["listNumber", "post", "rank"]
+
 /** All columns that a reader can have, and those that a view shows. `added` ones stand before the phone. */
 export function columnsOfView(
   {
@@ -92,9 +95,12 @@ export function columnsOfView(
     ...added.map(({ id }) => id),
     ...own.filter((id) => PERSONAL_COLUMNS.includes(id)),
   ]
+  const isOrdinary = !ASSEMBLIES[assembly].followsCongressRules
+  const inUse = added.filter(({ isInUse }) => isInUse)
+  const hasAnswers = isOrdinary && inUse.filter(({ editor }) => editor).length > 1
   const usual = [
-    ...usualColumns(rows, !ASSEMBLIES[assembly].followsCongressRules),
-    ...added.flatMap(({ id, isInUse }) => (isInUse ? id : [])),
+    ...usualColumns(rows, isOrdinary).filter((id) => !hasAnswers || !BEHIND_ANSWERS.includes(id)),
+    ...inUse.map(({ id }) => id),
   ]
   const wanted = view.columns === "" ? usual : ["name", ...view.columns.split(",")]
   return { offered, shown: offered.filter((id) => wanted.includes(id)) }

@@ -129,6 +129,11 @@ export default async function PeoplePage({ params, searchParams }: Props) {
           view={view}
           list={{ ...list, rows: await markReplaced(event.id, list.rows, replacements) }}
           added={added}
+          exportHref={
+            hasGuestList(event) && mayTakeFiles(actor)
+              ? `${base}/export?${viewQuery({ ...view, columns: list.shown.join(), page: 1 })}`
+              : undefined
+          }
           groups={groups}
           mayEdit={mayEdit}
           maySeePersonal={maySeePersonal}
