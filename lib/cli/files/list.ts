@@ -5,15 +5,15 @@ import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { type Importer, judgeFile } from "@/lib/core/imports/rules/judge"
 import { type ImporterWords, importerWords } from "@/lib/core/imports/rules/wording"
 import type { Columns } from "@/lib/core/imports/schema/list"
-import {
+import { 
   type Doubt,
-  joinChosen,
+  joinChosen,KEEP, 
   KEEP,
   openQuestions,
   type Preview,
   type Question,
-  TYPED,
-} from "@/lib/core/imports/schema/preview"
+  TYPED,} from "@/lib/core/imports/schema/preview"
+import { listing } from "@/lib/kernel/file-note"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { InputError } from "../input-error"
@@ -33,6 +33,8 @@ export type Reading = {
   readonly wrongFile?: InputError
   /** Fields that are not in the command's result. No question about their columns and no fault in their cells stops it. */
   readonly unused?: readonly string[]
+  /** Whether the command reads a column that no field takes. */
+  readonly readsKept?: (heading: string) => boolean
 }
 
 /** A key may hold any text of the file, so a flag names it by a few signs that no shell minds. */
@@ -76,7 +78,14 @@ function linesOf(question: Question, words: ImporterWords): string[] {
 /** Adds what was assumed and left out to the asides. Throws InputError for the first row that cannot be read. */
 function noteAsides(file: string, preview: Omit<Preview, "digest">, words: ImporterWords, reading: Reading): void {
   const { asides, leavesOut } = reading
-  for (const note of preview.notes) {
+  const unread = preview.tables
+    .flatMap(({ columns }) => columns)
+    .filter(({ use, heading }) => use === KEEP && !reading.readsKept?.(heading))
+  for (const note of preview.notes.flatMap((own) =>
+    own.code === "columns_kept" && reading.readsKept
+      ? listing(own.code, [...new Set(unread.map(({ heading }) => heading))], "columns")
+      : own,
+  )) {
     // A command stores nothing, and has no sheets to tick.
     const code = { columns_kept: "columns_unread", sheets_left: "unread_sheets" }[note.code] ?? note.code
     asides.notes.push(noteOf({ ...note, code }))

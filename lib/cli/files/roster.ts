@@ -8,7 +8,7 @@ import { withoutCancelled } from "@/lib/core/people/rules/import/latest"
 import { GUEST_HEADING, guestName, readGuests, splitParty } from "@/lib/core/people/rules/import/party"
 import { groupKindOf, type Participant } from "@/lib/core/people/schema"
 import { BLANK_PERSON, PLANNED_FIELDS } from "@/lib/core/people/schema/fields"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { InputError } from "../input-error"
@@ -21,7 +21,7 @@ const { list, context, readEntries } = eventReader("congress", [])
  * The people as the page of an empty event reads them. Nobody can mend a row here, so whoever has a name stays unless they are a proven
  * double, and what else is wrong is a warning. Throws InputError for a name beyond its limit.
  */
-function judged(rows: readonly PersonRow[], gone: readonly PersonRow[], file: string): Entry[] {
+function judged(rows: readonly PersonRow[], gone: readonly PersonRow[], file: string, locale: Locale): Entry[] {
   const entries = withoutCancelled(readEntries(rows, []), gone)
   const guests = new Map(entries.map((entry) => [entry, guestsIn(entry)]))
   planEventPeople(entries, EMPTY_EVENT)
@@ -50,7 +50,7 @@ function judged(rows: readonly PersonRow[], gone: readonly PersonRow[], file: st
     .flatMap((host) => {
       const { name: hostName, category, groupName, listNumber } = host.values
       const party = (guests.get(host) ?? [])
-        .map((name, at) => name || guestName(hostName, at))
+        .map((name, at) => name || guestName(hostName, at, locale))
         .filter((name) => !names.has(name))
       return [
         host,
@@ -59,9 +59,12 @@ function judged(rows: readonly PersonRow[], gone: readonly PersonRow[], file: st
     })
 }
 
-/** Whom somebody brings, by their name or by a column. A congress's 随行人员 get no seats in the hall. */
+/** A congress's 随行人员 get no seats in the hall. */
+const namesGuests = (heading: string): boolean => /^[ -~]+$/.test(heading) && GUEST_HEADING.test(heading)
+
+/** Whom somebody brings, by their name or by a column. */
 function guestsIn(entry: Entry): string[] {
-  const cells = entry.row.kept.filter(({ heading }) => /^[ -~]+$/.test(heading) && GUEST_HEADING.test(heading))
+  const cells = entry.row.kept.filter(({ heading }) => namesGuests(heading))
   const inColumns = cells.flatMap(({ text }) => readGuests(text))
   const inName = splitParty(entry) ?? []
   return inColumns.length > 0
@@ -83,10 +86,17 @@ export async function readRoster(
 ): Promise<Roster> {
   const own = noAsides()
   const judge = (all: readonly PersonRow[], _: unknown, gone: readonly PersonRow[]) => ({
-    writes: judged(all, gone, file),
+    writes: judged(all, gone, file, locale),
     notes: [],
   })
-  const reading: Reading = { answers, locale, asides: own, leavesOut: true, unused: ["phone", "email", "diet"] }
+  const reading: Reading = {
+    answers,
+    locale,
+    asides: own,
+    leavesOut: true,
+    unused: ["phone", "email", "diet"],
+    readsKept: namesGuests,
+  }
   const { writes: rows, preview } = await listIn(file, { list, context, judge }, reading)
   // That a sheet 列席 holds observers needs no saying. `listIn` has noted the assumptions in their order.
   const stated = own.notes.filter(({ key }) => key === "assumedUnless")

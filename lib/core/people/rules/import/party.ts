@@ -1,13 +1,14 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { NAME_LIMIT } from "../../schema/fields"
 import type { Entry } from "./entry"
 
 /** How a guest without a name is listed. `at`: their position in the party, from 0. */
-export function guestName(host: string, at: number): string {
+export function guestName(host: string, at: number, locale: Locale = officeLocale()): string {
   const number = at > 0 ? ` ${at + 1}` : ""
-  return { "zh-CN": `${host}的同伴${number}`, en: `Guest${number} of ${host}` }[officeLocale()].slice(0, NAME_LIMIT)
+  return { "zh-CN": `${host}的同伴${number}`, en: `Guest${number} of ${host}` }[locale].slice(0, NAME_LIMIT)
 }
 
 /** The heading of a column that names whom somebody brings. */
