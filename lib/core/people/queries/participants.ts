@@ -33,13 +33,12 @@ function rowsFromColumns<Row>(names: readonly string[], columns: readonly (reado
   })
 }
 
-/** SQL: `Participant.optionIds` by participation id. */
-const chosenOptionsSql = (eventId: string, ids: readonly string[] | null): Prisma.Sql => Prisma.sql`(
-  SELECT json_object_agg(id, options) FROM (
-    SELECT answer."participationId" AS id, array_agg(answer."optionId" ORDER BY answer."optionId") AS options
-    FROM "Question" question JOIN "QuestionAnswer" answer ON answer."questionId" = question.id
-    WHERE question."eventId" = ${eventId} AND question.kind IN ('CHOICE', 'MULTIPLE', 'YES_NO') AND NOT answer."isWaiting"
-      AND (${ids === null} OR answer."participationId" = ANY(${ids ?? []}::text[])) GROUP BY 1) chosen)`
+/** SQL: the rows `id` and `options`, which is `Participant.optionIds`. */
+const chosenOptionsSql = (eventId: string, ids: readonly string[] | null): Prisma.Sql => Prisma.sql`
+  SELECT answer."participationId" AS id, array_agg(answer."optionId" ORDER BY answer."optionId") AS options
+  FROM "Question" question JOIN "QuestionAnswer" answer ON answer."questionId" = question.id
+  WHERE question."eventId" = ${eventId} AND question.kind IN ('CHOICE', 'MULTIPLE', 'YES_NO') AND NOT answer."isWaiting"
+    AND (${ids === null} OR answer."participationId" = ANY(${ids ?? []}::text[])) GROUP BY 1`
 
 /**
  * Reads these fields of participants as one JSON array each. Almost every page reads people, and the client's own joins and rows
@@ -63,13 +62,16 @@ async function readPeople<Field extends keyof GroupedPerson>(
     endedAt: Date | null
     histories: Record<string, PostHistory> | null
   }
-  const options = withOptions ? chosenOptionsSql(eventId, ids) : Prisma.sql`NULL::json`
+  const options = withOptions
+    ? chosenOptionsSql(eventId, ids)
+    : Prisma.sql`SELECT NULL::text AS id, NULL::text[] AS options`
   const [row] = await tx.$queryRaw<Row[]>`
-    SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt", ${options} AS options,
+    SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt",
+      json_object_agg(id, options) FILTER (WHERE options IS NOT NULL) AS options,
       json_object_agg(id, "entryKind") FILTER (WHERE "entryKind" IS NOT NULL) AS kinds,
       json_object_agg(id, history) FILTER (WHERE history IS NOT NULL) AS histories
     FROM (
-      SELECT ${columns}, past.at AS "endedAt",
+      SELECT ${columns}, past.at AS "endedAt", chosen.options,
         CASE WHEN person."isPlaceholder" THEN 'placeholder' WHEN place."tasksOnly" THEN 'tasksOnly'
           WHEN place."listedUntil" IS NOT NULL THEN 'former' END AS "entryKind",
         CASE WHEN past.at IS NOT NULL AND person."formerPosts" <> '[]'
@@ -77,6 +79,7 @@ async function readPeople<Field extends keyof GroupedPerson>(
       FROM "Participation" place
       -- LIMIT keeps the lookup by index: for a large event the planner would read everybody the office has ever listed.
       JOIN LATERAL (SELECT * FROM "Person" WHERE id = place."personId" LIMIT 1) person ON true
+      LEFT JOIN (${options}) chosen ON chosen.id = place.id
       LEFT JOIN "Group" grp ON grp.id = place."groupId", (SELECT ${pastEndSql(eventId)} AS at) past
       WHERE place."eventId" = ${eventId} AND (${ids === null} AND NOT place."tasksOnly" OR place.id = ANY(${ids ?? []}::text[]))
       ORDER BY place.category, grp.position, place."listNumber", place.id) listed`

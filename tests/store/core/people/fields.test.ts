@@ -35,6 +35,10 @@ const TIES = [
   "tasksOnly",
   "listedFrom",
   "listedUntil",
+  // The guest list adds its own columns to the table of people.
+  "absentDays",
+  "guestOfId",
+  "isUnnamed",
 ]
 /** Holds the columns of a file that are no field. */
 const KEPT = "keptColumns"
