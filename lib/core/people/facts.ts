@@ -22,6 +22,7 @@ const reads = {
     "personId",
     "groupId",
     "standsForId",
+    "guestOfId",
     "category",
     "duty",
     "groupRole",
@@ -89,6 +90,7 @@ function facts(
       ...(person.isPlaceholder
         ? { entryKind: "placeholder" as const }
         : person.listedUntil && { entryKind: "former" as const }),
+      ...(person.guestOfId && { guestOfId: person.guestOfId }),
       ...(chosen.has(person.id) && {
         optionIds: chosen
           .get(person.id)

@@ -52,6 +52,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
         name: person.name,
         category: person.category,
         groupId: person.groupId,
+        guestOfId: person.guestOfId,
         rank: person.rank,
         leads: isHead(person) || isDeputyHead(person),
         diet: dietOf.get(person.id) ?? "",

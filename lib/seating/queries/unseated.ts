@@ -7,6 +7,9 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { isUnnamedLayout } from "@/lib/core/venues/rules/assumed-layout"
 import { isStandingLayout, usualHall } from "@/lib/core/venues/rules/usual-hall"
@@ -65,6 +68,7 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
   // Guests, staff and the press need not be at a meeting for it to be everybody's.
   const attendees = participants.filter(({ category }) => category === "DEPUTY")
   const meetings = await meetingPlansOf(eventId)
+  const presence = await presenceOf(eventId)
   const unseated = meetings.flatMap((meeting) => {
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || planned.has(meeting.id) || meeting.cancelled || meeting.closed || !kindRules(meeting.kind).seated)
@@ -83,7 +87,13 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
       ? (isMeal(meeting) || coming * 2 > expected.length) && !isOneChoice(meeting, meetings)
       : coming === expected.length
     const isForEverybody = !isOpen && isCommon && !hasFreeSeating(meeting)
-    return { meeting, roomName: room.name, attending: invited.size, isForEverybody, isOpen }
+    return {
+      meeting,
+      roomName: room.name,
+      attending: whoComes(invited, presence, heldOf(meeting)).length,
+      isForEverybody,
+      isOpen,
+    }
   })
   // Without a top table, an organiser who seats a dinner rarely wants numbered seats at the talks.
   const mealRooms = new Set(

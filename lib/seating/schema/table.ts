@@ -49,6 +49,7 @@ export type TablePerson = {
   name: string
   category: Category
   groupId: string | null
+  guestOfId?: string
   /** 团长 or 副团长 of a delegation. */
   leads: boolean
   rank: number | null

@@ -54,18 +54,21 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
     if (at.has(id)) continue
     const own = person.get(id)
     const sitsInZone = !byGivenRank && !byTable && own?.category !== "DEPUTY"
+    const partyOf = (other: string): string => person.get(other)?.guestOfId ?? other
+    const party = new Set([...at.keys()].filter((other) => partyOf(other) === partyOf(id)))
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
       const fellow = person.get(other)
       const seat = placeOf.get(seatId)?.seat
       const together =
         own?.groupId && !sitsInZone ? fellow?.groupId === own.groupId : fellow?.category === own?.category
-      return seat && together ? [seat] : []
+      return seat && (party.size > 0 ? party.has(other) : together) ? [seat] : []
     })
     const distance = (seat: Seat): number =>
       near.reduce(
         (least, other) => Math.min(least, Math.hypot(other.x - seat.x, other.y - seat.y)),
         Number.MAX_SAFE_INTEGER,
       )
+    const stillToSeat = without.filter((other) => !at.has(other) && partyOf(other) === partyOf(id)).length
     const isRanked = typeof own?.rank === "number"
     const ownTables = new Set(near.map(({ table }) => table))
     const usedTables = new Set(Array.from(at.values(), (seatId) => placeOf.get(seatId)?.seat.table))
@@ -81,6 +84,8 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
       if (sitsInZone && isAmongDeputies(seat)) return 3
       if (sitsInZone && near.every(({ rowIndex }) => seat.rowIndex < rowIndex)) return 2
       if (top.has(seat.id)) return isRanked ? 0 : 4
+      if (stillToSeat > 1 && seat.table && free.filter(({ table }) => table === seat.table).length < stillToSeat)
+        return 3.5
       if (!byTable || ownTables.has(seat.table)) return 1
       return usedTables.has(seat.table) ? 2 : 3
     }

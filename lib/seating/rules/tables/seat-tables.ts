@@ -59,6 +59,7 @@ export function seatTables(
       name: person.name,
       category: person.category,
       groupId: person.groupId,
+      guestOfId: person.guestOfId,
       rank: person.rank,
       leads: isHead(person) || isDeputyHead(person),
       diet: "" as const,

@@ -5,6 +5,8 @@ const MUST: TableWeight = "hard"
 const HOST = 40
 const UNNAMED = 100
 const LEAST = 15
+/** More than a host gains among the others of a delegation. */
+const PARTY = 100
 
 /** The data about the guests that rules need, as numbers of the problem. */
 export type Party = {
@@ -52,6 +54,8 @@ export function tableRules(party: Party): TableRule[] {
   const delegations = { id: "delegations", weight: settings.delegationWeight, classes }
   if (settings.delegations === "whole") rules.push({ ...delegations, kind: "whole", tables: ordinary })
   if (settings.delegations === "mixed") rules.push({ ...delegations, kind: "mixed" })
+  const parties = partyClasses(guests, main?.people)
+  if (parties.some((party) => party >= 0)) rules.push({ id: "parties", weight: PARTY, kind: "whole", classes: parties })
   if (settings.stay > 0) rules.push({ id: "stay", weight: settings.stay, kind: "stay", tables: party.tableNow })
   return rules
 }
@@ -107,4 +111,10 @@ function delegationClasses(
     known.set(person.groupId, groupClass)
     return groupClass
   })
+}
+
+/** Numbers the hosts with their guests. People who are named for the main table do not count. */
+function partyClasses(guests: readonly TablePerson[], atMain?: ReadonlySet<string>): number[] {
+  const hosts = new Map([...new Set(guests.flatMap(({ guestOfId }) => guestOfId ?? []))].map((id, at) => [id, at]))
+  return guests.map(({ id, guestOfId }) => (atMain?.has(id) ? -1 : (hosts.get(guestOfId ?? id) ?? -1)))
 }

@@ -62,7 +62,7 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
 }
 
 /** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */
-function withChosenRole({ optionIds: _options, ...person }: Participant): Participant {
+function withChosenRole({ optionIds: _options, guestOfId: _host, ...person }: Participant): Participant {
   const { groupRole: _, ...others } = person
   return hasChosenRole(person) ? person : others
 }

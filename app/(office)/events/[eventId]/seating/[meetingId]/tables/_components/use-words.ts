@@ -8,7 +8,7 @@ import { wordValues } from "@/lib/seating/rules/word-values"
 import type { TableFinding, TableWish } from "@/lib/seating/schema/table"
 import type { TableVerdict } from "@/lib/seating/schema/table-search"
 
-const OWN = ["main", "halal", "halalOnly", "vegetarian", "dietTables", "hostEach", "least", "stay"] as const
+const OWN = ["main", "halal", "halalOnly", "vegetarian", "dietTables", "hostEach", "least", "parties", "stay"] as const
 const isOwn = (id: string): id is (typeof OWN)[number] => OWN.some((ownId) => ownId === id)
 const NAMED = 4
 
