@@ -11,9 +11,9 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { newId } from "@/lib/platform/new-id"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions } from "../queries/questions"
-import { matchGuests } from "../rules/guests"
+import { matchGuests, nameGiven } from "../rules/guests"
 import type { AnswerWrites } from "../rules/import/plan"
-import type { Wanted } from "../schema"
+import type { Answers, Wanted } from "../schema"
 import { writeAnswers } from "./write"
 
 /** Adds the file's new questions and options, and gives each option the session that it names. They stay if the import is undone. */
@@ -78,9 +78,9 @@ export async function writeImportedAnswers(
         SELECT coalesce(jsonb_agg(cell), '[]') FROM jsonb_array_elements("keptColumns") cell WHERE cell->>'heading' <> ALL(${[...read]}::text[]))
       WHERE id = ANY(${ids}::text[]) AND EXISTS (SELECT FROM jsonb_array_elements("keptColumns") cell WHERE cell->>'heading' = ANY(${[...read]}::text[]))`
   const changing = places.flatMap((place, at) => {
-    const { reply, absentDays, guests, answers = {} } = people[at] ?? {}
-    return reply || absentDays || guests || Object.keys(answers).length > 0
-      ? { ...place, reply, absentDays, guests, answers }
+    const { reply, absentDays, guests, guestMeals, answers = {} } = people[at] ?? {}
+    return reply || absentDays || guests || guestMeals || Object.keys(answers).length > 0
+      ? { ...place, reply, absentDays, guests, guestMeals, answers }
       : []
   })
   const questions = changing.length > 0 ? await loadQuestions(tx, event.id) : []
@@ -90,22 +90,30 @@ export async function writeImportedAnswers(
       questions.find((known) => (id ? known.id === id : known.heading === heading)),
     ]),
   )
-  const hostIds = changing.filter(({ guests, isNew }) => guests && !isNew).map(({ id }) => id)
+  const hostIds = changing
+    .filter(({ guests, guestMeals, isNew }) => (guests || guestMeals) && !isNew)
+    .map(({ id }) => id)
   const parties = groupedBy(
     hostIds.length > 0 ? await loadAttendees(tx, event.id, hostIds) : [],
     ({ guestOfId }) => guestOfId,
   )
-  const wanted = changing.map(({ guests, answers, ...person }): Wanted => {
-    const values = Object.entries(answers).flatMap(([heading, labels]) => {
-      const question = questionOf.get(heading)
-      const storedAs = (label: string): string =>
-        question?.options.find((option) => option.label === label)?.id ?? label
-      return question ? [[question.id, labels.map(storedAs)] as const] : []
-    })
+  const byIds = (answers: Answers): Answers =>
+    Object.fromEntries(
+      Object.entries(answers).flatMap(([heading, labels]) => {
+        const question = questionOf.get(heading)
+        const storedAs = (label: string): string =>
+          question?.options.find((option) => option.label === label)?.id ?? label
+        return question ? [[question.id, labels.map(storedAs)] as const] : []
+      }),
+    )
+  const wanted = changing.map(({ guests, guestMeals, answers, ...person }): Wanted => {
+    const party = parties.get(person.id) ?? []
+    const names = guests ?? (guestMeals && party.map(nameGiven))
+    const matched = names && matchGuests(names, party)
     return {
       ...person,
-      answers: Object.fromEntries(values),
-      guests: guests && matchGuests(guests, parties.get(person.id) ?? []),
+      answers: byIds(answers),
+      guests: matched?.map((guest, at) => (at === 0 && guestMeals ? { ...guest, answers: byIds(guestMeals) } : guest)),
     }
   })
   const written = wanted.length > 0 ? await writeAnswers(writing, wanted) : accept(null)

@@ -12,6 +12,7 @@ import { newId } from "@/lib/platform/new-id"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
 import { areSame, checkAnswers, followHost, valuesOf, withoutDroppedDays } from "../rules/answers"
+import { nameGiven } from "../rules/guests"
 import { daysText, valuesText } from "../rules/words"
 import {
   type AnswersRefusal,
@@ -44,8 +45,6 @@ function findFault({ before, wanted, party }: Change, { questions, days }: Conte
     null
   )
 }
-
-const nameGiven = ({ name, isUnnamed }: Attendee): string => (isUnnamed ? "" : name)
 
 /** Writes who the guests are, and returns what changes for each of them. */
 async function changesOfGuests(writing: Writing, changes: readonly Change[], context: Context): Promise<Change[]> {

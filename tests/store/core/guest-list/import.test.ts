@@ -158,3 +158,19 @@ test("the export is imported again without a change", async () => {
   expect(again.counts).toMatchObject({ unchanged: rows.length, create: 0 })
   expect(await loadQuestions(db(), eventId)).toHaveLength(3)
 })
+
+test("a column with the guest's dish is the guest's answer, and a repeated file keeps a later one", async () => {
+  const { addPeople, table, setCell } = await conference()
+  const file = (dish) => `Name,Email,Main course,Bringing a plus-one? Their name,Plus-one's main course
+Ann Young,ann@example.org,Beef,Sam Young,${dish}
+Tom Reed,tom@example.org,Salmon,,`
+  const dishes = async () =>
+    Object.fromEntries(Object.entries(await table()).map(([name, row]) => [name, row["Main course"]]))
+  accepted(await addPeople(file("Risotto")))
+  expect(await dishes()).toEqual({ "Ann Young": "Beef", "Sam Young": "Risotto", "Tom Reed": "Salmon" })
+  accepted(await setCell("Sam Young", "Main course", "Beef"))
+  await addPeople(file("Risotto"))
+  expect(await dishes()).toMatchObject({ "Sam Young": "Beef" })
+  accepted(await addPeople(file("Salmon")))
+  expect(await dishes()).toMatchObject({ "Ann Young": "Beef", "Sam Young": "Salmon" })
+})

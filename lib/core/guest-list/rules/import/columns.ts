@@ -10,15 +10,16 @@ import { GUEST_LIST_LIMITS, type Question } from "../../schema"
 import { daysAskedIn, holdsTickets } from "./days"
 
 /** What a column that is no field of a person is read as. `day`: yes or no for the days in its heading. `text`: kept as written. */
-const USES = ["reply", "days", "day", "CHOICE", "YES_NO", "MEAL", "guests", "text"] as const
+const USES = ["reply", "days", "day", "CHOICE", "YES_NO", "MEAL", "guests", "guestMeal", "text"] as const
 type Use = (typeof USES)[number] | "TEXT"
 
-/** `texts`: its different values. `question`: the one that it answers, if the event has that already. */
+/** `texts`: its different values. `question`: the one that it answers, if the event has that already. `mealHeading`: of the hosts' column, for a `guestMeal`. */
 export type AnswerColumn = {
   readonly heading: string
   readonly use: Use
   readonly texts: readonly string[]
   readonly question?: Question
+  readonly mealHeading?: string
 }
 
 export type EventAsks = {
@@ -35,6 +36,7 @@ export type EventAsks = {
 
 export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
 const MEAL = /\b(?:main(?: course)?|entr[eé]e|starter|dessert|dish|menu|meal)\b|主菜|主食|套餐|餐品/i
+const OF_GUEST = /plus[ -]?one|\+ ?1\b|\b(?:guest|partner|spouse|companion)|同伴|随行|家属/i
 const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|论坛|工作坊|分会场|场次|线路|课程/i
 /** Such a column may name a session, but not its audience. */
 const NO_BOOKING =
@@ -60,6 +62,7 @@ function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event:
   const [yes = 0, no = 0] = [ACCEPTS, DECLINES].map((words) => cells((text) => words.test(text)))
   if (daysAskedIn(heading, event.days).length > 0) return "day"
   if (holdsTickets(heading, texts, event.days)) return "days"
+  if (MEAL.test(heading) && OF_GUEST.test(heading)) return "guestMeal"
   if (GUEST_HEADING.test(heading)) return "guests"
   if (event.replyHeadings.has(heading)) return "reply"
   if (all === 0 || SENT_AT.test(heading)) return "text"
@@ -80,17 +83,24 @@ function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event:
 /** The use of each further column. One that answers a question of the event keeps that use, and the others are proposed. */
 export function readColumns(entries: readonly Entry[], event: EventAsks, ask: Ask): AnswerColumn[] {
   let room = GUEST_LIST_LIMITS.questions - event.questions.length
-  return Array.from(tally(entries), ([heading, counts]): AnswerColumn => {
+  const tallied = tally(entries)
+  const hasMeal = [...tallied.keys()].some((heading) => MEAL.test(heading) && !OF_GUEST.test(heading))
+  const columns = Array.from(tallied, ([heading, counts]): AnswerColumn => {
     const texts = [...counts.keys()]
     const question =
       event.questions.find((known) => known.heading === heading) ??
       event.questions.find(({ label }) => label === heading)
     if (question) return { heading, texts, question, use: question.kind === "MULTIPLE" ? "CHOICE" : question.kind }
     const own = (["reply", "days", "guests"] as const).find((use) => event.ownHeadings[use].includes(heading))
-    const proposed = own ?? proposeUse(heading, counts, event)
+    const found = own ?? proposeUse(heading, counts, event)
+    // In a list with no other meal, "Guest meal" is everybody's own.
+    const proposed = found === "guestMeal" && !hasMeal ? "MEAL" : found
     const fitsQuestion = room > 0 && [heading, ...texts].every(({ length }) => length <= GUEST_LIST_LIMITS.label)
     const isQuestion = (use: string): boolean => use === "CHOICE" || use === "YES_NO" || use === "MEAL"
-    const offered = USES.filter((use) => (use !== "day" || proposed === "day") && (fitsQuestion || !isQuestion(use)))
+    const offered = USES.filter(
+      (use) =>
+        (use !== "day" || proposed === "day") && (use !== "guestMeal" || hasMeal) && (fitsQuestion || !isQuestion(use)),
+    )
     const assumed = offered.includes(proposed) ? proposed : "text"
     const repeats =
       [...counts.values()].some((count) => count > 1) &&
@@ -108,4 +118,13 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
     if (isQuestion(use)) room -= 1
     return { heading, texts, use }
   })
+  return columns.map((column) => (column.use === "guestMeal" ? withMeal(column, columns) : column))
+}
+
+/** Joins a column of guests' dishes to the hosts' column of the same course, or else to their first. */
+function withMeal(column: AnswerColumn, columns: readonly AnswerColumn[]): AnswerColumn {
+  const courseOf = ({ heading }: AnswerColumn): string | undefined => MEAL.exec(heading)?.[0].toLowerCase()
+  const meals = columns.filter(({ use }) => use === "MEAL")
+  const meal = meals.find((other) => courseOf(other) === courseOf(column)) ?? meals[0]
+  return meal ? { ...column, mealHeading: meal.heading, question: meal.question } : { ...column, use: "text" }
 }

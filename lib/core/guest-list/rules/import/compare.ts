@@ -2,7 +2,7 @@ import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import type { Imported } from "@/lib/core/people/rules/import/changes"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Attendee, Reply } from "../../schema"
+import type { Attendee, Question, Reply } from "../../schema"
 import { areSame, valuesOf } from "../answers"
 import type { AnswerColumn, EventAsks } from "./columns"
 import type { RowAnswers } from "./values"
@@ -11,7 +11,7 @@ import type { RowAnswers } from "./values"
  * What changes for one person. `inFile`: what the file says, for the next import. `partnerAt`: the positions of the people in the
  * file who join their party.
  */
-export type PersonAnswers = Pick<RowAnswers, "reply" | "absentDays" | "guests" | "answers"> & {
+export type PersonAnswers = Pick<RowAnswers, "reply" | "absentDays" | "guests" | "answers" | "guestMeals"> & {
   readonly inFile: Record<string, string>
   partnerAt?: readonly number[]
 }
@@ -24,6 +24,11 @@ type File = {
   readonly people: readonly PlannedPerson[]
   readonly columns: readonly AnswerColumn[]
 }
+
+const labelsOf = (who?: Attendee, question?: Question): string[] =>
+  who && question
+    ? valuesOf(who, question.id).map((value) => question.options.find(({ id }) => id === value)?.label ?? value)
+    : []
 
 const word = (key: string): Shown => ({ word: `guestList.${key}` })
 
@@ -69,12 +74,7 @@ export function compareAnswers(
       found.absentDays = row.absentDays
     for (const { heading, question, use } of columns) {
       const labels = row.answers[heading]
-      const stored =
-        before && question
-          ? valuesOf(before, question.id).map(
-              (value) => question.options.find(({ id }) => id === value)?.label ?? value,
-            )
-          : []
+      const stored = labelsOf(before, question)
       const text = (own: readonly string[]): Shown => (use === "YES_NO" && own[0] ? word(own[0]) : own.join("; "))
       if (
         labels &&
@@ -109,6 +109,15 @@ export function compareAnswers(
     const speaksOfGuests = row.guests !== undefined || earlier.guestsInName !== undefined
     if (speaksOfGuests && !before?.guestOfId && isNews("guests", marked(names), marked(party), ofGuests))
       found.guests = names
+    for (const { heading, mealHeading = "", question } of names.length > 0 ? columns : []) {
+      const labels = row.guestMeals?.[mealHeading]
+      const stored = labelsOf(parties.get(before?.id ?? "")?.[0], question)
+      if (
+        labels &&
+        isNews(`answer ${heading}`, labels, stored, { label: heading, from: stored.join(), to: labels.join() })
+      )
+        found.guestMeals = { ...found.guestMeals, [mealHeading]: labels }
+    }
     if (row.guests?.length && columns.every(({ use }) => use !== "guests")) found.inFile.guestsInName = "yes"
     return found
   })

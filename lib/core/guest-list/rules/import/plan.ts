@@ -72,9 +72,14 @@ export class AnswerImport {
     const isTicket = ({ use, heading }: AnswerColumn): boolean =>
       use === "days" && !event.ownHeadings.days.includes(heading)
     this.#read = this.#columns
-      .filter((column) => column.use !== "text" && !isTicket(column))
+      .filter((column) => column.use !== "text" && column.use !== "guestMeal" && !isTicket(column))
       .map(({ heading }) => heading)
-    for (const { row } of named) row.kept = row.kept.filter(({ heading }) => !this.#read.includes(heading))
+    // A guest's dish in a row without a guest stays as text.
+    const ofGuests = this.#columns.flatMap(({ heading, mealHeading }) => (mealHeading ? heading : []))
+    for (const [{ row }, { guests }] of this.#rows) {
+      const read = guests?.length ? [...this.#read, ...ofGuests] : this.#read
+      row.kept = row.kept.filter(({ heading }) => !read.includes(heading))
+    }
   }
 
   /** What the latest of a person's rows says. */
@@ -86,10 +91,17 @@ export class AnswerImport {
       const rows = [entry, ...(entry.doubles ?? [])]
         .sort((a, b) => compare(b.row, a.row))
         .flatMap((own) => this.#rows.get(own) ?? [])
-      const latest = <Key extends "reply" | "absentDays" | "guests">(key: Key): RowAnswers[Key] | undefined =>
-        rows.find((row) => row[key] !== undefined)?.[key]
+      const latest = <Key extends "reply" | "absentDays" | "guests" | "guestMeals">(
+        key: Key,
+      ): RowAnswers[Key] | undefined => rows.find((row) => row[key] !== undefined)?.[key]
       const answers = Object.fromEntries(rows.toReversed().flatMap((row) => Object.entries(row.answers)))
-      return { answers, reply: latest("reply"), absentDays: latest("absentDays"), guests: latest("guests") }
+      return {
+        answers,
+        reply: latest("reply"),
+        absentDays: latest("absentDays"),
+        guests: latest("guests"),
+        guestMeals: latest("guestMeals"),
+      }
     })
   }
 
@@ -102,7 +114,7 @@ export class AnswerImport {
     const rows = [...this.#rows.values()]
     const questions = this.#columns.flatMap(({ heading, use, question }): QuestionWrite[] => {
       if (use !== "CHOICE" && use !== "YES_NO" && use !== "MEAL" && use !== "TEXT") return []
-      const given = rows.map(({ answers }) => answers[heading] ?? [])
+      const given = rows.flatMap(({ answers, guestMeals }) => [answers[heading] ?? [], guestMeals?.[heading] ?? []])
       const labels = use === "YES_NO" ? [YES, NO] : use === "TEXT" ? [] : [...new Set(given.flat())]
       const kind = question?.kind ?? (given.some(({ length }) => length > 1) ? "MULTIPLE" : use)
       return question || labels.length > 0 ? [{ id: question?.id, heading, kind, labels }] : []

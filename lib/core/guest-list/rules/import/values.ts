@@ -18,6 +18,8 @@ export type RowAnswers = {
   /** The heading of the question whose yes has brought a guest. */
   guestAt?: string
   readonly answers: Record<string, string[]>
+  /** The dishes of their first guest, by the heading of their own. */
+  guestMeals?: Record<string, string[]>
 }
 
 type Meaning = Pick<Doubt, "options" | "assumed" | "multiple">
@@ -51,7 +53,8 @@ function yesMeaning(text: string): Meaning {
 /** A cell lists several choices if they are parted clearly, or if one of them also stands alone. */
 function choicesIn(text: string, { texts, question, use }: AnswerColumn): string[] {
   const labels = question?.options.map(({ label }) => label) ?? []
-  if (use === "MEAL" || labels.includes(text) || (question && question.kind !== "MULTIPLE")) return [text]
+  if (use === "MEAL" || use === "guestMeal" || labels.includes(text) || (question && question.kind !== "MULTIPLE"))
+    return [text]
   const split = (cell: string, marks: RegExp): string[] =>
     cell
       .split(marks)
@@ -82,7 +85,10 @@ export class ValueReader {
   ) {
     for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL")) {
       const known = column.question?.options.map(({ label }) => label) ?? []
-      const found = column.texts.flatMap((text) => choicesIn(text, column)).filter((text) => !meansNone(text))
+      const ofGuests = columns.filter(({ mealHeading }) => mealHeading === column.heading).flatMap(({ texts }) => texts)
+      const found = [...column.texts, ...ofGuests]
+        .flatMap((text) => choicesIn(text, column))
+        .filter((text) => !meansNone(text))
       this.#labels.set(
         column.heading,
         [
@@ -105,8 +111,8 @@ export class ValueReader {
     return row.ask(KEEP as never, doubt, undefined, at < 0 ? KEEP : at)
   }
 
-  #choice(entry: Entry, { heading, question }: AnswerColumn, text: string): string[] {
-    const labels = (this.#labels.get(heading) ?? []).slice(0, GUEST_LIST_LIMITS.options)
+  #choice(entry: Entry, { heading, question, mealHeading }: AnswerColumn, text: string): string[] {
+    const labels = (this.#labels.get(mealHeading ?? heading) ?? []).slice(0, GUEST_LIST_LIMITS.options)
     const own = labels.find((label) => (lettersOf(label) || label) === (lettersOf(text) || text))
     const answer = this.#ask(entry, heading, text, () => {
       const known = question?.options.find(({ label }) => label === own || text.startsWith(`${label} (`))?.label
@@ -172,6 +178,11 @@ export class ValueReader {
       if (use === "CHOICE" || use === "MEAL")
         read.answers[heading] =
           text === "" ? [] : [...new Set(choicesIn(text, column).flatMap((part) => this.#choice(entry, column, part)))]
+      if (column.mealHeading)
+        read.guestMeals = {
+          ...read.guestMeals,
+          [column.mealHeading]: text === "" ? [] : this.#choice(entry, column, text),
+        }
       if (use === "YES_NO") {
         const answer = text === "" ? "none" : this.#ask(entry, heading, text, () => yesMeaning(text))
         read.answers[heading] = answer === "none" || !answer ? [] : [answer === NO ? NO : YES]
