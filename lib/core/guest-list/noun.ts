@@ -14,6 +14,7 @@ export const guestList = {
     },
     {
       kinds: ["added", ...DETAILS, ...GONE, ...OF_MEETING, ...DAYS, ...LOSSES],
+      tables: "Question",
       notConcerned: "An answer names an option, and stands whenever and wherever its session is held.",
     },
   ],

@@ -21,7 +21,7 @@ export const REPLY_STATES = [...REPLIES, "ASKED", "REPLACED", "WAITING"] as cons
 export type ReplyState = (typeof REPLY_STATES)[number]
 
 /** `day`: the ISO day of its start in the draft; null without a time. */
-type OptionSession = { readonly id: string; readonly title: string; readonly day: string | null }
+type OptionSession = { readonly id: string; readonly title: string; readonly kind: string; readonly day: string | null }
 export type Option = {
   readonly id: string
   readonly label: string
@@ -35,6 +35,8 @@ export type Question = {
   readonly heading: string
   readonly isAsked: boolean
   readonly options: readonly Option[]
+  /** The session at which a MEAL is served. Null: at every meal. */
+  readonly servedAt: OptionSession | null
 }
 
 /** `value`: the id of an option, or a text. */
@@ -126,6 +128,7 @@ export const questionInput = z.object({
   label,
   kind: z.enum(QUESTION_KINDS),
   isAsked: z.boolean(),
+  servedAtId: idInput.nullish(),
   options: z
     .array(
       z.object({

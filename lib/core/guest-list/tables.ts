@@ -29,6 +29,7 @@ export const guestListTables = {
     heading: prose(),
     isAsked: code(z.boolean().default(true)),
     position: whole,
+    servedAtId: perhaps("Meeting"),
   }),
   QuestionOption: planTable({ id, questionId: of("Question"), label: prose(named), places: count, position: whole }),
   QuestionAnswer: recordTable(

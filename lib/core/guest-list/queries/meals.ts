@@ -1,10 +1,14 @@
 import type { Tx } from "@/lib/platform/db"
+import { loadQuestions } from "./questions"
 
-/** The dishes that people have chosen, by participation id. Several courses are one text. Callers check permissions. */
-export async function loadMeals(tx: Tx, eventId: string): Promise<Map<string, string>> {
+/** The dishes that people have chosen for a session, by participation id. Several courses are one text. Callers check permissions. */
+export async function loadMeals(tx: Tx, eventId: string, meetingId: string): Promise<Map<string, string>> {
+  const ids = (await loadQuestions(tx, eventId))
+    .filter(({ kind, servedAt }) => kind === "MEAL" && (servedAt?.id ?? meetingId) === meetingId)
+    .map(({ id }) => id)
   const rows = await tx.$queryRaw<{ id: string; meal: string }[]>`
     SELECT a."participationId" AS id, string_agg(o.label, ' + ' ORDER BY q.position, q.id) AS meal
     FROM "Question" q JOIN "QuestionAnswer" a ON a."questionId" = q.id JOIN "QuestionOption" o ON o.id = a."optionId"
-    WHERE q."eventId" = ${eventId} AND q.kind = 'MEAL' AND NOT a."isWaiting" GROUP BY 1`
+    WHERE q.id = ANY(${ids}::text[]) AND NOT a."isWaiting" GROUP BY 1`
   return new Map(rows.map(({ id, meal }) => [id, meal]))
 }

@@ -7,10 +7,18 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { namesSessions } from "../rules/answers"
-import { cameColumn, daysColumn, partyColumns, questionColumn, replyColumn } from "../rules/columns"
-import { type Total, totalOfArrivals, totalOfDays, totalOfPlaces, totalOfQuestion } from "../rules/totals"
-import { REPLY_STATES, type ReplyState } from "../schema"
+import { isServed, namesSessions } from "../rules/answers"
+import {
+  cameColumn,
+  daysColumn,
+  isExpected,
+  mealColumn,
+  partyColumns,
+  questionColumn,
+  replyColumn,
+} from "../rules/columns"
+import { type Total, totalOfArrivals, totalOfDays, totalOfMeal, totalOfPlaces, totalOfQuestion } from "../rules/totals"
+import { type Attendee, type Question, REPLY_STATES, type ReplyState } from "../schema"
 import { loadArrivals } from "./arrivals"
 import { loadAttendees, loadDemand } from "./attendees"
 import { loadQuestions, loadReplyForm } from "./questions"
@@ -46,13 +54,18 @@ export async function guestListFor(
   const listed = new Set(people.map(({ id }) => id))
   const showsArrivals = isOrdinary && mayReadPresence(actor)
   const arrivals = showsArrivals ? (await loadArrivals(db(), event)).filter(({ id }) => listed.has(id)) : []
+  const dinesAt = (meal: Question) => (person: Attendee) =>
+    isExpected(person.reply) && isServed(person, meal, questions)
   const columns = [
     ...(mayReadPresence(actor) ? [replyColumn(people, isOrdinary, words)] : []),
     ...(days.length > 1 || people.some(({ absentDays }) => absentDays.length > 0)
       ? [daysColumn(people, days, words)]
       : []),
     ...(showsArrivals ? [cameColumn(arrivals, words)] : []),
-    ...questions.map((question) => questionColumn(question, demands, words)),
+    ...questions.map((question) => {
+      const column = questionColumn(question, demands, words)
+      return question.kind === "MEAL" ? mealColumn(column, dinesAt(question), words) : column
+    }),
     ...(isOrdinary ? partyColumns(people, words) : []),
     ...(await loadSeatColumns(eventId, view.columns === "" ? null : view.columns.split(","), words)),
   ]
@@ -77,7 +90,11 @@ export async function guestListFor(
       ...(places !== null && isShown("reply") ? [totalOfPlaces(people, places, words)] : []),
       ...(isShown("days") && days.length > 1 ? [totalOfDays(people, days, words)] : []),
       ...(isShown("came") ? [totalOfArrivals(arrivals, days, words)] : []),
-      ...counted.map((question) => totalOfQuestion(question, demands, words)),
+      ...counted.map((question) =>
+        question.kind === "MEAL"
+          ? totalOfMeal(question, people.filter(dinesAt(question)), demands, words)
+          : totalOfQuestion(question, demands, words),
+      ),
     ],
     replies: (isShown("reply") ? REPLY_STATES : [])
       .map((reply) => ({ reply, count: people.filter((person) => person.reply === reply).length }))

@@ -8,6 +8,21 @@ export const areSame = (first: readonly string[], second: readonly string[]): bo
 
 export const namesSessions = ({ options }: Question): boolean => options.some(({ sessions }) => sessions.length > 0)
 
+/** Whether somebody who comes is at the session where a question's dishes are served. */
+export function isServed(
+  { answers, absentDays }: Attendee,
+  { servedAt }: Question,
+  questions: readonly Question[],
+): boolean {
+  if (!servedAt) return true
+  const signUps = questions.flatMap(({ options }) =>
+    options.filter(({ sessions }) => sessions.some(({ id }) => id === servedAt.id)),
+  )
+  return signUps.length > 0
+    ? answers.some(({ value, isWaiting }) => !isWaiting && signUps.some(({ id }) => id === value))
+    : !absentDays.includes(servedAt.day ?? "")
+}
+
 /** Why these answers cannot be stored; null if they can. */
 export function checkAnswers(answers: Answers, questions: readonly Question[]): AnswersRefusal | null {
   for (const [id, values] of Object.entries(answers)) {

@@ -80,6 +80,25 @@ export function placesText({ places }: Option, demand: Demand | undefined, t: Wo
   return left > 0 ? t("places.left", { count: left }) : t("places.full", { waiting: demand?.waiting.length ?? 0 })
 }
 
+/** What the filter of a meal's column calls a diner who has chosen nothing. */
+export const NO_DISH = "none"
+
+/** A meal's column marks the dishes that do not count, and lets diners without one be found. */
+export function mealColumn(
+  column: ColumnWithCells,
+  dines: (attendee: Attendee) => boolean,
+  { t }: Words,
+): ColumnWithCells {
+  return {
+    ...column,
+    cell(attendee) {
+      const cell = column.cell(attendee)
+      if (dines(attendee)) return cell ?? { values: [], text: "", filters: [NO_DISH] }
+      return cell && { ...cell, filters: [], note: t("places.notDining") }
+    },
+  }
+}
+
 export function questionColumn(
   question: Question,
   demands: ReadonlyMap<string, Demand>,

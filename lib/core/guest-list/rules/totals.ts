@@ -1,5 +1,5 @@
 import { type Arrival, type Attendee, type Demand, NO, type Question } from "../schema"
-import { isExpected } from "./columns"
+import { isExpected, NO_DISH } from "./columns"
 import { dayText, valueText, type Words } from "./words"
 
 /** `only`: the filter of the table that lists these people. */
@@ -65,3 +65,22 @@ export const totalOfQuestion = (question: Question, demands: ReadonlyMap<string,
       waiting: demands.get(id)?.waiting.length,
     })),
 })
+
+/** The dishes of those who are at the meal, and how many of them have chosen none. */
+export function totalOfMeal(
+  question: Question,
+  diners: readonly Attendee[],
+  demands: ReadonlyMap<string, Demand>,
+  words: Words,
+): Total {
+  const { id, title, lines } = totalOfQuestion(question, demands, words)
+  const dishes = diners.map(
+    ({ answers }) => answers.find((answer) => answer.questionId === id && !answer.isWaiting)?.value ?? NO_DISH,
+  )
+  const none = { label: words.t("places.notChosen"), only: `${id}:${NO_DISH}` }
+  const counted = [...lines, none].map((line) => ({
+    ...line,
+    count: dishes.filter((dish) => line.only === `${id}:${dish}`).length,
+  }))
+  return { id, title, lines: counted.filter(({ only, count }) => only !== none.only || count > 0) }
+}

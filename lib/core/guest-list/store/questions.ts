@@ -91,11 +91,14 @@ export const saveQuestion = (actor: Actor, input: QuestionInput, now: Date): Pro
       return refuse({ code: "question_twice" })
     if (!before && all.length >= GUEST_LIST_LIMITS.questions)
       return refuse({ code: "too_many_questions", most: GUEST_LIST_LIMITS.questions })
+    const servedAtId = kind === "MEAL" ? input.servedAtId : null
+    if (servedAtId && (await tx.meeting.count({ where: { eventId, id: servedAtId } })) === 0)
+      return refuse({ code: "no_such_meeting" })
     const id = before?.id ?? newId()
     await tx.question.upsert({
       where: { id },
-      create: { id, eventId, label, kind, isAsked, position: all.length },
-      update: { label, isAsked },
+      create: { id, eventId, label, kind, isAsked, servedAtId, position: all.length },
+      update: { label, isAsked, servedAtId },
     })
     const options = given.map((option) => ({ ...option, id: option.id ?? newId() }))
     for (const [position, option] of options.entries()) {

@@ -87,7 +87,7 @@ export function filterRoster<P extends RosterPerson>(rows: readonly P[], filter:
   const [column = "", value = ""] = filter.only?.split(":") ?? []
   return rows.filter(
     (row) =>
-      (column === "" || (row.cells?.[column]?.values?.includes(value) ?? false)) &&
+      (column === "" || ((row.cells?.[column]?.filters ?? row.cells?.[column]?.values)?.includes(value) ?? false)) &&
       (filter.category === "" || row.category === filter.category) &&
       (filter.groupId === "" || row.groupId === (filter.groupId === "-" ? "" : filter.groupId)) &&
       (!need || need(row)) &&

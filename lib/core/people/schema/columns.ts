@@ -15,6 +15,8 @@ export type AddedColumn = {
 /** `text` is what is shown, searched, sorted and exported. `note` stands beside it. */
 export type AddedCell = {
   readonly values: readonly string[]
+  /** The filters of its column that find the row, if those are not its `values`. */
+  readonly filters?: readonly string[]
   readonly text: string
   readonly tone?: "pine" | "seal" | "amber" | "neutral"
   readonly note?: string

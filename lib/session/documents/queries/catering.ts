@@ -14,9 +14,9 @@ import { type PlanToPrint, planToPrint } from "./plan"
 
 type People = readonly (ListedPerson & { readonly meal?: string })[]
 
-/** The people of an event with their needs, and with the dish that they have chosen. Callers check permissions. */
-export async function loadDiners(eventId: string): Promise<People> {
-  const meals = await loadMeals(db(), eventId)
+/** The people of an event with their needs, and with the dish that they have chosen for a session. Callers check permissions. */
+export async function loadDiners(eventId: string, meetingId: string): Promise<People> {
+  const meals = await loadMeals(db(), eventId, meetingId)
   return (await listedPeople(eventId)).map((person) => Object.assign(person, { meal: meals.get(person.id) }))
 }
 
@@ -60,7 +60,6 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
     distinct: ["meetingId"],
   })
   if (prints.length === 0) return []
-  const people = await loadDiners(eventId)
   const stale: StaleCatering[] = []
   const draft = prints.some(({ versionNumber }) => versionNumber === null)
     ? await planToPrint(actor, eventId, "draft")
@@ -73,7 +72,11 @@ export async function staleCateringLists(actor: Actor, eventId: string): Promise
     const plan = await cateringPlan(actor, found.value, draft?.ok ? draft.value.plan : undefined)
     for (const { id, title, cancelled } of plan.meetings) {
       const contents = printed.find(({ meetingId }) => meetingId === id)?.contents
-      if (contents && !cancelled && printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, people))
+      if (
+        contents &&
+        !cancelled &&
+        printedFormat.open(contents).choices.digest !== cateringDigest(plan, id, await loadDiners(eventId, id))
+      )
         stale.push({ meetingId: id, title, version })
     }
   }

@@ -32,7 +32,7 @@ export async function printCateringList(
   const t = wordsFor(locale, "documents")
   const paper = { plan, version, release, now, locale, t, small: isSmallMeeting(access.event) }
   const peopleWords = wordsFor(locale, "people")
-  const people = await loadDiners(eventId)
+  const people = await loadDiners(eventId, meeting)
   const needs = new Map(
     people.map((person) => [person.id, { ...describeNeeds(person, peopleWords), meal: person.meal }]),
   )

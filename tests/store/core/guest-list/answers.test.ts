@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
 import { invitePeople } from "@/lib/core/guest-list/store/form"
@@ -232,4 +233,16 @@ test("200 people who ask for 25 places at once get exactly 25", async () => {
   expect(
     (await latestPublished(db(), eventId)).snapshot.meetings.find(({ title }) => title === "Maps").attend,
   ).toHaveLength(25)
+})
+
+test("a dish counts only for somebody at its meal, and only on that meal's list", async () => {
+  const { eventId, setCell, list, table } = await published()
+  accepted(await setCell("Tom Reed", "Dinner", "no"))
+  accepted(await setCell("Eve Hill", "Dinner", "yes"))
+  const { lines } = (await list()).totals.find(({ title }) => title === "Main course")
+  expect(lines.map(({ label, count }) => `${label} ${count}`)).toEqual(["Beef 2", "Salmon 0", "Not chosen 1"])
+  expect((await table())["Tom Reed"]["Main course"]).toBe("Salmon (not dining)")
+  const mealsAt = async (title) =>
+    (await loadMeals(db(), eventId, (await db().meeting.findFirstOrThrow({ where: { title } })).id)).size
+  expect([await mealsAt("Dinner"), await mealsAt("Panel")]).toEqual([3, 0])
 })

@@ -175,7 +175,9 @@ test.each([1, 2, 3])(
         ).toEqual(expected)
       }
       const plan = await cateringPlan(actor, accepted(await planToPrint(actor, eventId, "latest")))
-      const needs = new Map((await loadDiners(eventId)).map(({ id, meal }) => [id, { diet: "", access: "", meal }]))
+      const needs = new Map(
+        (await loadDiners(eventId, dinner.id)).map(({ id, meal }) => [id, { diet: "", access: "", meal }]),
+      )
       const { blocks } = cateringList(
         { plan, version: 1, now: NOW, locale: "en", t: wordsFor("en", "documents") },
         dinner.id,

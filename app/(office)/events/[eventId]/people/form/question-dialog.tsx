@@ -103,6 +103,7 @@ function QuestionForm({ eventId, question, sessions, onDone }: Props & { onDone:
     label: question?.label ?? "",
     kind: question?.kind ?? "CHOICE",
     isAsked: question?.isAsked ?? true,
+    servedAtId: question?.servedAt?.id ?? null,
   })
   const [rows, setRows] = useState(() => rowsOf(question))
   const { run, busy, refusal } = useAction(saveQuestionAction, { quiet: true, onDone })
@@ -140,6 +141,20 @@ function QuestionForm({ eventId, question, sessions, onDone }: Props & { onDone:
           </option>
         ))}
       </SelectField>
+      {own.kind === "MEAL" ? (
+        <SelectField
+          label={t("question.servedAt")}
+          value={own.servedAtId ?? ""}
+          onChange={({ target }) => setOwn({ ...own, servedAtId: target.value || null })}
+        >
+          <option value="">{t("question.everyMeal")}</option>
+          {sessions.map(({ id, label }) => (
+            <option key={id} value={id}>
+              {label}
+            </option>
+          ))}
+        </SelectField>
+      ) : null}
       {shown.map((row, at) => (
         <OptionFields
           key={row.key}
