@@ -53,6 +53,11 @@ export function AddedControl({
   if (editor === "text") return <input {...common} placeholder={hint} maxLength={1000} />
   return (
     <select {...common}>
+      {options.some(({ value }) => value === common.value) ? null : (
+        <option disabled value={common.value}>
+          —
+        </option>
+      )}
       {options.map((option) => (
         <option key={option.value} value={option.value}>
           {optionText(option)}

@@ -100,7 +100,13 @@ export function AbsenceCard({ eventTitle, period, ...meeting }: OwnMeeting & { e
   const covered = period || `${dayLabel(from, zone, locale)} ${timeOf(from, zone)} ${entry.title}`
   return (
     <section className="link-next">
-      <h2>{entry.away && !entry.bar ? t(`away.${entry.away}`) : t("needNotCome")}</h2>
+      <h2>
+        {leaveAt(meeting.leave, entry)?.waitingSince
+          ? t("leave.noPlaceYet")
+          : entry.away && !entry.bar
+            ? t(`away.${entry.away}`)
+            : t("needNotCome")}
+      </h2>
       <p>{[eventTitle, covered].filter(Boolean).join(" · ")}</p>
       <MeetingLines {...meeting} />
       <MeetingStanding {...meeting} />

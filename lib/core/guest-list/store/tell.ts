@@ -1,7 +1,9 @@
 import type { Writing } from "@/lib/core/contracts/change"
+import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
+import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
@@ -50,4 +52,15 @@ export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: re
     },
     now,
   )
+}
+
+/** Tells people who waited for the event that they have a place. */
+export async function tellAdmitted({ tx, event, now }: Writing, to: readonly string[]): Promise<void> {
+  if (to.length === 0 || dayOf(now, event.zone) > event.endsOn) return
+  const words = (locale: Locale): ToldWords => {
+    const t = wordsFor(locale, "guestList")
+    const line = t("told.admitted", { title: event.title })
+    return { title: t("told.placedTitle"), body: "", lines: [line], short: { kind: "notice", gist: line } }
+  }
+  await tellPeople(tx, event, { key: `place:${newId()}`, to, words }, now)
 }

@@ -4,6 +4,7 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { storedDiet } from "@/lib/core/people/rules/needs"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
+import { isLinkHolder } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -25,6 +26,7 @@ import {
 import { followReplies, writeParties } from "./guests"
 import { settlePlaces } from "./places"
 import { writeReplies } from "./reply"
+import { tellAdmitted } from "./tell"
 
 export type WriteRefusal = AnswersRefusal | AnswerRefusal
 
@@ -182,6 +184,12 @@ export async function writeAnswers(
   )
   const replied = await writeReplies(writing, replies)
   if (!replied.ok) return replied
+  const admitted = replies.filter(({ before, reply }) => before.reply === "WAITING" && reply === "COMING")
+  if (!isLinkHolder(actor))
+    await tellAdmitted(
+      writing,
+      admitted.map(({ before }) => before.id),
+    )
   const hostIds = own
     .filter(({ before, wanted }) => wanted.reply !== undefined || ofGuests.has(before.id))
     .map(({ before }) => before.id)

@@ -7,7 +7,7 @@ import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
 import { findReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
 import type { OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
-import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
+import { countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
 import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -48,7 +48,7 @@ export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<
   const waiting = reply === "WAITING" ? await loadWaitingParties(db(), delegate.eventId) : []
   return {
     ...form,
-    isFull: reply !== "COMING" && (await countFreePlaces(db(), delegate.eventId)) <= 0,
+    isFull: reply !== "COMING" && (await countPlacesFor(db(), delegate.eventId, id)) <= 0,
     position: waiting.findIndex((party) => party.id === id || party.id === guestOfId) + 1,
     demands: await loadDemand(db(), delegate.eventId, true),
     needs: new Map(needs.map(({ id, ...own }) => [id, own])),
@@ -85,7 +85,7 @@ export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: D
     await raiseDraft(tx, delegate.eventId)
     if (isComing) await writeNeeds(tx, delegate, reply)
     const isAsking = isComing && form.own.reply !== "COMING"
-    const waits = isAsking && reply.guests.length >= (await countFreePlaces(tx, delegate.eventId))
+    const waits = isAsking && reply.guests.length >= (await countPlacesFor(tx, delegate.eventId, form.own.id))
     const wanted = wantedBy(reply, form)
     return writeAnswers({ tx, actor: delegate, event: form.event, now }, [
       waits ? { ...wanted, reply: "WAITING" } : wanted,

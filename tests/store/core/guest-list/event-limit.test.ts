@@ -82,13 +82,14 @@ test("saving again keeps the position, and a no leaves the waiting list", async 
 })
 
 test("no other form takes an attendee past the limit, but the organiser can", async () => {
-  const { answer, delegateOf, setCell, withReply } = await fullEvent()
+  const { answer, delegateOf, setCell, withReply, told, idOf } = await fullEvent()
   const ida = await delegateOf("Ida Moss")
   const { id } = await db().presence.findFirstOrThrow({ where: { participationId: ida.participationId } })
   const refused = { ok: false, refusal: { code: "event_full" } }
   expect(await editPlan(withdrawLeave)(ida, id, NOW)).toEqual(refused)
   expect(await answer("Ann Young", GUEST)).toEqual(refused)
   accepted(await setCell("Eve Hill", "reply", "COMING"))
+  expect(await told()).toEqual([await idOf("Eve Hill")])
   accepted(await answer("Ann Young", { diet: "vegan" }))
   expect(await withReply("Coming")).toEqual(["Ann Young", "Eve Hill", "Sam Hill", "Tom Reed"])
 })
@@ -110,4 +111,11 @@ test("of 60 people who ask for 25 places at once, exactly 25 get one", async () 
     { reply: "COMING", count: 25 },
     { reply: "WAITING", count: 35 },
   ])
+})
+
+test("a speaker never waits", async () => {
+  const { answer, idOf, withReply } = await fullEvent()
+  await db().participation.update({ where: { id: await idOf("Liam Hart") }, data: { category: "SPEAKER" } })
+  accepted(await answer("Liam Hart", {}))
+  expect(await withReply("Coming")).toContain("Liam Hart")
 })
