@@ -1,6 +1,8 @@
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import type { Attendee, Demand, WaitingParty } from "../schema"
+import type { Attendee, Demand, ReplyState, WaitingParty } from "../schema"
 
 /** SQL: the row `said` of `Presence` is somebody's standing answer about the whole event. */
 export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId" IS NULL AND said."meetingId" IS NULL AND said."from" IS NULL`
@@ -69,4 +71,12 @@ export async function loadDemand(tx: Tx, eventId: string, limitedOnly = false): 
       AND a."participationId" NOT IN (SELECT id FROM "Participation" WHERE "eventId" = ${eventId} AND "listedUntil" IS NOT NULL)
     GROUP BY o.id`
   return new Map(rows.map(({ id, ...demand }) => [id, demand]))
+}
+
+/** By participation id, the replies of those of these people who have one. Empty for an event without a guest list. Callers check permissions. */
+export async function loadReplies(tx: Tx, event: EventHead, ids: readonly string[]): Promise<Map<string, ReplyState>> {
+  if (ids.length === 0 || !hasGuestList(event)) return new Map()
+  const rows = await tx.$queryRaw<{ id: string; reply: ReplyState }[]>`
+    SELECT place.id, ${REPLY} AS reply FROM "Participation" place, ${OWN_REPLY} WHERE place.id = ANY(${[...ids]}::text[])`
+  return new Map(rows.flatMap(({ id, reply }) => (reply === "NONE" ? [] : [[id, reply]])))
 }

@@ -1,5 +1,6 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
+import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
 import { loadUnawareOfSeats } from "@/lib/core/notices/queries/heard"
 import { loadMakerIds } from "@/lib/core/notices/queries/makers"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
@@ -88,11 +89,14 @@ async function loadChangesToTell(
   return withoutUnheardSeats(news, await loadUnawareOfSeats(tx, reseated), event, step)
 }
 
-/** The same without those who have left the list or died. Callers check permissions. */
+/** The same without those who have left the list, died or wait for a place. Whoever has declined gets no invitation. Callers check permissions. */
 export async function addresseesOf(reading: Reading, step: VersionStep): Promise<Map<string, readonly Change[]>> {
   const news = await loadChangesToTell(reading, step)
   const { people } = await routedPeople(reading.tx, reading.event.id, [...news.keys()])
-  return new Map(people.map(({ id }) => [id, news.get(id) ?? []]))
+  const replies = await loadReplies(reading.tx, reading.event, [...news.keys()])
+  const staysAway = (id: string): boolean =>
+    replies.get(id) === "WAITING" || (replies.get(id) === "DECLINED" && news.get(id)?.[0]?.code === "person_added")
+  return new Map(people.filter(({ id }) => !staysAway(id)).map(({ id }) => [id, news.get(id) ?? []]))
 }
 
 /** These participation ids without those of the accounts `madeBy`, who are not told of their own change. Callers check permissions. */

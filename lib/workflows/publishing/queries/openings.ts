@@ -1,4 +1,5 @@
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
 import { loadNameRequests, type NameRequests } from "@/lib/core/notices/queries/name-requests"
 import type { Locale } from "@/lib/kernel/locale"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
@@ -37,6 +38,7 @@ export async function loadSessionOpenings(
 ): Promise<{ openingFor: (id: string, isLate: boolean, locale: Locale) => Opening; rolesOf: FirstLines["rolesOf"] }> {
   const { event, plan, now } = reading
   const { entriesOf, firstLines, requestTo } = await loadOwnParts(reading, ids)
+  const replies = await loadReplies(reading.tx, event, ids)
   const opening = openingOf(plan, now)
   const atOpening = expectedAt(opening)
   const skipsOpening = (id: string): boolean =>
@@ -60,11 +62,12 @@ export async function loadSessionOpenings(
       restated: `${body}\n${dates}`,
       first: { title: t("published.title", { numbered: "no", number: 1 }), body },
       untimed: firstBody(plan, undefined, locale, t),
+      forComing: { title: t("published.comingTitle"), body: t("published.coming", { event: event.title }) },
       late: { title: t("published.joinedTitle"), body: t("published.joined", { event: event.title }) },
     }
   })
   const openingFor = (id: string, isLate: boolean, locale: Locale): Opening => {
-    const { t, dates, first, late, untimed, restated, overview } = common(locale)
+    const { t, dates, first, late, forComing, untimed, restated, overview } = common(locale)
     const { request, wanted } = requestTo(id, locale) ?? {}
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
@@ -85,16 +88,17 @@ export async function loadSessionOpenings(
           : { kind: "notice", gist: request ?? dates },
       }
     }
-    const { title, body } = isLate ? late : first
+    const comes = replies.get(id) === "COMING"
+    const { title, body } = comes ? forComing : isLate ? late : first
     return {
       title,
-      body: !isLate && skipsOpening(id) ? untimed : body,
+      body: !comes && !isLate && skipsOpening(id) ? untimed : body,
       forGroup: isLate ? undefined : restated,
       restated,
       overview,
       hasPersonalPart: firstLines?.hasPersonalPart,
       isFirst: true,
-      wantsAnswer: true,
+      wantsAnswer: !comes,
       wanted,
       details,
     }

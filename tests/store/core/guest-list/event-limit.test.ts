@@ -119,3 +119,19 @@ test("a speaker never waits", async () => {
   accepted(await answer("Liam Hart", {}))
   expect(await withReply("Coming")).toContain("Liam Hart")
 })
+
+test("the first version invites nobody who waits or has declined, and asks only those who have not replied", async () => {
+  const { addProgramme, addPeople, openForm, answer, publish } = await conference()
+  await addProgramme()
+  accepted(
+    await addPeople(
+      "Name,Email\nAnn Young,ann@example.org\nTom Reed,tom@example.org\nEve Hill,eve@example.org\nIda Moss,ida@example.org",
+    ),
+  )
+  await openForm({ places: 1 })
+  for (const name of ["Ann Young", "Tom Reed"]) accepted(await answer(name, {}))
+  accepted(await answer("Eve Hill", { reply: "DECLINED" }))
+  await publish()
+  const mails = (await db().outboxMessage.findMany()).map(({ payload: { to, text } }) => [to, /let us know/.test(text)])
+  expect(Object.fromEntries(mails)).toEqual({ "ann@example.org": false, "ida@example.org": true })
+})
