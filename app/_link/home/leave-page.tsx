@@ -2,14 +2,18 @@ import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
+import { loadReplyForm } from "@/lib/core/guest-list/queries/questions"
+import { takesAnswers } from "@/lib/core/guest-list/rules/form"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import type { RefusedForm } from "../answer-form"
 import { gonePage } from "../document"
 import { linkPage } from "../frame"
-import { Section } from "../parts"
+import { LINK, Section } from "../parts"
 import { ownWords, resultIn } from "../words"
 import { ownEvent } from "./data"
 
@@ -34,7 +38,12 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
   // Leave from somebody's only meeting is leave from the event, unless a notice asks about the meeting itself.
   const meetings = own.days.flatMap(({ entries }) => entries).filter(({ cancelled }) => !cancelled)
   const only = meetings.length === 1 ? meetings[0] : undefined
-  const days = only ? [] : leaveChoices(meetingDays, zone, now)
+  // Days are a part of the reply, where there is a form for that.
+  const hasForm = takesAnswers(await loadReplyForm(db(), delegate.eventId), part.event, now)
+  const days = (only ? [] : leaveChoices(meetingDays, zone, now)).map(({ day, choices }) => ({
+    day,
+    choices: choices.filter((choice) => !hasForm || choice.part !== "day"),
+  }))
   const whole = only && notice?.meetingId === only.meetingId ? wanted : "event"
   const offered = [whole, ...days.flatMap(({ choices }) => choices.map(({ value }) => value))]
   const first = only && notice?.asksAbout !== "MEETING" ? whole : wanted
@@ -47,6 +56,11 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
     },
     <>
       <p className="m-0 text-ink-2">{notice && !chosen ? notice.title : title}</p>
+      {hasForm ? (
+        <a href={`/p/${link}/reply`} className={LINK}>
+          {wordsFor(locale, "guestList")("own.changeDays")}
+        </a>
+      ) : null}
       <LeaveForm
         {...{ words, link, zone, days, chosen, whole, only }}
         isUnderWay={isEventUnderWay(part.event, now)}

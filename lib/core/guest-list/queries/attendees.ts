@@ -11,6 +11,13 @@ export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId"
 export const hasDeclined = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (SELECT FROM "Presence" said
   WHERE said."participationId" = ${id} AND ${ABOUT_EVENT} AND said.answer = 'LEAVE' AND said.decision = 'APPROVED')`
 
+/** SQL: the answer `a` needs no place, because its person has declined, or has leave from each session of its option. */
+export const NEEDS_NO_PLACE = Prisma.sql`(${hasDeclined(Prisma.sql`a."participationId"`)} OR coalesce((
+  SELECT bool_and(EXISTS (SELECT FROM "Presence" said WHERE said."participationId" = a."participationId" AND said."endedAt" IS NULL
+    AND said.answer = 'LEAVE' AND said.decision = 'APPROVED'
+    AND (said."meetingId" = m.id OR (said."from" <= m."startsAt" AND m."startsAt" < said."to"))))
+  FROM "MeetingScope" scope JOIN "Meeting" m ON m.id = scope."meetingId" WHERE scope."optionId" = a."optionId"), false))`
+
 const replyOf = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`(SELECT CASE WHEN said.answer = 'ATTEND' THEN 'COMING'
     WHEN said."waitingSince" IS NOT NULL THEN 'WAITING'
     WHEN said.decision = 'PENDING' THEN 'ASKED' WHEN said.decision = 'REFUSED' THEN 'NONE'
@@ -67,7 +74,7 @@ export async function loadDemand(tx: Tx, eventId: string, limitedOnly = false): 
     SELECT o.id, count(*) FILTER (WHERE NOT a."isWaiting")::int AS taken,
       coalesce(array_agg(a.id ORDER BY a."chosenAt", a.id) FILTER (WHERE a."isWaiting"), '{}') AS waiting
     FROM "Question" q JOIN "QuestionOption" o ON o."questionId" = q.id JOIN "QuestionAnswer" a ON a."optionId" = o.id
-    WHERE q."eventId" = ${eventId} AND (NOT ${limitedOnly} OR o.places IS NOT NULL) AND NOT ${hasDeclined(Prisma.sql`a."participationId"`)}
+    WHERE q."eventId" = ${eventId} AND (NOT ${limitedOnly} OR o.places IS NOT NULL) AND NOT ${NEEDS_NO_PLACE}
       AND a."participationId" NOT IN (SELECT id FROM "Participation" WHERE "eventId" = ${eventId} AND "listedUntil" IS NOT NULL)
     GROUP BY o.id`
   return new Map(rows.map(({ id, ...demand }) => [id, demand]))

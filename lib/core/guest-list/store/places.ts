@@ -1,7 +1,6 @@
-import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
-import { hasDeclined } from "../queries/attendees"
+import { NEEDS_NO_PLACE } from "../queries/attendees"
 import { givePlaces } from "../rules/waiting-list"
 import type { Touched } from "../schema"
 
@@ -11,7 +10,7 @@ type Row = { id: string; optionId: string; places: number | null; isWaiting: boo
 export async function settlePlaces(tx: Tx, { optionIds, participationIds, newAnswerIds }: Touched): Promise<void> {
   const rows = await tx.$queryRaw<Row[]>`
     SELECT a.id, a."optionId", o.places, a."isWaiting",
-      (place."listedUntil" IS NOT NULL OR ${hasDeclined(Prisma.sql`place.id`)}) AS "isAway"
+      (place."listedUntil" IS NOT NULL OR ${NEEDS_NO_PLACE}) AS "isAway"
     FROM "QuestionOption" o JOIN "QuestionAnswer" a ON a."optionId" = o.id JOIN "Participation" place ON place.id = a."participationId"
     WHERE o.id IN (SELECT unnest(${[...optionIds]}::text[])
         UNION SELECT "optionId" FROM "QuestionAnswer" WHERE "participationId" = ANY(${[...participationIds]}::text[]))

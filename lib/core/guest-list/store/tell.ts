@@ -1,13 +1,12 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { hasDeclined } from "../queries/attendees"
+import { NEEDS_NO_PLACE } from "../queries/attendees"
 
 type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean }
 
@@ -22,7 +21,7 @@ export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: re
       CASE WHEN place."guestOfId" IS NULL THEN '' ELSE person.name END AS guest, a."isWaiting"
     FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = o."questionId"
       JOIN "Participation" place ON place.id = a."participationId" JOIN "Person" person ON person.id = place."personId"
-    WHERE a.id = ANY(${[...answerIds]}::text[]) AND q."eventId" = ${event.id} AND NOT ${hasDeclined(Prisma.sql`place.id`)}
+    WHERE a.id = ANY(${[...answerIds]}::text[]) AND q."eventId" = ${event.id} AND NOT ${NEEDS_NO_PLACE}
       AND (EXISTS (SELECT FROM "ReplyForm" WHERE "eventId" = ${event.id} AND "isOpen")
         OR EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = ${event.id} AND status = 'PUBLISHED'))
     ORDER BY a.id`

@@ -5,51 +5,20 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { loadArrivals } from "@/lib/core/guest-list/queries/arrivals"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
-import { daysText, type Words } from "@/lib/core/guest-list/rules/words"
-import type { Attendee, Question } from "@/lib/core/guest-list/schema"
+import { daysText } from "@/lib/core/guest-list/rules/words"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
-import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { mayKeepDoor } from "../policy"
-import { attendersOf, heldMeetings, seatsAtMeeting } from "../rules/roll"
+import { planOfDay } from "../rules/desk-day"
 import type { DeskLine } from "../schema/desk"
 import { digestOfLink } from "./roll"
-
-type DayPlan = (person: Attendee) => { readonly isCalled: boolean; readonly sessions: string[] }
-
-/** What somebody attends on a day: by the published plan, and by their choices if they were added after it. */
-function planOfDay(plan: PlanSnapshot | undefined, questions: readonly Question[], day: string, { t }: Words): DayPlan {
-  const meetings = (plan ? heldMeetings(plan) : [])
-    .filter(({ startsAt }) => plan && dayOf(new Date(startsAt), plan.event.zone) === day)
-    .map((meeting) => ({
-      ...meeting,
-      ids: new Set(attendersOf(meeting)),
-      seats: plan && seatsAtMeeting(plan, meeting.id)?.seats,
-    }))
-  const options = new Map(
-    questions
-      .flatMap((question) => question.options)
-      .map(({ id, sessions }) => [id, sessions.filter((session) => session.day === day)]),
-  )
-  return ({ id, answers }) => {
-    const chosen = answers.flatMap(({ value, isWaiting }) => (isWaiting ? [] : (options.get(value) ?? [])))
-    const published = meetings.flatMap(({ id: meetingId, title, seats }) => {
-      const seat = seats?.get(id)
-      if (seat) return `${title}: ${t("seat", { ...seatValues(seatName(seat)), label: seat.label })}`
-      return chosen.some((session) => session.id === meetingId) ? title : []
-    })
-    const others = chosen.filter((session) => meetings.every((meeting) => meeting.id !== session.id))
-    const sessions = [...published, ...others.map(({ title }) => title)]
-    return { isCalled: chosen.length > 0 || meetings.some(({ ids }) => ids.has(id)), sessions }
-  }
-}
 
 export type Desk = EventAccess & {
   readonly day: string
@@ -71,11 +40,11 @@ export async function deskFor(
   const days = eventDays(event).map(({ iso }) => iso)
   const day = days.find((iso) => iso === wanted) ?? days.find((iso) => iso >= dayOf(now, event.zone)) ?? event.endsOn
   const words = { t: wordsFor(locale, "guestList"), locale }
+  const plan = (await latestPublished(db(), eventId))?.snapshot
   const planOf = planOfDay(
-    (await latestPublished(db(), eventId))?.snapshot,
-    await loadQuestions(db(), eventId),
+    { plan, questions: await loadQuestions(db(), eventId), presence: await presenceOf(eventId) },
     day,
-    words,
+    words.t,
   )
   const arrivals = new Map(
     (await loadArrivals(db(), event)).filter((came) => came.day === day).map((came) => [came.id, came]),
@@ -92,7 +61,7 @@ export async function deskFor(
   }))
   const lines = nameOrder(people, event.settings).map((person): DeskLine => {
     const { id, name, guestOfId, reply, absentDays } = person
-    const { isCalled, sessions } = planOf(person)
+    const { isCalled, isExcused, sessions } = planOf(person)
     const isAway = reply === "DECLINED" || reply === "REPLACED" || reply === "WAITING"
     const came = arrivals.get(id)
     return {
@@ -102,7 +71,7 @@ export async function deskFor(
       unit: details.get(id)?.unit ?? "",
       searchKey: knownSearchKey(name),
       codes: details.get(id)?.hashes.map(digestOfLink) ?? [],
-      unexpected: isAway ? reply : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
+      unexpected: isAway ? reply : isExcused ? "EXCUSED" : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
       days: isAway || (days.length === 1 && absentDays.length === 0) ? "" : daysText(absentDays, days, words),
       sessions: isAway ? [] : sessions,
       cameAt: came ? timeOf(came.at, event.zone) : "",

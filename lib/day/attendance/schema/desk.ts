@@ -25,7 +25,7 @@ export type DeskLine = {
   readonly codes: readonly string[]
   readonly guestOfId: string | null
   /** Why they are not expected on this day; null if they are. */
-  readonly unexpected: Extract<ReplyState, "DECLINED" | "REPLACED" | "WAITING"> | "OTHER_DAYS" | null
+  readonly unexpected: Extract<ReplyState, "DECLINED" | "REPLACED" | "WAITING"> | "OTHER_DAYS" | "EXCUSED" | null
   readonly days: string
   /** The day's sessions that they have chosen or have a seat at, each with that seat. */
   readonly sessions: readonly string[]

@@ -14,7 +14,7 @@ import { answerReplyForm, replyPageFor } from "@/lib/workflows/personal-page/sto
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { conference, FRIDAY, NOW } from "./conference"
+import { conference, FRIDAY, NOW, THURSDAY } from "./conference"
 
 freshDatabase({ forEachTest: true })
 
@@ -66,6 +66,8 @@ const WAYS = {
   "a no in the table": ({ setCell }) => setCell("Ann Young", "reply", "DECLINED"),
   "a no as leave": async ({ delegateOf }) =>
     editPlan(askLeave)(await delegateOf("Ann Young"), { scope: { part: "event" }, reason: "" }, 1, NOW),
+  "leave from its day": async ({ delegateOf }) =>
+    editPlan(askLeave)(await delegateOf("Ann Young"), { scope: { part: "day", day: THURSDAY }, reason: "" }, 1, NOW),
   "giving up the day": ({ setCell }) => setCell("Ann Young", "days", FRIDAY),
   "an emptied cell": ({ addPeople }) => addPeople(PEOPLE.replace("ann@example.org,Maps", "ann@example.org,")),
   "a removal": async ({ actor, eventId, idOf }) =>
