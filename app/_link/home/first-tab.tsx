@@ -199,7 +199,7 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
     carded && carded !== absence && "entry" in carded ? meetingCard(carded, words, now) : null,
     contactFor(main && !ringsOffice ? main.delegate.participationId : null, standing?.personId ?? null),
   ])
-  const stays = (main?.lines ?? []).filter(({ section }) => section === "stay")
+  const stays = (main?.lines ?? []).filter(({ section }) => section === "stay" || section === "reply")
   const requests = leaveRows(events, [absence, carded], rest, words)
   const pages = hasMeeting ? [] : await Promise.all(events.map((event) => pagesOfEvent(home, event, words)))
   return (

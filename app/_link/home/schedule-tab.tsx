@@ -23,13 +23,13 @@ async function eventPart(event: OwnEvent, words: OwnWords, now: Date): Promise<R
   const { link, delegate, part, days, ahead, choices, lines } = event
   const { t, locale } = words
   const [inbox, views] = await Promise.all([inboxOf(delegate, locale), seatViews(delegate, link, part)])
-  const hasLines = lines.some(({ section }) => ["next", "day", "stay"].includes(section))
+  const hasLines = lines.some(({ section }) => ["next", "day", "stay", "reply"].includes(section))
   if (days.length + inbox.length === 0 && !hasLines) return null
   const { zone, title } = part.event
   const version = part.version?.number ?? 0
   const mayAnswer = [...ahead, ...choices].some(({ bar }) => !bar)
   const item = mayAnswer || event.repliesAsStaff ? planReceipt(inbox) : null
-  const stays = lines.filter(({ section }) => section === "stay")
+  const stays = lines.filter(({ section }) => section === "stay" || section === "reply")
   return (
     <div key={link} className="flex flex-col gap-3">
       <h2 className="m-0 font-bold text-[1.1em]">

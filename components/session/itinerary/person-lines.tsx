@@ -88,7 +88,7 @@ export function LineRow({ words: { t }, line: { at, section, zone, text, brief, 
   const Row = href ? "a" : "div"
   return (
     <li>
-      <span className="link-time">{section === "stay" ? t("stay") : time}</span>
+      <span className="link-time">{section === "stay" || section === "reply" ? t(section) : time}</span>
       <Row href={href}>
         {title}
         {details ? <small>{details}</small> : null}

@@ -1,6 +1,7 @@
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
 import type { BlankForm, OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
@@ -20,7 +21,13 @@ export async function loadBlankForm(
       .filter(({ id, sessions }) => published.has(id) || sessions.length === 0)
       .map((option) => {
         const startsAt = published.get(option.id) ?? null
-        return { ...option, sessions: [], startsAt, hasBegun: startsAt !== null && startsAt <= now }
+        return {
+          ...option,
+          sessions: [],
+          startsAt,
+          day: startsAt && dayOf(startsAt, event.zone),
+          hasBegun: startsAt !== null && startsAt <= now,
+        }
       })
     const isWhole = question.kind === "YES_NO" ? options.length === 2 : question.kind === "TEXT" || options.length > 0
     return question.isAsked && isWhole ? [{ ...question, options }] : []

@@ -4,12 +4,20 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { ABOUT_EVENT, NEEDS_NO_PLACE } from "./attendees"
 
 const found = z.array(
-  z.object({ isOpen: z.boolean(), answer: z.string().nullable(), waitsFor: z.array(z.string()), hasForm: z.boolean() }),
+  z.object({
+    isOpen: z.boolean(),
+    answer: z.string().nullable(),
+    waitsFor: z.array(z.string()),
+    hasForm: z.boolean(),
+    isUnpublished: z.boolean(),
+  }),
 )
 
 /** The state of the person's reply, in an event with a reply form or a waiting list. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT * FROM (SELECT coalesce(form."isOpen", false) AS "hasForm",
+      coalesce((SELECT NOT EXISTS (SELECT FROM "Itinerary" WHERE "versionId" = version.id AND "participationId" = place.id)
+        FROM "PlanVersion" version WHERE form."isOpen" AND version."eventId" = e.id AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1), false) AS "isUnpublished",
       coalesce(form."isOpen" AND least(nullif(form."lastDay", ''), e."endsOn") >= to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD'), false) AS "isOpen",
       ARRAY(SELECT CASE WHEN q.kind = 'YES_NO' THEN q.label ELSE o.label END
         FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = a."questionId"
@@ -21,7 +29,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
 
 /** Whoever has not replied is asked to, and the others find their reply among their pages. */
 export const lines: PersonLines["lines"] = (given, { now }) =>
-  found.parse(given).flatMap(({ hasForm, isOpen, answer, waitsFor }): PersonLine[] => {
+  found.parse(given).flatMap(({ hasForm, isOpen, answer, waitsFor, isUnpublished }): PersonLine[] => {
     const line = (section: PersonLine["section"], key: string, values = {}): PersonLine => ({
       at: now,
       section,
@@ -29,11 +37,12 @@ export const lines: PersonLines["lines"] = (given, { now }) =>
       sentence: { key: `personLines.${key}`, values },
       ...(hasForm && { path: "/reply" }),
     })
-    if (answer === "WAITING") return [line("stay", "waitingForEvent")]
+    if (answer === "WAITING") return [line("reply", "waitingForEvent")]
     return [
       ...(isOpen && answer === null ? [line("toDo", "ask")] : []),
-      ...(isOpen && answer !== null ? [line("stay", "change", { comes: String(answer === "ATTEND") })] : []),
+      ...(isOpen && answer !== null ? [line("reply", "change", { comes: String(answer === "ATTEND") })] : []),
+      ...(isUnpublished && answer === "ATTEND" ? [line("reply", "unpublished")] : []),
       ...(hasForm && !isOpen ? [line("own", "see")] : []),
-      ...waitsFor.map((title) => line("stay", "waiting", { title })),
+      ...waitsFor.map((title) => line("reply", "waiting", { title })),
     ]
   })

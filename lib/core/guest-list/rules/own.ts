@@ -43,15 +43,28 @@ export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
   }
 }
 
+export type ReplyFault =
+  | { readonly code: "party_too_large" | "reply_needs_day" }
+  | { readonly code: "choice_on_other_day"; readonly option: string }
+
 /** Why a yes cannot be taken; null if it can. */
-export function findReplyFault(
-  reply: OwnReply,
-  form: OwnForm,
-): { readonly code: "party_too_large" | "reply_needs_day" } | null {
+export function findReplyFault(reply: OwnReply, form: OwnForm): ReplyFault | null {
   if (reply.reply === "DECLINED") return null
   if (reply.guests.length > mostGuestsOf(form)) return { code: "party_too_large" }
   const hadDays = form.own.absentDays.length < form.days.length
-  return reply.days?.length === 0 && hadDays ? { code: "reply_needs_day" } : null
+  if (reply.days?.length === 0 && hadDays) return { code: "reply_needs_day" }
+  // A yes to a dinner may stand without its day.
+  const [stray] = form.questions.flatMap(({ id, kind, options }) =>
+    options.filter(
+      (option) =>
+        kind !== "YES_NO" &&
+        reply.answers[id]?.includes(option.id) &&
+        !valuesOf(form.own, id).includes(option.id) &&
+        option.day !== null &&
+        reply.days?.includes(option.day) === false,
+    ),
+  )
+  return stray ? { code: "choice_on_other_day", option: stray.label } : null
 }
 
 /** Somebody who is not on the list, and so holds no place. */

@@ -2,7 +2,7 @@ import type { Translator } from "next-intl"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import { type Question, YES } from "../schema"
+import { type Attendee, type Question, YES } from "../schema"
 
 export type Words = { readonly t: Translator<"guestList">; readonly locale: Locale }
 
@@ -33,3 +33,28 @@ export function valueText({ kind, options }: Question, value: string, t: Words["
 /** Parted so that an import reads them as several. */
 export const valuesText = (question: Question, values: readonly string[], t: Words["t"]): string =>
   values.map((value) => valueText(question, value, t)).join("; ")
+
+/** Somebody's days and choices, for a confirmation. */
+export function replyLines(
+  { absentDays, answers }: Attendee,
+  questions: readonly Question[],
+  days: readonly string[],
+  words: Words,
+): string[] {
+  const { t } = words
+  const choices = answers.flatMap(({ questionId, value, isWaiting }) => {
+    const question = questions.find(({ id }) => id === questionId)
+    if (!question || question.kind === "TEXT") return []
+    return t("told.answer", {
+      question: question.label,
+      answer: valueText(question, value, t),
+      isWaiting: String(isWaiting),
+    })
+  })
+  const ofDays = t("told.answer", {
+    question: t("columns.days"),
+    answer: daysText(absentDays, days, words),
+    isWaiting: "false",
+  })
+  return days.length > 1 ? [ofDays, ...choices] : choices
+}

@@ -5,7 +5,7 @@ import type { Attendee, Demand, Option, OwnReply, Question, ReplyForm } from "..
 export type PublishedOptions = ReadonlyMap<string, Date | null>
 
 /** `hasBegun`: its session has, so it can be neither taken nor given up. */
-type OwnOption = Option & { readonly startsAt: Date | null; readonly hasBegun: boolean }
+type OwnOption = Option & { readonly startsAt: Date | null; readonly day: string | null; readonly hasBegun: boolean }
 export type OwnQuestion = Omit<Question, "options"> & { readonly options: readonly OwnOption[] }
 
 export type BlankForm = {

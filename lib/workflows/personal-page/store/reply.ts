@@ -4,7 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/attendees"
 import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
-import { findReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
+import { findReplyFault, type ReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
 import type { OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
@@ -71,7 +71,7 @@ async function writeNeeds(tx: Tx, delegate: DelegateActor, { accessNeeds, ...typ
   await writeAudit(tx, delegate, { eventId, action: "people.update", subject, before, after: { diet, accessNeeds } })
 }
 
-type Replied = Outcome<{ changed: number }, WriteRefusal | { readonly code: "reply_form_closed" | "reply_needs_day" }>
+type Replied = Outcome<{ changed: number }, WriteRefusal | ReplyFault | { readonly code: "reply_form_closed" }>
 
 /** Stores an attendee's answers. They count at once, and write no version. */
 export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>

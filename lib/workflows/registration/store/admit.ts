@@ -2,8 +2,11 @@ import type { z } from "zod"
 import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
+import { eventDays } from "@/lib/core/events/rules/event-days"
+import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { wantedBy } from "@/lib/core/guest-list/rules/own"
-import { datesText } from "@/lib/core/guest-list/rules/words"
+import { datesText, replyLines } from "@/lib/core/guest-list/rules/words"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
 import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
@@ -38,10 +41,10 @@ async function tell(
   what: "coming" | "waiting" | "listed",
 ): Promise<void> {
   const { tx, event, now } = writing
-  const waits = await tx.$queryRaw<{ title: string }[]>`
-    SELECT DISTINCT CASE WHEN q.kind = 'YES_NO' THEN q.label ELSE o.label END AS title
-    FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = a."questionId"
-    WHERE a."participationId" = ${id} AND a."isWaiting" AND ${what === "coming"} ORDER BY 1`
+  const own =
+    what === "coming" ? (await loadAttendees(tx, event.id, [id])).find((person) => person.id === id) : undefined
+  const questions = own ? await loadQuestions(tx, event.id) : []
+  const days = eventDays(event).map(({ iso }) => iso)
   await tellPeople(
     tx,
     event,
@@ -52,7 +55,7 @@ async function tell(
         const t = wordsFor(locale, "registration")
         const lines = [
           t(`told.${what}.text`, { title: event.title, dates: datesText(event, locale) }),
-          ...waits.map((option) => wordsFor(locale, "guestList")("personLines.waiting", option)),
+          ...(own ? replyLines(own, questions, days, { t: wordsFor(locale, "guestList"), locale }) : []),
         ]
         return { title: t(`told.${what}.title`), body: "", lines, short: { kind: "notice", gist: lines.join(" ") } }
       },

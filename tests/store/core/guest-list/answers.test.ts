@@ -248,3 +248,11 @@ test("a dish counts only for somebody at its meal, and only on that meal's list"
     (await loadMeals(db(), eventId, (await db().meeting.findFirstOrThrow({ where: { title } })).id)).size
   expect([await mealsAt("Dinner"), await mealsAt("Panel")]).toEqual([3, 0])
 })
+
+test("an attendee cannot choose a session on a day on which they do not come", async () => {
+  const { answer } = await published()
+  expect(await answer("Ann Young", { days: [FRIDAY], answers: { Workshop: "Coins" } })).toEqual({
+    ok: false,
+    refusal: { code: "choice_on_other_day", option: "Coins" },
+  })
+})

@@ -53,7 +53,7 @@ test("whoever confirms first gets the last place, of a session and of the event"
     "Eve Hill": { Reply: "Coming", Workshop: "Maps (waiting, no. 1)" },
     "Tom Reed": { Reply: "Waiting list" },
   })
-  expect((await mails("eve@example.org")).at(-1).text).toContain("waiting list for “Maps”")
+  expect((await mails("eve@example.org")).at(-1).text).toContain("Maps (full: you are on its waiting list)")
 })
 
 test("a listed address gets the same answer as any other, and its record stays as it is", async () => {
