@@ -14,14 +14,16 @@ type FormPage = {
   readonly questions: readonly Question[]
   readonly demands: ReadonlyMap<string, Demand>
   readonly sessions: readonly { id: string; title: string; startsAt: Date | null }[]
-  /** How many, without guests, have not replied. */
+  /** How many, without guests, have not replied, and how many come. */
   readonly unanswered: number
+  readonly coming: number
 }
 
 /** The reply form as its organiser edits it. Null unless the actor may edit the people of this ordinary event. */
 export async function replyFormFor(actor: Actor, eventId: string): Promise<FormPage | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !hasGuestList(access.event) || !mayEditArea(actor, access.membership, "people")) return null
+  const hosts = (await loadAttendees(db(), eventId)).filter(({ guestOfId }) => !guestOfId)
   return {
     event: access.event,
     form: await loadReplyForm(db(), eventId),
@@ -32,7 +34,7 @@ export async function replyFormFor(actor: Actor, eventId: string): Promise<FormP
       select: { id: true, title: true, startsAt: true },
       orderBy: [{ startsAt: "asc" }, { position: "asc" }],
     }),
-    unanswered: (await loadAttendees(db(), eventId)).filter(({ reply, guestOfId }) => reply === "NONE" && !guestOfId)
-      .length,
+    unanswered: hosts.filter(({ reply }) => reply === "NONE").length,
+    coming: hosts.filter(({ reply }) => reply === "COMING").length,
   }
 }

@@ -63,6 +63,7 @@ export function cameColumn(arrivals: readonly Arrival[], { t, locale }: Words): 
       return values
         ? {
             values,
+            filters: [...values, "any"],
             text: listed(
               values.map((day) => dayText(day, locale)),
               locale,

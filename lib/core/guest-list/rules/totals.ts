@@ -45,11 +45,16 @@ export const totalOfArrivals = (
 ): Total => ({
   id: "came",
   title: t("columns.came"),
-  lines: days.map((day) => ({
-    label: dayText(day, locale),
-    only: `came:${day}`,
-    count: arrivals.filter((arrival) => arrival.day === day).length,
-  })),
+  lines: [
+    ...days.map((day) => ({
+      label: dayText(day, locale),
+      only: `came:${day}`,
+      count: arrivals.filter((arrival) => arrival.day === day).length,
+    })),
+    ...(days.length > 1
+      ? [{ label: t("days.any"), only: "came:any", count: new Set(arrivals.map(({ id }) => id)).size }]
+      : []),
+  ],
 })
 
 export const totalOfQuestion = (question: Question, demands: ReadonlyMap<string, Demand>, { t }: Words): Total => ({

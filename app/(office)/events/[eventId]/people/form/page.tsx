@@ -5,17 +5,20 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
-import { Panel } from "@/components/ui/panel"
+import { Callout, Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
 import { replyFormFor } from "@/lib/core/guest-list/queries/form"
 import { placesText } from "@/lib/core/guest-list/rules/columns"
 import { takesAnswers } from "@/lib/core/guest-list/rules/form"
 import { valueText } from "@/lib/core/guest-list/rules/words"
-import { GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
+import { GUEST_LIST_LIMITS, type Question } from "@/lib/core/guest-list/schema"
+import { listed } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
+import { loadPublishedOptions } from "@/lib/session/itineraries/queries/published-options"
 import { registrationFor } from "@/lib/workflows/registration/queries/office"
 import { deleteQuestionAction, inviteAction, saveReplyFormAction } from "./actions"
 import { QuestionDialog } from "./question-dialog"
@@ -38,6 +41,9 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
     title,
     label: startsAt ? `${title} · ${dayAndTime(startsAt, event.zone, locale)}` : title,
   }))
+  const published = await loadPublishedOptions(db(), eventId)
+  const awaitsPublishing = ({ isAsked, options }: Question): boolean =>
+    isAsked && options.some((option) => option.sessions.length > 0 && !published.has(option.id))
   const isOpen = takesAnswers(form, event, clock.now())
   return (
     <>
@@ -58,12 +64,34 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
                 done={t("invite.done")}
               >
                 <TextAreaField name="body" label={t("invite.body")} rows={5} maxLength={2000} />
-                <CheckField name="toAll" label={t("invite.toAll")} defaultChecked={unanswered === 0} />
+                <CheckField
+                  name="toAll"
+                  label={t("invite.toAll", { count: found.coming })}
+                  defaultChecked={unanswered === 0}
+                />
               </FormDialog>
             ) : null}
           </>
         }
       />
+      {questions.some(awaitsPublishing) ? (
+        <div className="mb-4">
+          <Callout
+            tone="amber"
+            title={t("form.unpublished", {
+              questions: listed(
+                questions.filter(awaitsPublishing).map(({ label }) => `“${label}”`),
+                locale,
+              ),
+            })}
+            action={
+              <LinkButton size="sm" href={`/events/${eventId}/publish`}>
+                {t("form.publish")}
+              </LinkButton>
+            }
+          />
+        </div>
+      ) : null}
       <PendingRegistrations {...{ eventId, overview }} />
       <div className="grid items-start gap-4 lg:grid-cols-[2fr_1fr]">
         <Panel title={t("form.questions")} aside={<QuestionDialog {...{ eventId, sessions }} />}>
