@@ -5,14 +5,15 @@ import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { type Importer, judgeFile } from "@/lib/core/imports/rules/judge"
 import { type ImporterWords, importerWords } from "@/lib/core/imports/rules/wording"
 import type { Columns } from "@/lib/core/imports/schema/list"
-import { 
+import {
   type Doubt,
-  joinChosen,KEEP, 
+  joinChosen,
   KEEP,
   openQuestions,
   type Preview,
   type Question,
-  TYPED,} from "@/lib/core/imports/schema/preview"
+  TYPED,
+} from "@/lib/core/imports/schema/preview"
 import { listing } from "@/lib/kernel/file-note"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Table } from "@/lib/kernel/sheets/sheet"

@@ -3,7 +3,7 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import { db } from "@/lib/platform/db"
-import type { ColumnWithCells } from "../rules/columns"
+import { type ColumnWithCells, isExpected } from "../rules/columns"
 import type { Words } from "../rules/words"
 
 async function loadSeatCells(planId: string, t: Words["t"]): Promise<Map<string, AddedCell>> {
@@ -41,7 +41,12 @@ export async function loadSeatColumns(
   for (const { id, meeting } of plans) {
     const isInUse = plans.length <= 2
     const cells = (chosen?.includes(id) ?? isInUse) ? await loadSeatCells(id, t) : null
-    columns.push({ id, label: t("columns.seat", meeting), isInUse, cell: (person) => cells?.get(person.id) ?? null })
+    columns.push({
+      id,
+      label: t("columns.seat", meeting),
+      isInUse,
+      cell: (person) => (isExpected(person.reply) && cells?.get(person.id)) || null,
+    })
   }
   return columns
 }

@@ -43,7 +43,7 @@ test.each([true, false])(
       ["Days", 4, 4],
       ["Workshop", 2, 1],
       ["Dinner", 4],
-      ["Main course", 2, 1],
+      ["Main course", 2, 1, 1],
     ])
     accepted(await seatEverybody(actor, { eventId }))
     expect(await db().seatAssignment.count()).toBe(4)

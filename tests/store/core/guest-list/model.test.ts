@@ -128,19 +128,23 @@ test.each([1, 2, 3])(
           Dinner: listOf(own.Dinner.toLowerCase()),
           "Main course": own["Main course"],
         }
-        accepted(
-          await forum.answer(name, {
-            reply: own.RSVP === "Yes" ? "COMING" : "DECLINED",
-            days: TICKETS[own.Ticket],
-            answers,
-          }),
-        )
-        model.change(name, own.RSVP === "Yes" ? own : { RSVP: "No" })
+        const outcome = await forum.answer(name, {
+          reply: own.RSVP === "Yes" ? "COMING" : "DECLINED",
+          days: TICKETS[own.Ticket],
+          answers,
+        })
+        const isStray =
+          own.RSVP === "Yes" &&
+          own.Ticket === "Friday only" &&
+          !["", model.people[name].Workshop].includes(own.Workshop)
+        expect(outcome.refusal?.code, about).toBe(isStray ? "choice_on_other_day" : undefined)
+        if (!isStray) model.change(name, own.RSVP === "Yes" ? own : { RSVP: "No" })
       } else if (way === "publish") {
         accepted(await seatEverybody(actor, { eventId }))
+        // The review frees the seats of those who have declined.
+        await forum.publishIfChanged()
         const seats = await db().seatAssignment.findMany({ where: { plan: { meetingId: dinner.id } } })
         expect(named(seats.map(({ participationId }) => participationId)), about).toEqual(attending("Dinner"))
-        await forum.publishIfChanged()
       }
       model.settle()
 
@@ -154,6 +158,7 @@ test.each([1, 2, 3])(
           model.waits(who),
           Dinner,
         ])
+        if (RSVP === "No") expect(table[who]["Seat · Dinner"], `${about}: seat of ${who}`).toBeUndefined()
         expect(await forum.schedule(who), `${about}: phone of ${who}`).toEqual(model.sessionsOf(who))
       }
       for (const { id, title } of meetings.filter((meeting) => !["Panel", "Dinner"].includes(meeting.title))) {
