@@ -92,12 +92,15 @@ async function workedOutHeadings(tx: Tx, eventId: string): Promise<string[]> {
   })
   return [
     ...inEveryLanguage((t) => t("columns.host")),
+    ...inEveryLanguage((t) => t("columns.came")),
     ...seated.flatMap(({ title }) => inEveryLanguage((t) => t("columns.seat", { title }))),
   ]
 }
 
 async function loadAsks(tx: Tx, event: EventHead, replyHeadings: ReadonlySet<string>): Promise<EventAsks> {
   const meetings = await tx.meeting.findMany({ where: { eventId: event.id }, select: { title: true, scopeText: true } })
+  const tickets = await tx.$queryRaw<{ heading: string }[]>`
+    SELECT DISTINCT imported->>'daysHeading' AS heading FROM "Participation" WHERE "eventId" = ${event.id} AND imported ? 'daysHeading'`
   const own = (column: "reply" | "days" | "guests"): string[] => inEveryLanguage((t) => t(`columns.${column}`))
   return {
     eventId: event.id,
@@ -105,6 +108,7 @@ async function loadAsks(tx: Tx, event: EventHead, replyHeadings: ReadonlySet<str
     questions: await loadQuestions(tx, event.id),
     sessions: meetings.flatMap(({ title, scopeText }) => [title, scopeText]).filter(Boolean),
     replyHeadings,
+    ticketHeadings: tickets.map(({ heading }) => heading),
     ownHeadings: { reply: own("reply"), days: own("days"), guests: own("guests") },
   }
 }

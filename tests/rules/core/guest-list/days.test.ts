@@ -23,7 +23,15 @@ function missedBy(rows) {
   const ownHeadings = { reply: [], days: [], guests: [] }
   const answers = new AnswerImport(
     entries,
-    { eventId: "e", days: DAYS, questions: [], sessions: [], replyHeadings: new Set(), ownHeadings },
+    {
+      eventId: "e",
+      days: DAYS,
+      questions: [],
+      sessions: [],
+      replyHeadings: new Set(),
+      ticketHeadings: [],
+      ownHeadings,
+    },
     ask,
   )
   answers.compare(

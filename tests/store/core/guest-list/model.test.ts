@@ -66,7 +66,7 @@ function createModel(file) {
   }
 }
 
-test.each([1, 2, 3])(
+test.each([1, 3, 8])(
   "imports, edits and answers in any order: table, phone, seats, caterer, desk and door agree with a model (seed %i)",
   async (seed) => {
     const random = randomOf(seed)

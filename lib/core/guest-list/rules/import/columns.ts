@@ -30,6 +30,8 @@ export type EventAsks = {
   readonly sessions: readonly string[]
   /** The headings of the columns that were found to hold replies. */
   readonly replyHeadings: ReadonlySet<string>
+  /** The headings under which earlier files gave days. */
+  readonly ticketHeadings: readonly string[]
   /** The headings of an export's own columns, in every language. */
   readonly ownHeadings: Readonly<Record<"reply" | "days" | "guests", readonly string[]>>
 }
@@ -61,7 +63,7 @@ function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event:
   const all = cells(() => true)
   const [yes = 0, no = 0] = [ACCEPTS, DECLINES].map((words) => cells((text) => words.test(text)))
   if (daysAskedIn(heading, event.days).length > 0) return "day"
-  if (holdsTickets(heading, texts, event.days)) return "days"
+  if (event.ticketHeadings.includes(heading) || holdsTickets(heading, texts, event.days)) return "days"
   if (MEAL.test(heading) && OF_GUEST.test(heading)) return "guestMeal"
   if (GUEST_HEADING.test(heading)) return "guests"
   if (event.replyHeadings.has(heading)) return "reply"

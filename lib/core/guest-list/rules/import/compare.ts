@@ -45,6 +45,7 @@ export function compareAnswers(
   const parties = groupedBy(attendees, ({ guestOfId }) => guestOfId)
   const rowsNamed = groupedBy([...people.keys()], (at) => people[at]?.write.values.name)
   const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
+  const tickets = columns.find(({ use }) => use === "days")
   const inParty = new Set<number>()
   return rows.map((row, at) => {
     const { write, shown } = people[at] as PlannedPerson
@@ -72,6 +73,7 @@ export function compareAnswers(
     const ofDays = { label: word("columns.days"), from: coming(before?.absentDays), to: coming(row.absentDays) }
     if (row.absentDays && isNews("days", row.absentDays, before?.absentDays ?? [], ofDays))
       found.absentDays = row.absentDays
+    if (tickets && found.inFile.days) found.inFile.daysHeading = tickets.heading
     for (const { heading, question, use } of columns) {
       const labels = row.answers[heading]
       const stored = labelsOf(before, question)
