@@ -30,6 +30,23 @@ export async function fillInSeats(
   return accept(incomplete.length)
 }
 
+/** `fillInSeats` after a change that concerns only these people. Unless one of them needs a seat, nobody else is read. */
+export async function fillInSeatsOf(
+  writing: Omit<Writing, "now">,
+  meetingId: string,
+  ids: readonly string[],
+): Promise<Outcome<unknown, SeatingRefusal>> {
+  const { tx, actor, event } = writing
+  const [situation] = await seatingSituations(event.id, meetingId, tx, ids)
+  const plan = situation?.plan
+  if (!situation || !plan) return accept(null)
+  const seated = new Set(plan.seats.map(({ participationId }) => participationId))
+  if (plan.hallFrom || situation.attendIds.some((id) => !seated.has(id))) return fillInSeats(writing, meetingId)
+  const own = new Set(ids)
+  const moves = fillInMoves(situation, event.settings).filter(({ participationId }) => own.has(participationId))
+  return moves.length > 0 ? moveSeats(tx, actor, { eventId: event.id, planId: plan.id, moves }) : accept(null)
+}
+
 /**
  * Seats every meeting that everybody attends and that has no plan, and gives free seats to people who lack one in a seated
  * session. Each is a change of its own, which can be undone. Returns how many

@@ -1,7 +1,7 @@
 import type { Reporting } from "@/lib/core/contracts/change"
 import { tellAboutPlaces } from "@/lib/core/guest-list/store/tell"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
-import { fillInSeats } from "@/lib/seating/store/seat-everybody"
+import { fillInSeatsOf } from "@/lib/seating/store/seat-everybody"
 import { rewriteOwnSchedules } from "@/lib/session/itineraries/store/follow-answers"
 import { writingIn } from "@/lib/workflows/late-change/store/absences"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
@@ -27,6 +27,6 @@ export async function followAnswers(
     const charts = seatsByGivenRank(writing.event.settings)
       ? await tx.seatingPlan.findMany({ where: { eventId, meeting }, select: { meetingId: true } })
       : []
-    for (const { meetingId } of charts) await attempt(tx, () => fillInSeats(writing, meetingId))
+    for (const { meetingId } of charts) await attempt(tx, () => fillInSeatsOf(writing, meetingId, participationIds))
   }
 }
