@@ -36,6 +36,7 @@ const BENCHES = [
   { name: "editor", processes: 1, times: 1, built: true },
   { name: "board", processes: 1, times: 1, built: true },
   { name: "clicks", processes: 1, times: 1, built: true },
+  { name: "guest-list", processes: 1, times: 1, built: true },
   { name: "pages", processes: 1, times: 1, built: true },
   { name: "command", processes: 1, times: 1, built: true },
   { name: "notices", processes: 1, times: 1, built: true },
