@@ -120,7 +120,7 @@ async function editCell(page, eventId) {
       .locator("main section", { hasText: "Main course" })
       .locator("p:nth-of-type(2) b")
       .first()
-      .innerText()
+      .textContent()
     await page.getByRole("gridcell", { name: "Salmon", exact: true }).first().press("Enter")
     await page.getByRole("grid").getByRole("combobox").press("ArrowDown")
     const signs = {

@@ -2,13 +2,11 @@ import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
-import { loadReplyForm } from "@/lib/core/guest-list/queries/questions"
-import { takesAnswers } from "@/lib/core/guest-list/rules/form"
+import { mayAnswerForm } from "@/lib/core/guest-list/queries/own"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { needsSubstitutePost } from "@/lib/core/presence/rules/answer"
 import { leaveChoices } from "@/lib/core/presence/rules/scope"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { RefusedForm } from "../answer-form"
 import { gonePage } from "../document"
@@ -39,7 +37,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
   const meetings = own.days.flatMap(({ entries }) => entries).filter(({ cancelled }) => !cancelled)
   const only = meetings.length === 1 ? meetings[0] : undefined
   // Days are a part of the reply, where there is a form for that.
-  const hasForm = takesAnswers(await loadReplyForm(db(), delegate.eventId), part.event, now)
+  const hasForm = await mayAnswerForm(delegate, part.event, now)
   const days = (only ? [] : leaveChoices(meetingDays, zone, now)).map(({ day, choices }) => ({
     day,
     choices: choices.filter((choice) => !hasForm || choice.part !== "day"),

@@ -49,11 +49,11 @@ function filledIn(page: ShownForm, { days = [...page.days], answers, guests, ...
   }
 }
 
-type Props = { page: RegistrationPage; locale: Locale; isFull: boolean; typed?: Typed }
+type Props = { page: RegistrationPage; locale: Locale; typed?: Typed }
 
-export function RegistrationForm({ page, locale, isFull, typed }: Props): ReactElement {
+export function RegistrationForm({ page, locale, typed }: Props): ReactElement {
   const t = wordsFor(locale, "registration")
-  const { isByMail, form, privacyNote } = page
+  const { isByMail, isFull, form, privacyNote } = page
   return (
     <form method="post" action="?">
       {isFull ? (

@@ -1,9 +1,7 @@
 import { seeOther } from "@/app/_link/answer-form"
-import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { type Refusal, refuse } from "@/lib/kernel/outcome"
 import { clientAddress } from "@/lib/platform/client-address"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { refusalWords } from "@/lib/platform/refusal-words"
@@ -35,12 +33,11 @@ async function formPage(key: string, after?: "sent" | { typed: Typed; refusal: R
     )
   }
   if (!page.isOpen) return publicPage(page.event, { refused: refusalWords({ code: "registration_closed" }, locale) })
-  const isFull = (await countFreePlaces(db(), page.event.id)) <= 0
   const status = after?.refusal.code === "too_many_registrations" ? 429 : after && 400
   return publicPage(
     page.event,
     { status, refused: after && refusalWords(after.refusal, locale) },
-    <RegistrationForm {...{ page, locale, isFull }} typed={after?.typed} />,
+    <RegistrationForm {...{ page, locale }} typed={after?.typed} />,
   )
 }
 

@@ -1,14 +1,12 @@
 import { Send } from "@/components/ui/link-fields"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { route } from "@/lib/platform/route"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
-import { findByToken } from "@/lib/workflows/registration/queries/entries"
-import { openRegistrationLink } from "@/lib/workflows/registration/queries/open"
+import { loadConfirmationPage } from "@/lib/workflows/registration/queries/open"
 import { confirmRegistration } from "@/lib/workflows/registration/store/admit"
 import { missingPage, publicPage } from "../frame"
 
@@ -17,8 +15,8 @@ type Context = { params: Promise<{ key: string; token: string }> }
 /** The link of a confirmation mail. Mail scanners open links, so only the button confirms. */
 export const GET = route({}, async (_: Request, { params }: Context) => {
   const { key, token } = await params
-  const link = await openRegistrationLink(db(), key)
-  const entry = link && (await findByToken(db(), link.event.id, token, clock.now()))
+  const link = await loadConfirmationPage(key, token, clock.now())
+  const entry = link?.entry
   if (!link || !entry) return missingPage(link ? "token" : "link")
   const t = wordsFor(await currentLocale(), "registration")
   if (entry.state !== "UNCONFIRMED")
@@ -35,7 +33,7 @@ export const GET = route({}, async (_: Request, { params }: Context) => {
 
 export const POST = route({ writes: true }, async (_: Request, { params }: Context) => {
   const given = await params
-  const link = await openRegistrationLink(db(), given.key)
+  const link = await loadConfirmationPage(given.key, given.token, clock.now())
   if (!link) return missingPage("link")
   const outcome = await editPlan(confirmRegistration)(THE_PROGRAM, given, clock.now())
   const locale = await currentLocale()

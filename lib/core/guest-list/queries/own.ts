@@ -1,8 +1,9 @@
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
 import type { BlankForm, OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
@@ -49,3 +50,10 @@ export async function loadOwnForm(
   const own = people.find(({ id }) => id === participationId)
   return blank && own ? { ...blank, own, guests: people.filter((person) => person !== own) } : null
 }
+
+/** Whether the holder of a link can answer on the reply form now. */
+export const mayAnswerForm = async (
+  { eventId }: DelegateActor,
+  event: Pick<EventHead, "endsOn" | "zone">,
+  now: Date,
+): Promise<boolean> => takesAnswers(await loadReplyForm(db(), eventId), event, now)

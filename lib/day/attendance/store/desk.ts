@@ -10,6 +10,7 @@ import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { equalsIgnoringCase } from "@/lib/platform/like"
 import { mayKeepDoor } from "../policy"
 import type { deskCheckInInput, walkInInput } from "../schema/desk"
 
@@ -71,7 +72,7 @@ export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now
     const cleaned = cleanValues(input)
     if (!cleaned.ok) return cleaned
     const { name, unit, email, day } = cleaned.value
-    const person = { name: { equals: name, mode: "insensitive" }, ...(unit && { unit }) } as const
+    const person = { name: equalsIgnoringCase(name), ...(unit && { unit }) }
     if ((await tx.participation.count({ where: { eventId: event.id, person, ...ON_LIST } })) > 0)
       return refuse({ code: "walk_in_listed", name })
     await raiseDraft(tx, event.id)

@@ -1,9 +1,9 @@
 import type { PublishedOptions } from "@/lib/core/guest-list/schema/own"
-import type { Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { PLAN_KEY, planAsPublished } from "./stored-plan"
 
 /** The options whose sessions the newest version holds. Callers check permissions. */
-export async function loadPublishedOptions(tx: Tx, eventId: string): Promise<PublishedOptions> {
+export async function loadPublishedOptions(eventId: string, tx: Tx = db()): Promise<PublishedOptions> {
   const version = await tx.planVersion.findFirst({
     where: { eventId, status: "PUBLISHED" },
     orderBy: { number: "desc" },

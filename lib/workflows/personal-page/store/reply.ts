@@ -22,7 +22,7 @@ async function loadForm(
   now: Date,
 ): Promise<(OwnForm & { event: EventHead }) | null> {
   const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null
-  const published = await loadPublishedOptions(tx, eventId)
+  const published = await loadPublishedOptions(eventId, tx)
   const form = event && (await loadOwnForm(tx, event, participationId, published, now))
   return event && form && { ...form, event }
 }

@@ -62,7 +62,8 @@ export const submitRegistration = (
 
     // One lock for all events, because two of the limits count across them.
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('registration'))`
-    const [addressHash, senderHash] = [hashed(email || phone), hashed(sender)]
+    const addressHash = hashed(email || phone)
+    const senderHash = hashed(sender)
     if (await isFlooded(tx, event.id, senderHash, now)) return refuse({ code: "too_many_registrations" })
     const entry = { eventId: event.id, name, unit, email, phone, addressHash }
     const repeats = await tx.registration.count({

@@ -55,7 +55,7 @@ test("a stranger registers without scripts, is approved, and is checked in with 
   await page.getByLabel("People can register by link").check()
   await page.getByLabel("Privacy note").fill("We keep your answers until the end of the year.")
   await pressButton(page, "Save registration settings")
-  const path = new URL(await page.getByRole("link", { name: /\/r\// }).innerText()).pathname
+  const path = new URL(await page.getByRole("link", { name: /\/r\// }).textContent()).pathname
 
   const looking = await openPage(IN_LONDON)
   await looking.goto(path)

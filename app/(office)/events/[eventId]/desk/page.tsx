@@ -7,6 +7,7 @@ import { Callout } from "@/components/ui/panel"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { dayText } from "@/lib/core/guest-list/rules/words"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
+import { isAwaited } from "@/lib/day/attendance/rules/desk"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -30,7 +31,7 @@ export default async function DeskPage({ params, searchParams }: Props) {
   const now = clock.now()
   const { event, membership, day, days, lines } = (await deskFor(actor, eventId, query.day, now, locale)) ?? notFound()
   const came = lines.filter(({ cameAt }) => cameAt !== "").length
-  const awaited = lines.filter(({ cameAt, unexpected }) => cameAt === "" && !unexpected).length
+  const awaited = lines.filter(isAwaited).length
   return (
     <>
       <KeepFresh seconds={20} />

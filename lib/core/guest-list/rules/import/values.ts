@@ -71,6 +71,18 @@ function choicesIn(text: string, { texts, question, use }: AnswerColumn): string
 const meansNone = (text: string): boolean =>
   saysNone(text) || /^(?:no|none|neither|not attending|不参加|无)$/i.test(text)
 
+/** The options that a column's values can mean, each in its first spelling. */
+function labelsOf(column: AnswerColumn, columns: readonly AnswerColumn[]): string[] {
+  const known = column.question?.options.map(({ label }) => label) ?? []
+  const ofGuests = columns.filter(({ mealHeading }) => mealHeading === column.heading).flatMap(({ texts }) => texts)
+  const found = [...column.texts, ...ofGuests]
+    .flatMap((text) => choicesIn(text, column))
+    .filter((text) => !meansNone(text))
+  return [
+    ...new Map([...known, ...found].toReversed().map((label) => [lettersOf(label) || label, label])).values(),
+  ].reverse()
+}
+
 const OWN = "*own"
 
 /** Reads cells through what their values mean. Each different value is stated or asked once, with its count. */
@@ -83,19 +95,8 @@ export class ValueReader {
     private readonly columns: readonly AnswerColumn[],
     private readonly event: EventAsks,
   ) {
-    for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL")) {
-      const known = column.question?.options.map(({ label }) => label) ?? []
-      const ofGuests = columns.filter(({ mealHeading }) => mealHeading === column.heading).flatMap(({ texts }) => texts)
-      const found = [...column.texts, ...ofGuests]
-        .flatMap((text) => choicesIn(text, column))
-        .filter((text) => !meansNone(text))
-      this.#labels.set(
-        column.heading,
-        [
-          ...new Map([...known, ...found].toReversed().map((label) => [lettersOf(label) || label, label])).values(),
-        ].reverse(),
-      )
-    }
+    for (const column of columns.filter(({ use }) => use === "CHOICE" || use === "MEAL"))
+      this.#labels.set(column.heading, labelsOf(column, columns))
   }
 
   #ask({ row }: Entry, heading: string, value: string, meaningOf: () => Meaning): string | undefined {

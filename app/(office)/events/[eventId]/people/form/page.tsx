@@ -1,28 +1,27 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { ActionForm, FormDialog } from "@/components/ui/action-form"
+import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
-import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, TextAreaField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { DayField } from "@/components/ui/when-field"
 import { replyFormFor } from "@/lib/core/guest-list/queries/form"
 import { placesText } from "@/lib/core/guest-list/rules/columns"
 import { takesAnswers } from "@/lib/core/guest-list/rules/form"
 import { valueText } from "@/lib/core/guest-list/rules/words"
-import { GUEST_LIST_LIMITS, type Question } from "@/lib/core/guest-list/schema"
+import type { Question } from "@/lib/core/guest-list/schema"
 import { listed } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
 import { currentLocale } from "@/lib/platform/i18n"
 import { loadPublishedOptions } from "@/lib/session/itineraries/queries/published-options"
 import { registrationFor } from "@/lib/workflows/registration/queries/office"
-import { deleteQuestionAction, inviteAction, saveReplyFormAction } from "./actions"
+import { deleteQuestionAction, inviteAction } from "./actions"
 import { QuestionDialog } from "./question-dialog"
 import { PendingRegistrations, RegistrationSettings } from "./registration"
+import { FormSettings } from "./settings"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("guestList"))("form.title") }
@@ -41,7 +40,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
     title,
     label: startsAt ? `${title} · ${dayAndTime(startsAt, event.zone, locale)}` : title,
   }))
-  const published = await loadPublishedOptions(db(), eventId)
+  const published = await loadPublishedOptions(eventId)
   const awaitsPublishing = ({ isAsked, options }: Question): boolean =>
     isAsked && options.some((option) => option.sessions.length > 0 && !published.has(option.id))
   const isOpen = takesAnswers(form, event, clock.now())
@@ -133,47 +132,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
           ))}
         </Panel>
         <div className="flex min-w-0 flex-col gap-4">
-          <Panel title={t("form.settings")}>
-            <div className="p-4">
-              <ActionForm action={saveReplyFormAction} fixed={{ eventId }} submit={t("save")} done={t("form.saved")}>
-                <CheckField
-                  key={String(form.isOpen)}
-                  name="isOpen"
-                  label={t("form.isOpen")}
-                  defaultChecked={form.isOpen}
-                />
-                <DayField name="lastDay" label={t("form.lastDay")} defaultValue={form.lastDay} />
-                <TextField
-                  name="places"
-                  type="number"
-                  min={1}
-                  max={100_000}
-                  label={t("form.places")}
-                  hint={t("form.placesHint")}
-                  defaultValue={form.places ?? ""}
-                />
-                <TextField
-                  name="mostGuests"
-                  type="number"
-                  required
-                  min={0}
-                  max={GUEST_LIST_LIMITS.guests}
-                  label={t("form.mostGuests")}
-                  defaultValue={form.mostGuests}
-                />
-                <SelectField name="guestsAtId" label={t("form.guestsAt")} defaultValue={form.guestsAtId ?? ""}>
-                  <option value="">{t("form.guestsAsHost")}</option>
-                  {questions
-                    .filter(({ kind }) => kind === "YES_NO")
-                    .map(({ id, label, options }) => (
-                      <option key={id} value={id}>
-                        {t("form.guestsOnly", { title: options[0]?.sessions[0]?.title ?? label })}
-                      </option>
-                    ))}
-                </SelectField>
-              </ActionForm>
-            </div>
-          </Panel>
+          <FormSettings {...{ eventId, form, questions }} />
           <RegistrationSettings {...{ eventId, overview, isOpen }} />
         </div>
       </div>

@@ -1,0 +1,49 @@
+import { useTranslations } from "next-intl"
+import type { ReactElement } from "react"
+import { Badge } from "@/components/ui/badge"
+import { Button } from "@/components/ui/button"
+import { isAwaited } from "@/lib/day/attendance/rules/desk"
+import type { DeskLine } from "@/lib/day/attendance/schema/desk"
+
+type Props = {
+  line: DeskLine
+  lines: readonly DeskLine[]
+  turn: (people: readonly DeskLine[], isHere: boolean) => void
+}
+
+export function DeskRow({ line, lines, turn }: Props): ReactElement {
+  const t = useTranslations("attendance.desk")
+  const { id, name, unit, guestOfId, days, sessions, unexpected, cameAt, isAtDesk } = line
+  const host = lines.find((other) => other.id === guestOfId)
+  const guests = lines.filter((other) => other.guestOfId === id && isAwaited(other))
+  const button = (label: string, people: readonly DeskLine[], isHere: boolean): ReactElement => (
+    <Button
+      size="sm"
+      tone={isHere ? "plain" : "quiet"}
+      aria-label={`${label} · ${name}`}
+      onClick={() => turn(people, isHere)}
+    >
+      {label}
+    </Button>
+  )
+  return (
+    <li className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-t px-4 py-2">
+      <span className="min-w-0 flex-1 basis-56 break-words">
+        <b className="font-semibold">{name}</b>
+        <span className="block text-ink-2 text-sm">
+          {[host && t("guestOf", { name: host.name }), unit, days].filter(Boolean).join(" · ")}
+        </span>
+      </span>
+      <span className="min-w-0 flex-1 basis-56 whitespace-pre-line break-words text-sm">{sessions.join("\n")}</span>
+      <span className="flex flex-wrap items-center gap-2 sm:w-72 sm:justify-end">
+        {unexpected ? <Badge tone="amber">{t(`unexpected.${unexpected}`)}</Badge> : null}
+        {cameAt ? <Badge tone="pine">{t(isAtDesk ? "cameAt" : "cameToSession", { time: cameAt })}</Badge> : null}
+        {cameAt === "" && guests.length > 0
+          ? button(t("withGuests", { count: guests.length }), [line, ...guests], true)
+          : null}
+        {cameAt === "" ? button(t("checkIn"), [line], true) : null}
+        {isAtDesk ? button(t("takeBack"), [line], false) : null}
+      </span>
+    </li>
+  )
+}
