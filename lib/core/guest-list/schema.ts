@@ -47,7 +47,7 @@ type Answer = {
   readonly isWaiting: boolean
 }
 
-/** All that somebody has answered. A guest without a reply of their own has their host's. */
+/** All that somebody has answered. A guest without a reply of their own has their host's, unless they come to nothing. */
 export type Attendee = {
   readonly id: string
   readonly personId: string
@@ -87,9 +87,6 @@ export type Touched = Readonly<Record<"optionIds" | "participationIds" | "newAns
 
 /** For one option. `waiting`: the ids of the answers that wait for a place, the next first. */
 export type Demand = { readonly taken: number; readonly waiting: readonly string[] }
-
-/** `presenceIds`: the answers that an edit has begun with a yes, or ended with a return. `addsGuests`: it adds more than it removes. */
-export type Joining = { readonly presenceIds: readonly string[]; readonly addsGuests: boolean }
 
 /** Somebody came on this ISO day. `isAtDesk`: the front desk checked them in, and not only the door of a session. */
 export type Arrival = { readonly id: string; readonly day: string; readonly at: Date; readonly isAtDesk: boolean }

@@ -2,10 +2,12 @@ import { answerForm, isByScript, typedIn } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { leavePage } from "@/app/_link/home/leave-page"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { accept } from "@/lib/kernel/outcome"
 import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { recordReading } from "@/lib/workflows/personal-page/store"
+import { replyPageFor } from "@/lib/workflows/personal-page/store/reply"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
 /**
@@ -30,6 +32,8 @@ export async function takeForm(
     })
   const given = await fields()
   const outcome = await editPlan(take)(delegate, given)
+  if (!outcome.ok && outcome.refusal.code === "event_full" && (await replyPageFor(delegate, clock.now()))?.isOpen)
+    return answerForm(request, accept(null), { next: () => `/p/${link}/reply`, back: () => "" })
   const next = (done: string): string => `/p/${link}${page}said=${done}`
   const typed = typedIn(Object.entries(given ?? {}))
   const leave =

@@ -2,7 +2,7 @@ import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import type { Attendee, Demand, ReplyState, WaitingParty } from "../schema"
+import { type Attendee, type Demand, type ReplyState, type WaitingParty, YES } from "../schema"
 
 /** SQL: the row `said` of `Presence` is somebody's standing answer about the whole event. */
 export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId" IS NULL AND said."meetingId" IS NULL AND said."from" IS NULL`
@@ -27,10 +27,16 @@ const replyOf = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`(SELECT CASE WHEN sai
 const OWN_REPLY = Prisma.sql`LATERAL (SELECT ${replyOf(Prisma.sql`place.id`)} AS reply OFFSET 0) own`
 const HOST_REPLY = replyOf(Prisma.sql`place."guestOfId"`)
 
+/** SQL: the guest `place` comes on no day, and has said yes to nothing. */
+const COMES_TO_NOTHING = Prisma.sql`(SELECT cardinality(place."absentDays") > e."endsOn"::date - e."startsOn"::date FROM "Event" e WHERE e.id = place."eventId")
+  AND NOT EXISTS (SELECT FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" WHERE a."participationId" = place.id
+    AND (o.label = ${YES} OR EXISTS (SELECT FROM "MeetingScope" WHERE "optionId" = o.id)))`
+
 /** SQL: the `ReplyState` of `place`, given `OWN_REPLY`. */
 const REPLY = Prisma.sql`CASE WHEN place."guestOfId" IS NOT NULL AND own.reply = 'DECLINED' AND ${HOST_REPLY} = 'WAITING' THEN 'WAITING'
   ELSE coalesce(own.reply, CASE WHEN place."standsForId" IS NOT NULL THEN 'COMING'
-    WHEN place."guestOfId" IS NOT NULL THEN replace(${HOST_REPLY}, 'REPLACED', 'COMING') END, 'NONE') END`
+    WHEN place."guestOfId" IS NULL THEN 'NONE' WHEN ${COMES_TO_NOTHING} THEN 'DECLINED'
+    ELSE replace(${HOST_REPLY}, 'REPLACED', 'COMING') END, 'NONE') END`
 
 /** How many people have said that they come, with their guests. `hostId`: this party counts also if it has not replied. */
 export async function countComing(tx: Tx, eventId: string, hostId = ""): Promise<number> {

@@ -8,7 +8,6 @@ import type { Tx } from "@/lib/platform/db"
 import { countComing, loadWaitingParties } from "../queries/attendees"
 import { loadReplyForm } from "../queries/questions"
 import { admitParties } from "../rules/waiting-list"
-import type { Joining } from "../schema"
 import { writeAnswers } from "./write"
 
 /** The places that are left; Infinity without a limit. It is negative if the organiser has entered more people than that. */
@@ -36,16 +35,16 @@ export async function fillEvent({ tx, event, now }: Writing): Promise<void> {
     await writeAnswers({ tx, actor: THE_PROGRAM, event, now }, [{ id, reply: "COMING" }])
 }
 
-/** Refuses an attendee's own edit, by whichever form, if it takes the event beyond its limit. */
+/** Refuses an attendee's own edit, by whichever form, if it takes the event beyond its limit. `presenceIds`: the answers that it has begun with a yes, or ended with a return. */
 export async function checkEventLimit(
   tx: Tx,
   { eventId, participationId }: DelegateActor,
-  { presenceIds, addsGuests }: Joining,
+  presenceIds: readonly string[],
 ): Promise<Outcome<null, { readonly code: "event_full" }>> {
-  if (!addsGuests && presenceIds.length === 0) return accept(null)
+  if (presenceIds.length === 0) return accept(null)
   if ((await countPlacesFor(tx, eventId, participationId, true)) >= 0) return accept(null)
   const own = { participationId, ...WHOLE_EVENT, noticeId: null }
   if ((await tx.presence.count({ where: { ...own, answer: "LEAVE", endedAt: null } })) > 0) return accept(null)
-  const joins = addsGuests || (await tx.presence.count({ where: { ...own, id: { in: [...presenceIds] } } })) > 0
+  const joins = (await tx.presence.count({ where: { ...own, id: { in: [...presenceIds] } } })) > 0
   return joins ? refuse({ code: "event_full" }) : accept(null)
 }

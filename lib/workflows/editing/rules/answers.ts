@@ -1,4 +1,4 @@
-import type { Joining, Touched } from "@/lib/core/guest-list/schema"
+import type { Touched } from "@/lib/core/guest-list/schema"
 import { netChanges } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import { isSame } from "@/lib/kernel/same"
@@ -66,17 +66,18 @@ export function findAnswered(noted: readonly RowChange[]): Answered | null {
 /** The people whose replies an edit has changed, and the events whose lists. Either may free a place at the event. */
 export function findReplying(noted: readonly RowChange[]): Readonly<Record<"participationIds" | "eventIds", string[]>> {
   const of = (table: string): RowChange[] => noted.filter((change) => change.table === table)
-  return { participationIds: idsIn(of("Presence"), "participationId"), eventIds: idsIn(of("Participation"), "eventId") }
+  return {
+    participationIds: idsIn([...of("Presence"), ...of("QuestionAnswer")], "participationId"),
+    eventIds: idsIn(of("Participation"), "eventId"),
+  }
 }
 
-/** What an edit does that may need further places at the event. */
-export function findJoining(noted: readonly RowChange[]): Joining {
-  const net = netOf(noted)
-  const answers = net.filter(
-    ({ table, was, becomes }) =>
-      table === "Presence" && (was ? was.answer === "LEAVE" && becomes?.endedAt : becomes?.answer === "ATTEND"),
+/** The ids of the answers that an edit has begun with a yes, or ended with a return. */
+export const findJoining = (noted: readonly RowChange[]): string[] =>
+  idsIn(
+    netOf(noted).filter(
+      ({ table, was, becomes }) =>
+        table === "Presence" && (was ? was.answer === "LEAVE" && becomes?.endedAt : becomes?.answer === "ATTEND"),
+    ),
+    "id",
   )
-  const guests = (side: "was" | "becomes"): number =>
-    net.filter((change) => change[side]?.guestOfId && !change[side].listedUntil).length
-  return { presenceIds: idsIn(answers, "id"), addsGuests: guests("becomes") > guests("was") }
-}

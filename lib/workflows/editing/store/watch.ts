@@ -1,5 +1,4 @@
 import type { Reporting } from "@/lib/core/contracts/change"
-import type { Joining } from "@/lib/core/guest-list/schema"
 import { fillEvent } from "@/lib/core/guest-list/store/event-limit"
 import { followReplies } from "@/lib/core/guest-list/store/guests"
 import { settlePlaces } from "@/lib/core/guest-list/store/places"
@@ -14,7 +13,7 @@ import { compareMeetings, type MeetingChanges } from "../rules/meetings"
 
 export type Edited = PlanChanges & {
   readonly answered: Answered | null
-  readonly joining: Joining
+  readonly joining: readonly string[]
   readonly plans: readonly (MeetingChanges & Pick<OpenedMeetings, "event">)[]
 }
 

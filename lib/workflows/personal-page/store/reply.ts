@@ -7,7 +7,7 @@ import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
 import { findReplyFault, type ReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
 import type { OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
-import { countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
+import { countFreePlaces, countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
 import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -71,7 +71,10 @@ async function writeNeeds(tx: Tx, delegate: DelegateActor, { accessNeeds, ...typ
   await writeAudit(tx, delegate, { eventId, action: "people.update", subject, before, after: { diet, accessNeeds } })
 }
 
-type Replied = Outcome<{ changed: number }, WriteRefusal | ReplyFault | { readonly code: "reply_form_closed" }>
+type Replied = Outcome<
+  { changed: number },
+  WriteRefusal | ReplyFault | { readonly code: "reply_form_closed" | "no_place_for_guest" }
+>
 
 /** Stores an attendee's answers. They count at once, and write no version. */
 export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>
@@ -84,10 +87,13 @@ export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: D
     if (fault) return refuse(fault)
     await raiseDraft(tx, delegate.eventId)
     if (isComing) await writeNeeds(tx, delegate, reply)
-    const isAsking = isComing && form.own.reply !== "COMING"
-    const waits = isAsking && reply.guests.length >= (await countPlacesFor(tx, delegate.eventId, form.own.id))
+    const free = isComing ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
+    const waits = form.own.reply !== "COMING" && reply.guests.length >= free
     const wanted = wantedBy(reply, form)
-    return writeAnswers({ tx, actor: delegate, event: form.event, now }, [
+    const written = await writeAnswers({ tx, actor: delegate, event: form.event, now }, [
       waits ? { ...wanted, reply: "WAITING" } : wanted,
     ])
+    // A yes to the dinner brings back a guest who comes only to that.
+    const left = written.ok && free !== Infinity ? await countFreePlaces(tx, delegate.eventId) : Infinity
+    return left < Math.min(0, free) ? refuse({ code: "no_place_for_guest" }) : written
   })

@@ -87,7 +87,7 @@ test("no other form takes an attendee past the limit, but the organiser can", as
   const { id } = await db().presence.findFirstOrThrow({ where: { participationId: ida.participationId } })
   const refused = { ok: false, refusal: { code: "event_full" } }
   expect(await editPlan(withdrawLeave)(ida, id, NOW)).toEqual(refused)
-  expect(await answer("Ann Young", GUEST)).toEqual(refused)
+  expect(await answer("Ann Young", GUEST)).toMatchObject({ refusal: { code: "no_place_for_guest" } })
   accepted(await setCell("Eve Hill", "reply", "COMING"))
   expect(await told()).toEqual([await idOf("Eve Hill")])
   accepted(await answer("Ann Young", { diet: "vegan" }))
@@ -134,4 +134,25 @@ test("the first version invites nobody who waits or has declined, and asks only 
   await publish()
   const mails = (await db().outboxMessage.findMany()).map(({ payload: { to, text } }) => [to, /let us know/.test(text)])
   expect(Object.fromEntries(mails)).toEqual({ "ann@example.org": false, "ida@example.org": true })
+})
+
+test("a guest who came only to the dinner frees a place when their host stops dining", async () => {
+  const { addProgramme, addPeople, openForm, answer, publish, table } = await conference()
+  await addProgramme()
+  accepted(
+    await addPeople(
+      "Name,Email,RSVP,Dinner,Dinner guest\nAnn Young,ann@example.org,Yes,Yes,Sam Young\nTom Reed,tom@example.org,,No,",
+    ),
+  )
+  await publish()
+  const { guestsAtId } = await db().replyForm.findFirstOrThrow()
+  await db().question.updateMany({ data: { isAsked: true } })
+  await openForm({ places: 2, guestsAtId })
+  const { id } = await db().participation.findFirstOrThrow({ where: { guestOfId: { not: null } } })
+  const dines = (Dinner) =>
+    answer("Ann Young", { answers: { Dinner }, guests: [{ id, name: "Sam Young", answers: {}, diet: "" }] })
+  accepted(await answer("Tom Reed", { answers: { Dinner: "no" } }))
+  accepted(await dines("no"))
+  expect(await table()).toMatchObject({ "Sam Young": { Reply: "Declined" }, "Tom Reed": { Reply: "Coming" } })
+  expect(await dines("yes")).toMatchObject({ refusal: { code: "no_place_for_guest" } })
 })
