@@ -1,6 +1,6 @@
 import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { askedFor, LeaveLine } from "@/components/session/itinerary/leave-line"
-import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
+import { ASSEMBLIES, takesDeclinesAtOnce } from "@/lib/core/events/rules/assembly"
 import { isEventUnderWay } from "@/lib/core/events/rules/under-way"
 import { mayAnswerForm } from "@/lib/core/guest-list/queries/own"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
@@ -67,6 +67,7 @@ export async function leavePage(link: string, search: URLSearchParams, refused?:
         rules={settings.attendance}
         represented={part.represented}
         needsPost={needsSubstitutePost(part.event)}
+        countsAtOnce={takesDeclinesAtOnce(part.event)}
         asksDetails={ASSEMBLIES[settings.eventType].asksSubstituteDetails}
         recipientId={chosen ? undefined : notice?.recipientId}
       />

@@ -29,6 +29,8 @@ type Props = {
   needsPost: boolean
   /** Whether it asks for the substitute's e-mail address and needs. */
   asksDetails: boolean
+  /** Leave needs no approval. */
+  countsAtOnce?: boolean
   /** The copy of a notice about something that is none of the choices. The form then answers that notice. */
   recipientId?: string
 }
@@ -131,7 +133,9 @@ export function LeaveForm(props: Props) {
       ) : null}
       <p className="my-2 text-[0.85em] text-ink-2">
         {rules.leaveDays > 0 ? t("leave.deadline", { days: rules.leaveDays }) : null}{" "}
-        {t(represented ? "receipt.needsApproval" : "receipt.leaveNeedsApproval")}
+        {props.countsAtOnce
+          ? t("receipt.countsAtOnce", { represented: String(represented) })
+          : t(represented ? "receipt.needsApproval" : "receipt.leaveNeedsApproval")}
       </p>
       <Send>{t("receipt.send")}</Send>
     </PostForm>

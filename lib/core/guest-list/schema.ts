@@ -45,6 +45,8 @@ type Answer = {
   readonly questionId: string
   readonly value: string
   readonly isWaiting: boolean
+  /** They have leave from the sessions of the option. */
+  readonly isExcused?: boolean
 }
 
 /** All that somebody has answered. A guest without a reply of their own has their host's, unless they come to nothing. */

@@ -11,12 +11,15 @@ export const ABOUT_EVENT = Prisma.sql`said."endedAt" IS NULL AND said."noticeId"
 export const hasDeclined = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (SELECT FROM "Presence" said
   WHERE said."participationId" = ${id} AND ${ABOUT_EVENT} AND said.answer = 'LEAVE' AND said.decision = 'APPROVED')`
 
-/** SQL: the answer `a` needs no place, because its person has declined, or has leave from each session of its option. */
-export const NEEDS_NO_PLACE = Prisma.sql`(${hasDeclined(Prisma.sql`a."participationId"`)} OR coalesce((
+/** SQL: the person of the answer `a` has leave from each session of its option. */
+const IS_EXCUSED = Prisma.sql`coalesce((
   SELECT bool_and(EXISTS (SELECT FROM "Presence" said WHERE said."participationId" = a."participationId" AND said."endedAt" IS NULL
     AND said.answer = 'LEAVE' AND said.decision = 'APPROVED'
     AND (said."meetingId" = m.id OR (said."from" <= m."startsAt" AND m."startsAt" < said."to"))))
-  FROM "MeetingScope" scope JOIN "Meeting" m ON m.id = scope."meetingId" WHERE scope."optionId" = a."optionId"), false))`
+  FROM "MeetingScope" scope JOIN "Meeting" m ON m.id = scope."meetingId" WHERE scope."optionId" = a."optionId"), false)`
+
+/** SQL: the answer `a` needs no place. */
+export const NEEDS_NO_PLACE = Prisma.sql`(${hasDeclined(Prisma.sql`a."participationId"`)} OR ${IS_EXCUSED})`
 
 const replyOf = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`(SELECT CASE WHEN said.answer = 'ATTEND' THEN 'COMING'
     WHEN said."waitingSince" IS NOT NULL THEN 'WAITING'
@@ -65,10 +68,13 @@ export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly stri
       SELECT place.id, place."personId", (SELECT name FROM "Person" WHERE id = place."personId") AS name, place."isUnnamed", place."guestOfId",
         coalesce(principal."absentDays", place."absentDays") AS "absentDays", own.reply IS NOT NULL AS "hasReplied",
         ${REPLY} AS reply,
-        ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting")
-          FROM "QuestionAnswer" WHERE "participationId" = place.id ORDER BY id) AS answers
+        ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting",
+            'isExcused', CASE WHEN away.partly THEN ${IS_EXCUSED} ELSE false END)
+          FROM "QuestionAnswer" a WHERE "participationId" = place.id ORDER BY id) AS answers
       FROM "Participation" place LEFT JOIN "Participation" principal ON principal.id = place."standsForId",
-        ${OWN_REPLY}
+        ${OWN_REPLY},
+        LATERAL (SELECT EXISTS (SELECT FROM "Presence" WHERE "participationId" = place.id AND "endedAt" IS NULL
+          AND num_nonnulls("meetingId", "from") > 0) AS partly OFFSET 0) away
       WHERE place."eventId" = ${eventId} AND NOT place."tasksOnly" AND place."listedUntil" IS NULL ${among}
       ORDER BY place."listNumber", place.id) attendee`
   return JSON.parse(row?.people ?? "[]")

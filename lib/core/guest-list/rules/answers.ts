@@ -19,7 +19,9 @@ export function isServed(
     options.filter(({ sessions }) => sessions.some(({ id }) => id === servedAt.id)),
   )
   return signUps.length > 0
-    ? answers.some(({ value, isWaiting }) => !isWaiting && signUps.some(({ id }) => id === value))
+    ? answers.some(
+        ({ value, isWaiting, isExcused }) => !isWaiting && !isExcused && signUps.some(({ id }) => id === value),
+      )
     : !absentDays.includes(servedAt.day ?? "")
 }
 

@@ -120,11 +120,15 @@ export function questionColumn(
     cell(attendee) {
       const values = valuesOf(attendee, id)
       if (values.length === 0) return null
-      const waiting = attendee.answers.find((answer) => answer.questionId === id && answer.isWaiting)
+      const own = attendee.answers.filter(({ questionId }) => questionId === id)
+      const counted = isExpected(attendee.reply) ? own.flatMap(({ value, isExcused }) => (isExcused ? [] : value)) : []
+      const waiting = own.find(({ isWaiting }) => isWaiting)
       const position = (demands.get(waiting?.value ?? "")?.waiting.indexOf(waiting?.id ?? "") ?? -1) + 1
       return {
         values,
         text: valuesText(question, values, t),
+        ...(counted.length < values.length && { filters: counted }),
+        ...(own.some(({ isExcused }) => isExcused) && { note: t("places.excused") }),
         ...(position > 0 && { note: t("places.waiting", { position }) }),
       }
     },

@@ -256,3 +256,21 @@ test("an attendee cannot choose a session on a day on which they do not come", a
     refusal: { code: "choice_on_other_day", option: "Coins" },
   })
 })
+
+test("apologies for the dinner show in the table, and take the dish out of the totals", async () => {
+  const { delegateOf, list, table } = await published()
+  const { id: meetingId } = await db().meeting.findFirstOrThrow({ where: { title: "Dinner" } })
+  accepted(
+    await editPlan(askLeave)(
+      await delegateOf("Tom Reed"),
+      { scope: { part: "meeting", meetingId }, reason: "" },
+      1,
+      NOW,
+    ),
+  )
+  expect((await table())["Tom Reed"]).toMatchObject({
+    Dinner: "Yes (sent apologies)",
+    "Main course": "Salmon (not dining)",
+  })
+  expect((await list()).totals.slice(-2).map(({ lines }) => lines.map(({ count }) => count))).toEqual([[2], [2, 0]])
+})
