@@ -78,6 +78,11 @@ function QuestionFields({
   const name = `${prefix}q.${id}`
   const values = who ? valuesOf(who, id) : []
   if (kind === "TEXT") return <LongText name={name} label={label} value={values[0]} max={GUEST_LIST_LIMITS.text} />
+  const holdsOther =
+    kind === "CHOICE" &&
+    who !== undefined &&
+    isExpected(who.reply) &&
+    who.answers.some((answer) => answer.questionId === id && !answer.isWaiting)
   const hintOf = ({ id: optionId, places, startsAt }: OwnQuestion["options"][number]): string => {
     const demand = page.demands.get(optionId)
     const own = who && isExpected(who.reply) ? who.answers.find(({ value }) => value === optionId) : undefined
@@ -88,7 +93,7 @@ function QuestionFields({
         ? t("own.hasPlace")
         : left > 0
           ? t("places.left", { count: left })
-          : t("own.full")
+          : t(holdsOther ? "own.fullInstead" : "own.full")
     return [startsAt && dayAndTime(startsAt, page.event.zone, locale), places !== null && state]
       .filter(Boolean)
       .join(" · ")
@@ -170,6 +175,9 @@ export function AnswerFields(props: Props): ReactElement {
       {days.length > 1 ? (
         <Group title={t("own.days")}>
           <Hidden values={{ asksDays: "yes" }} />
+          {own.answers.length > 0 && own.personId ? (
+            <small className="block text-ink-2">{t("own.daysHint")}</small>
+          ) : null}
           {days.map((day) => (
             <Tick key={day} name="days" value={day} isTicked={!own.absentDays.includes(day)}>
               {dayText(day, locale)}

@@ -1,7 +1,8 @@
 import { z } from "zod"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { ABOUT_EVENT, NEEDS_NO_PLACE } from "./attendees"
+import { ABOUT_EVENT } from "./attendees"
+import { WAITED_FOR } from "./waited-for"
 
 const found = z.array(
   z.object({
@@ -19,9 +20,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
       coalesce((SELECT NOT EXISTS (SELECT FROM "Itinerary" WHERE "versionId" = version.id AND "participationId" = place.id)
         FROM "PlanVersion" version WHERE form."isOpen" AND version."eventId" = e.id AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1), false) AS "isUnpublished",
       coalesce(form."isOpen" AND least(nullif(form."lastDay", ''), e."endsOn") >= to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD'), false) AS "isOpen",
-      ARRAY(SELECT CASE WHEN q.kind = 'YES_NO' THEN q.label ELSE o.label END
-        FROM "QuestionAnswer" a JOIN "QuestionOption" o ON o.id = a."optionId" JOIN "Question" q ON q.id = a."questionId"
-        WHERE a."participationId" = place.id AND a."isWaiting" AND NOT ${NEEDS_NO_PLACE} ORDER BY a.id) AS "waitsFor"
+      ${WAITED_FOR} AS "waitsFor"
     FROM (SELECT) one LEFT JOIN "ReplyForm" form ON form."eventId" = e.id AND NOT place."tasksOnly") state,
     LATERAL (SELECT (SELECT CASE WHEN said."waitingSince" IS NULL THEN said.answer::text ELSE 'WAITING' END FROM "Presence" said WHERE said."participationId" = place.id AND ${ABOUT_EVENT}
       AND said.decision IS DISTINCT FROM 'REFUSED' LIMIT 1) AS answer) own

@@ -11,7 +11,7 @@ import { NEEDS_NO_PLACE } from "../queries/attendees"
 type Turned = { to: string; optionId: string; title: string; guest: string; isWaiting: boolean }
 
 /**
- * Tells people that they have got a place, or lost it to a lower limit. A guest's host is told for them. Before the reply form is opened
+ * Tells people that they have got a place, or wait for one. A guest's host is told for them. Before the reply form is opened
  * or a version is published nobody knows of their place, and nobody is told.
  */
 export async function tellAboutPlaces({ tx, event, now }: Writing, answerIds: readonly string[]): Promise<void> {

@@ -5,6 +5,7 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { loadArrivals } from "@/lib/core/guest-list/queries/arrivals"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
+import { loadWaitedFor } from "@/lib/core/guest-list/queries/waited-for"
 import { daysText } from "@/lib/core/guest-list/rules/words"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
@@ -52,6 +53,7 @@ export async function deskFor(
   const rows = await db().$queryRaw<{ id: string; unit: string; hashes: string[] }[]>`
     SELECT place.id, person.unit, ARRAY(SELECT "tokenHash" FROM "PersonalLink" WHERE "participationId" = place.id AND "revokedAt" IS NULL) AS hashes
     FROM "Participation" place JOIN "Person" person ON person.id = place."personId" WHERE place."eventId" = ${eventId}`
+  const waitedFor = await loadWaitedFor(db(), eventId)
   const details = new Map(rows.map((row) => [row.id, row]))
   const people = (await loadAttendees(db(), eventId)).map((person, at) => ({
     ...person,
@@ -73,7 +75,9 @@ export async function deskFor(
       codes: details.get(id)?.hashes.map(digestOfLink) ?? [],
       unexpected: isAway ? reply : isExcused ? "EXCUSED" : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
       days: isAway || (days.length === 1 && absentDays.length === 0) ? "" : daysText(absentDays, days, words),
-      sessions: isAway ? [] : sessions,
+      sessions: isAway
+        ? []
+        : [...sessions, ...(waitedFor.get(id) ?? []).map((title) => words.t("places.waitsFor", { title }))],
       cameAt: came ? timeOf(came.at, event.zone) : "",
       isAtDesk: came?.isAtDesk ?? false,
     }

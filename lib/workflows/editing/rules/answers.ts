@@ -36,8 +36,10 @@ export function findTouched(noted: readonly RowChange[]): Touched | null {
   return optionIds.length + participationIds.length > 0 ? { optionIds, participationIds, newAnswerIds } : null
 }
 
-/** `participationIds`: whose sessions may differ. `turnedIds`: the answers that have got a place, or lost it. */
-export type Answered = Readonly<Record<"participationIds" | "optionIds" | "turnedIds", readonly string[]>> & {
+/** `participationIds`: whose sessions may differ. `turnedIds`: the answers that have got a place, or lost it. `queuedIds`: new ones that wait. */
+export type Answered = Readonly<
+  Record<"participationIds" | "optionIds" | "turnedIds" | "queuedIds", readonly string[]>
+> & {
   readonly hasDays: boolean
 }
 
@@ -55,6 +57,10 @@ export function findAnswered(noted: readonly RowChange[]): Answered | null {
   return {
     participationIds: [...new Set([...idsIn(answers, "participationId"), ...idsIn(days, "id")])],
     optionIds: idsIn(answers, "optionId"),
+    queuedIds: idsIn(
+      answers.filter(({ was, becomes }) => !was && becomes?.isWaiting),
+      "id",
+    ),
     turnedIds: idsIn(
       answers.filter(({ was, becomes }) => was && becomes),
       "id",

@@ -10,7 +10,7 @@ import type { Answered } from "../rules/answers"
 /** Changed choices and days reach people's own schedules at once. Seats follow in the draft, and are announced with the next version. */
 export async function followAnswers(
   reporting: Reporting,
-  { participationIds, optionIds, turnedIds, hasDays }: Answered,
+  { participationIds, optionIds, turnedIds, queuedIds, hasDays }: Answered,
 ): Promise<void> {
   const { tx } = reporting
   const events = await tx.participation.groupBy({
@@ -22,7 +22,8 @@ export async function followAnswers(
     const writing = await writingIn(reporting, eventId)
     if (!writing) continue
     await rewriteOwnSchedules(tx, eventId, participationIds)
-    await tellAboutPlaces(writing, turnedIds)
+    // Whoever has chosen for themselves has read that they wait.
+    await tellAboutPlaces(writing, reporting.actor.kind === "user" ? [...turnedIds, ...queuedIds] : turnedIds)
     const meeting = hasDays ? {} : { scopes: { some: { optionId: { in: [...optionIds] } } } }
     const charts = seatsByGivenRank(writing.event.settings)
       ? await tx.seatingPlan.findMany({ where: { eventId, meeting }, select: { meetingId: true } })

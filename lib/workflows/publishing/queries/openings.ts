@@ -1,5 +1,6 @@
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
+import { loadWaitedFor } from "@/lib/core/guest-list/queries/waited-for"
 import { loadNameRequests, type NameRequests } from "@/lib/core/notices/queries/name-requests"
 import type { Locale } from "@/lib/kernel/locale"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
@@ -39,6 +40,7 @@ export async function loadSessionOpenings(
   const { event, plan, now } = reading
   const { entriesOf, firstLines, requestTo } = await loadOwnParts(reading, ids)
   const replies = await loadReplies(reading.tx, event, ids)
+  const waitedFor = hasGuestList(event) ? await loadWaitedFor(reading.tx, event.id) : null
   const opening = openingOf(plan, now)
   const atOpening = expectedAt(opening)
   const skipsOpening = (id: string): boolean =>
@@ -74,7 +76,10 @@ export async function loadSessionOpenings(
       const hasEarlier = next !== nextEntry(entriesOf(id), new Date(0))
       const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
       const essentials = [dates, ...(namesNext ? firstMeetingLines(next, hasEarlier, event.zone, locale, t) : [])]
-      const lines = [...(firstLines?.linesOf(id, locale) ?? []), ...(request ? [request] : [])]
+      const waits = (waitedFor?.get(id) ?? []).map((title) =>
+        wordsFor(locale, "guestList")("personLines.waiting", { title }),
+      )
+      const lines = [...(firstLines?.linesOf(id, locale) ?? []), ...waits, ...(request ? [request] : [])]
       return {
         essentials,
         lines: lines.filter((line) => !essentials.includes(line)),

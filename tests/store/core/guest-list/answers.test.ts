@@ -274,3 +274,13 @@ test("apologies for the dinner show in the table, and take the dish out of the t
   })
   expect((await list()).totals.slice(-2).map(({ lines }) => lines.map(({ count }) => count))).toEqual([[2], [2, 0]])
 })
+
+test("somebody whom the organiser puts on a waiting list is told, and so is who waits at the first version", async () => {
+  const { setCell, toldOfPlaces } = await published()
+  const first = await db().outboxMessage.findMany()
+  expect(
+    first.flatMap(({ payload: { to, text } }) => (text.includes("waiting list for “Maps”") ? to : [])).sort(),
+  ).toEqual(["eve@example.org", "ida@example.org"])
+  accepted(await setCell("Liam Hart", "Workshop", "Maps"))
+  expect(await toldOfPlaces()).toEqual(["Liam Hart: “Maps” is full. You are on its waiting list."])
+})
