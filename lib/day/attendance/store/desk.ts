@@ -5,7 +5,9 @@ import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { inEventAs } from "@/lib/core/events/store/lock"
+import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
+import { writeAnswers } from "@/lib/core/guest-list/store/write"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import type { Actor } from "@/lib/kernel/actor"
@@ -57,13 +59,25 @@ async function writeCheckIns(
   return accept(null)
 }
 
-/** Checks people in for a day, or takes that back. A second check-in keeps the time of the first. */
+/** Checks people in for a day, or takes that back. Somebody who had declined or waited now counts as coming. A second check-in keeps the time of the first. */
 export const checkInAtDesk = (
   actor: Actor,
-  input: z.output<typeof deskCheckInInput>,
+  { ids, isHere, ...input }: z.output<typeof deskCheckInInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  atDesk(actor, input, now, (writing) => writeCheckIns(writing, input.day, input.ids, input.isHere))
+  atDesk(actor, input, now, async (writing) => {
+    const written = await writeCheckIns(writing, input.day, ids, isHere)
+    if (!written.ok || !isHere) return written
+    const away = (await loadAttendees(writing.tx, input.eventId, ids)).filter(
+      ({ id, reply }) => ids.includes(id) && (reply === "DECLINED" || reply === "WAITING"),
+    )
+    if (away.length === 0) return written
+    const admitted = await writeAnswers(
+      writing,
+      away.map(({ id }) => ({ id, reply: "COMING" })),
+    )
+    return admitted.ok ? written : admitted
+  })
 
 /** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */
 export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now: Date): Promise<Outcome<null>> =>

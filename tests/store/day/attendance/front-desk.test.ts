@@ -31,7 +31,7 @@ async function frontDesk() {
   const door = await makeUser("door", "DOOR", { eventId })
   const lines = async (day) => (await deskFor(door, eventId, day, MORNING, "en")).lines
   const checkIn = async (name, more = {}, now = MORNING) =>
-    checkInAtDesk(door, { eventId, day: THURSDAY, ids: [await idOf(name)], isHere: true, ...more }, now)
+    editPlan(checkInAtDesk)(door, { eventId, day: THURSDAY, ids: [await idOf(name)], isHere: true, ...more }, now)
   const whoCame = async () =>
     Object.fromEntries(
       Object.entries(await forum.table()).flatMap(([name, row]) =>
@@ -96,4 +96,10 @@ test("only those who may check people in have the desk, and only for their event
   expect(await checkInAtDesk(door, { ...input, ids: [eventId] }, MORNING)).toMatchObject({
     refusal: { code: "no_such_person" },
   })
+})
+
+test("somebody who had declined and is checked in counts as coming", async () => {
+  const { checkIn, lines } = await frontDesk()
+  accepted(await checkIn("Eve Hill"))
+  expect((await lines())[0]).toMatchObject({ name: "Eve Hill", unexpected: null, sessions: ["Coins"] })
 })

@@ -6,5 +6,7 @@ import { addWalkIn, checkInAtDesk } from "@/lib/day/attendance/store/desk"
 import { timedAction } from "@/lib/platform/action"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
-export const deskCheckInAction = timedAction("desk.check_in", deskCheckInInput, checkInAtDesk, () => refresh())
+export const deskCheckInAction = timedAction("desk.check_in", deskCheckInInput, editPlan(checkInAtDesk), () =>
+  refresh(),
+)
 export const walkInAction = timedAction("desk.walk_in", walkInInput, editPlan(addWalkIn), () => refresh())

@@ -41,7 +41,9 @@ export function DeskRow({ line, lines, turn }: Props): ReactElement {
         {cameAt === "" && guests.length > 0
           ? button(t("withGuests", { count: guests.length }), [line, ...guests], true)
           : null}
-        {cameAt === "" ? button(t("checkIn"), [line], true) : null}
+        {cameAt === ""
+          ? button(t(unexpected === "DECLINED" || unexpected === "WAITING" ? "admit" : "checkIn"), [line], true)
+          : null}
         {isAtDesk ? button(t("takeBack"), [line], false) : null}
       </span>
     </li>
