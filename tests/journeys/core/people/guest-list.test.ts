@@ -52,9 +52,10 @@ test("an attendee changes their reply on a phone", async () => {
 
 test("a stranger registers without scripts, is approved, and is checked in with a guest; a walk-in follows", async () => {
   const page = await organiserAt("/people/form")
+  await pressButton(page, "Set up registration")
   await page.getByLabel("People can register by link").check()
   await page.getByLabel("Privacy note").fill("We keep your answers until the end of the year.")
-  await pressButton(page, "Save registration settings")
+  await sendDialog(page)
   const path = new URL(await page.getByRole("link", { name: /\/r\// }).textContent()).pathname
 
   const looking = await openPage(IN_LONDON)

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactElement } from "react"
-import { ActionButton, ActionForm, FormDialog } from "@/components/ui/action-form"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { CopyButton } from "@/components/ui/copy-button"
 import { CheckField, TextAreaField } from "@/components/ui/field"
@@ -28,25 +28,28 @@ export function RegistrationSettings({ eventId, overview, isOpen }: Props & { is
             {unconfirmed > 0 ? <Badge>{t("settings.unconfirmed", { count: unconfirmed })}</Badge> : null}
           </div>
         ) : null}
-        <ActionForm
-          action={saveRegistrationAction}
-          fixed={{ eventId }}
-          submit={t("settings.save")}
-          done={t("settings.saved")}
-        >
-          <CheckField name="isOn" label={t("settings.isOn")} defaultChecked={address !== null} />
-          {isByMail ? (
-            <CheckField name="needsApproval" label={t("settings.needsApproval")} defaultChecked={needsApproval} />
-          ) : null}
-          <TextAreaField
-            name="privacyNote"
-            label={t("form.privacy")}
-            hint={t("settings.privacyHint")}
-            rows={4}
-            maxLength={REGISTRATION_LIMITS.note}
-            defaultValue={privacyNote}
-          />
-        </ActionForm>
+        <div>
+          <FormDialog
+            label={t("settings.open")}
+            action={saveRegistrationAction}
+            fixed={{ eventId }}
+            submit={t("settings.save")}
+            done={t("settings.saved")}
+          >
+            <CheckField name="isOn" label={t("settings.isOn")} defaultChecked={address !== null} />
+            {isByMail ? (
+              <CheckField name="needsApproval" label={t("settings.needsApproval")} defaultChecked={needsApproval} />
+            ) : null}
+            <TextAreaField
+              name="privacyNote"
+              label={t("form.privacy")}
+              hint={t("settings.privacyHint")}
+              rows={4}
+              maxLength={REGISTRATION_LIMITS.note}
+              defaultValue={privacyNote}
+            />
+          </FormDialog>
+        </div>
       </div>
     </Panel>
   )
