@@ -7,6 +7,7 @@ import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
 import type { Preview } from "@/lib/core/imports/schema/preview"
+import { KEEP } from "@/lib/core/imports/schema/preview"
 import { findUnremovable } from "@/lib/core/people/queries/hanging"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
@@ -162,13 +163,26 @@ export async function plannedImport(
   return planImport(tx, { list, context, judge }, input)
 }
 
+/** The notes of a preview, in which the columns that are read as answers are not said to be kept. */
+function withoutRead({ notes, tables }: Preview, read: readonly string[]): FileNote[] {
+  const kept = tables
+    .flatMap(({ columns }) => columns)
+    .filter(({ use, heading }) => use === KEEP && !read.includes(heading))
+  const headings = [...new Set(kept.map(({ heading }) => heading))]
+  return notes.flatMap((note) =>
+    note.code === "columns_kept" && read.length > 0 ? listing(note.code, headings, "columns") : note,
+  )
+}
+
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `planImport`. */
 export async function previewImport(actor: Actor, input: EventFile): Promise<Outcome<Preview>> {
   const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "people")) return refuse({ code: "not_allowed" })
   const planned = await plannedImport(db(), actor, access.event, input)
-  return planned.ok ? accept(planned.value.preview) : planned
+  if (!planned.ok) return planned
+  const { preview, writes } = planned.value
+  return accept(writes.answers ? { ...preview, notes: withoutRead(preview, writes.answers.read) } : preview)
 }
 
 /** previewImport for the way to the browser. */

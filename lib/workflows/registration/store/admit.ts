@@ -5,6 +5,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
+import { nameGiven } from "@/lib/core/guest-list/rules/guests"
 import { wantedBy } from "@/lib/core/guest-list/rules/own"
 import { datesText, replyLines } from "@/lib/core/guest-list/rules/words"
 import { ownReplyInput } from "@/lib/core/guest-list/schema"
@@ -14,6 +15,7 @@ import { openGuestList } from "@/lib/core/guest-list/store/open"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Registration } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -41,8 +43,11 @@ async function tell(
   what: "coming" | "waiting" | "listed",
 ): Promise<void> {
   const { tx, event, now } = writing
-  const own =
-    what === "coming" ? (await loadAttendees(tx, event.id, [id])).find((person) => person.id === id) : undefined
+  const party = what === "coming" ? await loadAttendees(tx, event.id, [id]) : []
+  const own = party.find((person) => person.id === id)
+  const guests = party
+    .filter(({ guestOfId, reply }) => guestOfId && reply === "COMING")
+    .map((guest) => nameGiven(guest) || "+1")
   const questions = own ? await loadQuestions(tx, event.id) : []
   const days = eventDays(event).map(({ iso }) => iso)
   await tellPeople(
@@ -56,6 +61,7 @@ async function tell(
         const lines = [
           t(`told.${what}.text`, { title: event.title, dates: datesText(event, locale) }),
           ...(own ? replyLines(own, questions, days, { t: wordsFor(locale, "guestList"), locale }) : []),
+          ...(guests.length > 0 ? [t("told.guests", { names: listed(guests, locale) })] : []),
         ]
         return { title: t(`told.${what}.title`), body: "", lines, short: { kind: "notice", gist: lines.join(" ") } }
       },
