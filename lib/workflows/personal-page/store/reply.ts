@@ -8,12 +8,13 @@ import { findReplyFault, type ReplyFault, wantedBy } from "@/lib/core/guest-list
 import type { OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countFreePlaces, countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
+import { inQueuedTransaction } from "@/lib/core/guest-list/store/queue"
 import { type WriteRefusal, writeAnswers } from "@/lib/core/guest-list/store/write"
 import { needsFrom, storedDiet } from "@/lib/core/people/rules/needs"
 import { lockPresence } from "@/lib/core/presence/store/say"
 import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { loadPublishedOptions } from "@/lib/session/itineraries/queries/published-options"
 
 async function loadForm(
@@ -78,7 +79,7 @@ type Replied = Outcome<
 
 /** Stores an attendee's answers. They count at once, and write no version. */
 export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>
-  inTransaction(async (tx): Promise<Replied> => {
+  inQueuedTransaction(delegate.eventId, async (tx): Promise<Replied> => {
     const person = await lockPresence(tx, delegate.eventId, delegate.participationId)
     const form = person && (await loadForm(tx, delegate, now))
     if (!form?.isOpen) return refuse({ code: "reply_form_closed" })

@@ -12,6 +12,7 @@ import { ownReplyInput } from "@/lib/core/guest-list/schema"
 import { countFreePlaces } from "@/lib/core/guest-list/store/event-limit"
 import { addNewcomer } from "@/lib/core/guest-list/store/newcomer"
 import { openGuestList } from "@/lib/core/guest-list/store/open"
+import { inQueuedTransaction } from "@/lib/core/guest-list/store/queue"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Registration } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -93,7 +94,7 @@ export const confirmRegistration = (
   { key, token }: { readonly key: string; readonly token: string },
   now: Date,
 ): Promise<Outcome<Confirmation>> =>
-  inTransaction(async (tx): Promise<Outcome<Confirmation>> => {
+  inQueuedTransaction(key, async (tx): Promise<Outcome<Confirmation>> => {
     const link = await openRegistrationLink(tx, key)
     if (!link || dayOf(now, link.event.zone) > link.event.endsOn) return refuse({ code: "registration_closed" })
     const { id: eventId, shortTitle } = link.event

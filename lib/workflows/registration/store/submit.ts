@@ -5,12 +5,13 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
 import { checkAnswers } from "@/lib/core/guest-list/rules/answers"
 import { findReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
+import { inQueuedTransaction } from "@/lib/core/guest-list/store/queue"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
 import { expiryBefore } from "../queries/entries"
 import { loadMailedAddress, loadStrangersForm, openRegistrationLink } from "../queries/open"
@@ -44,7 +45,7 @@ export const submitRegistration = (
   input: RegistrationInput,
   now: Date,
 ): Promise<Outcome<null>> =>
-  inTransaction(async (tx): Promise<Outcome<null>> => {
+  inQueuedTransaction("registration", async (tx): Promise<Outcome<null>> => {
     const { event } = (await openRegistrationLink(tx, key)) ?? {}
     const form = event && (await loadStrangersForm(tx, event, now))
     if (!event || !form?.isOpen) return refuse({ code: "registration_closed" })

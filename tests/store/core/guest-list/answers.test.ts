@@ -113,7 +113,7 @@ test("a changed limit moves the waiting list, and tells those whom it moves", as
     return editPlan(saveQuestion)(actor, { ...question, eventId, options: given }, NOW)
   }
   accepted(await limitTo(1))
-  expect(await toldOfPlaces()).toEqual(["Tom Reed: “Maps” has fewer places now. You are on its waiting list."])
+  expect(await toldOfPlaces()).toEqual(["Tom Reed: “Maps” is full. You are on its waiting list."])
   expect(await schedule("Tom Reed")).not.toContain("Maps")
   accepted(await limitTo(null))
   expect(await schedule("Ida Moss")).toContain("Maps")
