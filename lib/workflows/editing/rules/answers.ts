@@ -43,6 +43,20 @@ export type Answered = Readonly<
   readonly hasDays: boolean
 }
 
+/** The people whose leave an edit has ended. */
+export const findReturning = (noted: readonly RowChange[]): string[] =>
+  idsIn(
+    netOf(noted).filter(
+      ({ table, was, becomes }) =>
+        table === "Presence" &&
+        was?.answer === "LEAVE" &&
+        was.decision === "APPROVED" &&
+        !was.endedAt &&
+        (!becomes || becomes.endedAt),
+    ),
+    "participationId",
+  )
+
 /** How an edit has changed choices and days. Null if it has not. */
 export function findAnswered(noted: readonly RowChange[]): Answered | null {
   const net = netOf(noted)
@@ -54,6 +68,7 @@ export function findAnswered(noted: readonly RowChange[]): Answered | null {
       table === "Participation" && was && becomes && !isSame(was.absentDays, becomes.absentDays),
   )
   if (answers.length + days.length === 0) return null
+  const returning = findReturning(noted)
   return {
     participationIds: [...new Set([...idsIn(answers, "participationId"), ...idsIn(days, "id")])],
     optionIds: idsIn(answers, "optionId"),
@@ -62,7 +77,8 @@ export function findAnswered(noted: readonly RowChange[]): Answered | null {
       "id",
     ),
     turnedIds: idsIn(
-      answers.filter(({ was, becomes }) => was && becomes),
+      // Somebody who comes after all did not know that they had given up a place.
+      answers.filter(({ was, becomes }) => was && becomes && !returning.includes(String(was.participationId))),
       "id",
     ),
     hasDays: days.length > 0,

@@ -31,3 +31,16 @@ export async function followAnswers(
     for (const { meetingId } of charts) await attempt(tx, () => fillInSeatsOf(writing, meetingId, participationIds))
   }
 }
+
+/** Tells people who come after all of each place that has gone to somebody else meanwhile, unless they have just answered themselves. */
+export async function tellReturned(reporting: Reporting, participationIds: readonly string[]): Promise<void> {
+  const { tx, actor } = reporting
+  const ids = participationIds.filter((id) => actor.kind !== "delegate" || id !== actor.participationId)
+  const waiting = await tx.$queryRaw<{ eventId: string; ids: string[] }[]>`
+    SELECT q."eventId", array_agg(a.id) AS ids FROM "QuestionAnswer" a JOIN "Question" q ON q.id = a."questionId"
+    WHERE a."participationId" = ANY(${ids}::text[]) AND a."isWaiting" GROUP BY 1 ORDER BY 1`
+  for (const { eventId, ids: answerIds } of waiting) {
+    const writing = await writingIn(reporting, eventId)
+    if (writing) await tellAboutPlaces(writing, answerIds)
+  }
+}

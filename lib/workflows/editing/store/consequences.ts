@@ -20,7 +20,7 @@ import { type Places, peopleGo, peopleReturned } from "@/lib/workflows/late-chan
 import { findHeld, followUnpublished } from "@/lib/workflows/publishing/store/at-once"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import type { InEvent } from "../rules/changes"
-import { followAnswers } from "./answers"
+import { followAnswers, tellReturned } from "./answers"
 import type { Edited } from "./watch"
 
 /** What an edit takes away. The modules can only pass on or free what belongs to it while its rows exist. */
@@ -108,6 +108,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(regrouped, peopleRegrouped),
     ...each(plans, followMeetings),
     ...each(edited.answered ? [edited.answered] : [], followAnswers),
+    ...each(edited.returning.length > 0 ? [edited.returning] : [], tellReturned),
     ...each(edited.assignedIn, async (own, eventId) => {
       const writing = await writingIn(own, eventId)
       if (writing) await listUnaddressedOwners(writing)

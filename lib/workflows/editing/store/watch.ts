@@ -7,12 +7,13 @@ import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Tx } from "@/lib/platform/db"
 import { writingIn } from "@/lib/workflows/late-change/store/absences"
-import { type Answered, findAnswered, findJoining, findReplying, findTouched } from "../rules/answers"
+import { type Answered, findAnswered, findJoining, findReplying, findReturning, findTouched } from "../rules/answers"
 import { findChanges, type PlanChanges } from "../rules/changes"
 import { compareMeetings, type MeetingChanges } from "../rules/meetings"
 
 export type Edited = PlanChanges & {
   readonly answered: Answered | null
+  readonly returning: readonly string[]
   readonly joining: readonly string[]
   readonly plans: readonly (MeetingChanges & Pick<OpenedMeetings, "event">)[]
 }
@@ -75,6 +76,7 @@ export async function takeEdited(reporting: Reporting): Promise<Edited> {
   return {
     ...findChanges(noted, new Set(single.map(({ id }) => id))),
     answered: findAnswered(noted),
+    returning: findReturning(noted),
     joining: findJoining(written),
     plans: plansOpenedIn(tx).map(({ event, initial, meetings }) => ({ event, ...compareMeetings(initial, meetings) })),
   }

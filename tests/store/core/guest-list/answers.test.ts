@@ -284,3 +284,15 @@ test("somebody whom the organiser puts on a waiting list is told, and so is who 
   accepted(await setCell("Liam Hart", "Workshop", "Maps"))
   expect(await toldOfPlaces()).toEqual(["Liam Hart: “Maps” is full. You are on its waiting list."])
 })
+
+test("after the undo of a no, somebody whose place has gone is told, and somebody who has it again is not", async () => {
+  const { setCell, undo, toldOfPlaces } = await published()
+  for (const name of ["Ann Young", "Liam Hart"]) {
+    accepted(await setCell(name, "reply", "DECLINED"))
+    accepted(await undo())
+  }
+  expect((await toldOfPlaces()).sort()).toEqual([
+    "Ann Young: “Maps” is full. You are on its waiting list.",
+    "Eve Hill: You now have a place in “Maps”.",
+  ])
+})
