@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from "react"
 import { Hidden, Line, LongText, Tick } from "@/components/ui/link-fields"
 import { valuesOf } from "@/lib/core/guest-list/rules/answers"
 import { isExpected } from "@/lib/core/guest-list/rules/columns"
-import { mostGuestsOf, ofGuests } from "@/lib/core/guest-list/rules/own"
+import { mostGuestsOf, occasionOfGuests, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
 import { type Attendee, GUEST_LIST_LIMITS, type OwnReply } from "@/lib/core/guest-list/schema"
 import type { OwnQuestion, ShownForm } from "@/lib/core/guest-list/schema/own"
@@ -135,9 +135,11 @@ function GuestFields({ at, ...props }: Props & { at: number }): ReactElement {
     words: { t },
   } = props
   const guest = page.guests[at]
+  const occasion = occasionOfGuests(page)
   const prefix = `guest${at}.`
   const fields = (
     <>
+      {occasion ? <small className="block text-ink-2">{t("own.guestOnlyAt", { option: occasion.label })}</small> : null}
       <Hidden values={{ [`${prefix}id`]: guest?.id }} />
       <Tick name={`${prefix}comes`} isTicked={guest !== undefined}>
         {t(guest ? "own.guestComes" : "own.guestUnnamed")}

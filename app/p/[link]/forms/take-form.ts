@@ -31,11 +31,21 @@ export async function takeForm(
       isHome: form === "acknowledge" && !isByScript(request),
     })
   const given = await fields()
-  const outcome = await editPlan(take)(delegate, given)
-  if (!outcome.ok && outcome.refusal.code === "event_full" && (await replyPageFor(delegate, clock.now()))?.isOpen)
-    return answerForm(request, accept(null), { next: () => `/p/${link}/reply`, back: () => "" })
-  const next = (done: string): string => `/p/${link}${page}said=${done}`
   const typed = typedIn(Object.entries(given ?? {}))
+  const saysYes = (form === "answer" && typed.answer === "ATTEND") || form === "withdraw-leave"
+  const reply = saysYes ? await replyPageFor(delegate, clock.now()) : null
+  const outcome = await editPlan(take)(delegate, given)
+  // The form has the organiser's questions, and the waiting list.
+  if (
+    reply?.isOpen &&
+    reply.own.reply !== "COMING" &&
+    (outcome.ok ? form === "answer" : outcome.refusal.code === "event_full")
+  )
+    return answerForm(request, accept(null), {
+      next: () => `/p/${link}/reply${outcome.ok ? "?begun" : ""}`,
+      back: () => "",
+    })
+  const next = (done: string): string => `/p/${link}${page}said=${done}`
   const leave =
     form === "leave" ? typed.scope : form === "answer" && typed.answer === "LEAVE" && `copy:${typed.recipientId}`
   // The page for leave comes again as it was typed, unless that was unreadable.

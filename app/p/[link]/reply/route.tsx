@@ -16,7 +16,7 @@ import { answerReplyForm, replyPageFor } from "@/lib/workflows/personal-page/sto
 import type { LinkContext } from "../context"
 import { OwnReplyForm } from "./form"
 
-async function replyPage(link: string, result: FormResult | "saved"): Promise<Response> {
+async function replyPage(link: string, result: FormResult | "saved" | "begun"): Promise<Response> {
   const delegate = await delegateByToken(link)
   const page = delegate && (await replyPageFor(delegate, clock.now()))
   if (!page) return gonePage()
@@ -25,7 +25,12 @@ async function replyPage(link: string, result: FormResult | "saved"): Promise<Re
   const waits = [page.own, ...page.guests].some(
     ({ answers, reply }) => reply === "COMING" && answers.some(({ isWaiting }) => isWaiting),
   )
-  const outcome = result === "saved" ? { done: t(waits ? "own.savedWaiting" : "own.saved") } : result
+  const outcome =
+    result === "saved"
+      ? { done: t(waits ? "own.savedWaiting" : "own.saved") }
+      : result === "begun"
+        ? { done: t("own.begun") }
+        : result
   return linkPage(
     { home: `/p/${link}`, title: page.event.title, ...outcome },
     <OwnReplyForm {...{ page, link }} words={{ t, locale }} />,
@@ -34,7 +39,10 @@ async function replyPage(link: string, result: FormResult | "saved"): Promise<Re
 
 /** The attendee's own reply: coming or not, days, choices, guests and needs. */
 export const GET = route({}, async (request: Request, { params }: LinkContext) =>
-  replyPage((await params).link, new URL(request.url).searchParams.has("saved") ? "saved" : {}),
+  replyPage(
+    (await params).link,
+    (["saved", "begun"] as const).find((state) => new URL(request.url).searchParams.has(state)) ?? {},
+  ),
 )
 
 export const POST = checkedRoute(

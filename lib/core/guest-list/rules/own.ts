@@ -1,10 +1,14 @@
-import type { Answers, Attendee, OwnReply, Wanted } from "../schema"
+import { type Answers, type Attendee, type OwnReply, type Wanted, YES } from "../schema"
 import type { BlankForm, OwnForm } from "../schema/own"
 import { valuesOf } from "./answers"
 
 /** The questions that a host answers for each guest. */
 export const ofGuests = ({ questions }: OwnForm): OwnForm["questions"] =>
   questions.filter(({ kind }) => kind === "MEAL")
+
+/** The question of yes or no to whose sessions alone guests come, if the form asks it. */
+export const occasionOfGuests = ({ form, questions }: OwnForm): OwnForm["questions"][number] | undefined =>
+  questions.find(({ id }) => id === form.guestsAtId)
 
 export const mostGuestsOf = ({ form, own, guests }: OwnForm): number =>
   own.guestOfId ? 0 : Math.max(form.mostGuests, guests.length)
@@ -45,7 +49,7 @@ export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
 
 export type ReplyFault =
   | { readonly code: "party_too_large" | "reply_needs_day" }
-  | { readonly code: "choice_on_other_day"; readonly option: string }
+  | { readonly code: "choice_on_other_day" | "guest_needs_host"; readonly option: string }
 
 /** Why a yes cannot be taken; null if it can. */
 export function findReplyFault(reply: OwnReply, form: OwnForm): ReplyFault | null {
@@ -53,6 +57,10 @@ export function findReplyFault(reply: OwnReply, form: OwnForm): ReplyFault | nul
   if (reply.guests.length > mostGuestsOf(form)) return { code: "party_too_large" }
   const hadDays = form.own.absentDays.length < form.days.length
   if (reply.days?.length === 0 && hadDays) return { code: "reply_needs_day" }
+  const occasion = occasionOfGuests(form)
+  const yes = occasion?.options.find(({ label }) => label === YES)
+  if (occasion && yes && reply.guests.some(({ id }) => !id) && !reply.answers[occasion.id]?.includes(yes.id))
+    return { code: "guest_needs_host", option: occasion.label }
   // A yes to a dinner may stand without its day.
   const [stray] = form.questions.flatMap(({ id, kind, options }) =>
     options.filter(

@@ -1,6 +1,9 @@
 import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { loadReplies } from "@/lib/core/guest-list/queries/attendees"
+import { loadReplyForm } from "@/lib/core/guest-list/queries/questions"
 import { loadWaitedFor } from "@/lib/core/guest-list/queries/waited-for"
+import { takesAnswers } from "@/lib/core/guest-list/rules/form"
+import { dayText } from "@/lib/core/guest-list/rules/words"
 import { loadNameRequests, type NameRequests } from "@/lib/core/notices/queries/name-requests"
 import type { Locale } from "@/lib/kernel/locale"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
@@ -41,6 +44,8 @@ export async function loadSessionOpenings(
   const { entriesOf, firstLines, requestTo } = await loadOwnParts(reading, ids)
   const replies = await loadReplies(reading.tx, event, ids)
   const waitedFor = hasGuestList(event) ? await loadWaitedFor(reading.tx, event.id) : null
+  const form = hasGuestList(event) ? await loadReplyForm(reading.tx, event.id) : null
+  const lastDay = form && takesAnswers(form, event, now) ? form.lastDay : ""
   const opening = openingOf(plan, now)
   const atOpening = expectedAt(opening)
   const skipsOpening = (id: string): boolean =>
@@ -79,7 +84,14 @@ export async function loadSessionOpenings(
       const waits = (waitedFor?.get(id) ?? []).map((title) =>
         wordsFor(locale, "guestList")("personLines.waiting", { title }),
       )
-      const lines = [...(firstLines?.linesOf(id, locale) ?? []), ...waits, ...(request ? [request] : [])]
+      const lines = [
+        ...(firstLines?.linesOf(id, locale) ?? []),
+        ...waits,
+        ...(lastDay && !replies.has(id)
+          ? [wordsFor(locale, "guestList")("invitation.askBy", { day: dayText(lastDay, locale) })]
+          : []),
+        ...(request ? [request] : []),
+      ]
       return {
         essentials,
         lines: lines.filter((line) => !essentials.includes(line)),

@@ -152,6 +152,9 @@ test("a guest who came only to the dinner frees a place when their host stops di
   const dines = (Dinner) =>
     answer("Ann Young", { answers: { Dinner }, guests: [{ id, name: "Sam Young", answers: {}, diet: "" }] })
   accepted(await answer("Tom Reed", { answers: { Dinner: "no" } }))
+  expect(await answer("Tom Reed", { answers: { Dinner: "no" }, ...GUEST })).toMatchObject({
+    refusal: { code: "guest_needs_host" },
+  })
   accepted(await dines("no"))
   expect(await table()).toMatchObject({ "Sam Young": { Reply: "Declined" }, "Tom Reed": { Reply: "Coming" } })
   expect(await dines("yes")).toMatchObject({ refusal: { code: "no_place_for_guest" } })
