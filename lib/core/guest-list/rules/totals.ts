@@ -9,6 +9,8 @@ type TotalLine = {
   readonly count: number
   readonly places?: number | null
   readonly waiting?: number
+  /** How many of `count` have not replied. */
+  readonly unanswered?: number
 }
 export type Total = { readonly id: string; readonly title: string; readonly lines: readonly TotalLine[] }
 
@@ -35,6 +37,9 @@ export const totalOfDays = (people: readonly Attendee[], days: readonly string[]
     label: dayText(day, locale),
     only: `days:${day}`,
     count: people.filter(({ reply, absentDays }) => isExpected(reply) && !absentDays.includes(day)).length,
+    ...(people.some(({ reply }) => reply === "COMING") && {
+      unanswered: people.filter(({ reply, absentDays }) => reply === "NONE" && !absentDays.includes(day)).length,
+    }),
   })),
 })
 

@@ -61,6 +61,7 @@ export async function deskFor(
     groupPosition: 0,
     listNumber: at + 1,
   }))
+  const hasReplies = people.some(({ reply }) => reply === "COMING")
   const lines = nameOrder(people, event.settings).map((person): DeskLine => {
     const { id, name, guestOfId, reply, absentDays } = person
     const { isCalled, isExcused, sessions } = planOf(person)
@@ -74,6 +75,7 @@ export async function deskFor(
       searchKey: knownSearchKey(name),
       codes: details.get(id)?.hashes.map(digestOfLink) ?? [],
       unexpected: isAway ? reply : isExcused ? "EXCUSED" : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
+      isUnanswered: hasReplies && reply === "NONE",
       days: isAway || (days.length === 1 && absentDays.length === 0) ? "" : daysText(absentDays, days, words),
       sessions: isAway
         ? []

@@ -26,6 +26,8 @@ export type DeskLine = {
   readonly guestOfId: string | null
   /** Why they are not expected on this day; null if they are. */
   readonly unexpected: Extract<ReplyState, "DECLINED" | "REPLACED" | "WAITING"> | "OTHER_DAYS" | "EXCUSED" | null
+  /** They have not replied, and others have. */
+  readonly isUnanswered: boolean
   readonly days: string
   /** The day's sessions that they have chosen or have a seat at, each with that seat. */
   readonly sessions: readonly string[]

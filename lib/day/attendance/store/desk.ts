@@ -59,7 +59,7 @@ async function writeCheckIns(
   return accept(null)
 }
 
-/** Checks people in for a day, or takes that back. Somebody who had declined or waited now counts as coming. A second check-in keeps the time of the first. */
+/** Checks people in for a day, or takes that back. Whoever is checked in counts as coming, whatever they had replied. A second check-in keeps the time of the first. */
 export const checkInAtDesk = (
   actor: Actor,
   { ids, isHere, ...input }: z.output<typeof deskCheckInInput>,
@@ -68,15 +68,23 @@ export const checkInAtDesk = (
   atDesk(actor, input, now, async (writing) => {
     const written = await writeCheckIns(writing, input.day, ids, isHere)
     if (!written.ok || !isHere) return written
-    const away = (await loadAttendees(writing.tx, input.eventId, ids)).filter(
-      ({ id, reply }) => ids.includes(id) && (reply === "DECLINED" || reply === "WAITING"),
-    )
-    if (away.length === 0) return written
+    const party = await loadAttendees(writing.tx, input.eventId, ids)
+    const here = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
+    if (here.length === 0) return written
     const admitted = await writeAnswers(
       writing,
-      away.map(({ id }) => ({ id, reply: "COMING" })),
+      here.map(({ id }) => ({ id, reply: "COMING" })),
     )
-    return admitted.ok ? written : admitted
+    // Guests return with their host, but nobody has said that these are here.
+    const away = party.filter(({ id, reply }) => !ids.includes(id) && reply === "DECLINED")
+    const kept =
+      admitted.ok && away.length > 0
+        ? await writeAnswers(
+            writing,
+            away.map(({ id }) => ({ id, reply: "DECLINED" })),
+          )
+        : admitted
+    return kept.ok ? written : kept
   })
 
 /** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */

@@ -98,8 +98,10 @@ test("only those who may check people in have the desk, and only for their event
   })
 })
 
-test("somebody who had declined and is checked in counts as coming", async () => {
-  const { checkIn, lines } = await frontDesk()
+test("somebody who had declined and is checked in counts as coming, and their guest does not", async () => {
+  const { checkIn, lines, setCell, table } = await frontDesk()
+  accepted(await setCell("Eve Hill", "guests", "Sam Hill"))
   accepted(await checkIn("Eve Hill"))
   expect((await lines())[0]).toMatchObject({ name: "Eve Hill", unexpected: null, sessions: ["Coins"] })
+  expect((await table())["Sam Hill"].Reply).toBe("Declined")
 })

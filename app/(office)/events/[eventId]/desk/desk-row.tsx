@@ -36,6 +36,7 @@ export function DeskRow({ line, lines, turn }: Props): ReactElement {
       </span>
       <span className="min-w-0 flex-1 basis-56 whitespace-pre-line break-words text-sm">{sessions.join("\n")}</span>
       <span className="flex flex-wrap items-center gap-2 sm:w-72 sm:justify-end">
+        {line.isUnanswered ? <Badge>{t("unanswered")}</Badge> : null}
         {unexpected ? <Badge tone="amber">{t(`unexpected.${unexpected}`)}</Badge> : null}
         {cameAt ? <Badge tone="pine">{t(isAtDesk ? "cameAt" : "cameToSession", { time: cameAt })}</Badge> : null}
         {cameAt === "" && guests.length > 0

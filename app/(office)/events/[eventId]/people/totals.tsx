@@ -21,7 +21,7 @@ export function Totals({ totals, replies, only, hrefOf }: Props): ReactElement {
           {totals.map(({ id, title, lines }) => (
             <section key={id} className="rounded-lg border border-line bg-white px-4 py-3 text-sm">
               <h2 className="m-0 mb-1 font-semibold text-sm">{title}</h2>
-              {lines.map(({ label, count, places = null, waiting = 0, ...line }) => (
+              {lines.map(({ label, count, places = null, waiting = 0, unanswered = 0, ...line }) => (
                 <p key={line.only} className="m-0 flex min-h-6 items-center gap-2">
                   <Link
                     href={hrefOf(line.only)}
@@ -30,6 +30,7 @@ export function Totals({ totals, replies, only, hrefOf }: Props): ReactElement {
                   >
                     {label}
                   </Link>
+                  {unanswered > 0 ? <Badge>{t("days.unanswered", { count: unanswered })}</Badge> : null}
                   {waiting > 0 ? <Badge tone="amber">{t("places.waitingCount", { count: waiting })}</Badge> : null}
                   <b className="whitespace-nowrap font-semibold tabular-nums">
                     {places === null ? count : `${count} / ${places}`}
