@@ -108,7 +108,7 @@ test.each([
     if (hasMail) await confirm(email)
   }
   expect(await namesIn(forum)).toEqual(["Ann Young"])
-  const [tom, eve] = (await registrationFor(actor, eventId, NOW)).pending
+  const [tom, eve] = (await registrationFor(actor, eventId, NOW, "en")).pending
   const decide = ({ id }, isApproved) => editPlan(decideRegistrations)(actor, { eventId, ids: [id], isApproved }, NOW)
   accepted(await decide(tom, true))
   accepted(await decide(eve, false))

@@ -31,7 +31,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
   const actor = await requireActor()
   const { eventId } = await params
   const found = await replyFormFor(actor, eventId)
-  const overview = await registrationFor(actor, eventId, clock.now())
+  const overview = await registrationFor(actor, eventId, clock.now(), await currentLocale())
   if (!found || !overview) notFound()
   const { event, form, questions, demands, unanswered } = found
   const [t, locale] = await Promise.all([getTranslations("guestList"), currentLocale()])

@@ -55,7 +55,10 @@ export function RegistrationSettings({ eventId, overview, isOpen }: Props & { is
   )
 }
 
-export function PendingRegistrations({ eventId, overview: { pending, pendingCount } }: Props): ReactElement | null {
+export function PendingRegistrations({
+  eventId,
+  overview: { pending, pendingCount, isFull },
+}: Props): ReactElement | null {
   const t = useTranslations("registration.pending")
   if (pending.length === 0) return null
   const action = decideRegistrationsAction
@@ -74,13 +77,16 @@ export function PendingRegistrations({ eventId, overview: { pending, pendingCoun
   )
   return (
     <Panel title={t("title", { count: pendingCount })} aside={newIds.length > 1 ? approveAll : null} className="mb-4">
+      {isFull ? <p className="m-0 border-line-2 border-b px-4 py-2 text-amber text-sm">{t("full")}</p> : null}
       <ul className="m-0 list-none p-0">
-        {pending.map(({ id, name, unit, email, phone, guests, isListed }) => (
+        {pending.map(({ id, name, unit, email, phone, guests, choices, isListed }) => (
           <li key={id} className="flex flex-wrap items-center gap-2 border-line-2 border-b px-4 py-2 last:border-b-0">
             <span className="min-w-0 flex-1 basis-56 break-words">
               <b className="font-semibold">{name}</b>
               <span className="block text-ink-2 text-sm">
-                {[unit, email, phone, guests > 0 && t("guests", { count: guests })].filter(Boolean).join(" · ")}
+                {[unit, email, phone, guests > 0 && t("guests", { count: guests }), ...choices]
+                  .filter(Boolean)
+                  .join(" · ")}
               </span>
             </span>
             {isListed ? (
