@@ -33,8 +33,16 @@ export const peopleInputs: Record<string, Trial> = {
     ...OF_ORDINARY,
   },
   decideRegistrationsAction: { input: { eventId, ids: [groupId], isApproved: true }, ...OF_ORDINARY },
-  deskCheckInAction: { input: { eventId, day: "2027-01-12", ids: [personId], isHere: true }, ...OF_ORDINARY },
-  walkInAction: { input: { eventId, day: "2027-01-12", name: "丁一", unit: "", email: "" }, ...OF_ORDINARY },
+  deskCheckInAction: {
+    input: { eventId, day: "2027-01-12", ids: [personId], isHere: true },
+    allowedFor: ["door"],
+    ...OF_ORDINARY,
+  },
+  walkInAction: {
+    input: { eventId, day: "2027-01-12", name: "丁一", unit: "", email: "" },
+    allowedFor: ["door"],
+    ...OF_ORDINARY,
+  },
   inviteAction: { input: { eventId, body: "欢迎", toAll: false }, ...OF_ORDINARY },
   saveQuestionAction: {
     input: { eventId, id: null, label: "尺码", kind: "TEXT", isAsked: true, options: [] },
