@@ -69,11 +69,11 @@ export const checkInAtDesk = (
     const written = await writeCheckIns(writing, input.day, ids, isHere)
     if (!written.ok || !isHere) return written
     const party = await loadAttendees(writing.tx, input.eventId, ids)
-    const here = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
-    if (here.length === 0) return written
+    const arrived = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
+    if (arrived.length === 0) return written
     const admitted = await writeAnswers(
       writing,
-      here.map(({ id }) => ({ id, reply: "COMING" })),
+      arrived.map(({ id }) => ({ id, reply: "COMING" })),
     )
     // Guests return with their host, but nobody has said that these are here.
     const away = party.filter(({ id, reply }) => !ids.includes(id) && reply === "DECLINED")
