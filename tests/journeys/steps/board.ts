@@ -80,7 +80,7 @@ export async function newMeeting(page: Page, title: string, day: string, room: s
   await form.getByText("编排要求").click()
   await form.getByLabel("固定，自动安排时不调整").check()
   await axe(page)
-  await form.getByRole("button", { name: "保存" }).click()
+  await form.getByRole("button", { name: "保存", exact: true }).click()
   await form.waitFor({ state: "hidden" })
   await block(page, title).waitFor()
 }

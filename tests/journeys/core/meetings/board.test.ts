@@ -322,7 +322,7 @@ test("a new meeting where one clicks twice on the board, and by the room's + alo
   await form.getByLabel("会议名称").fill("联络员碰头会")
   await form.getByLabel("开始", { exact: true }).fill("20:00")
   await form.getByLabel("结束", { exact: true }).fill("20:10")
-  await form.getByRole("button", { name: "保存" }).click()
+  await form.getByRole("button", { name: "保存", exact: true }).click()
   await form.waitFor({ state: "hidden" })
   // Ten minutes are too narrow for words: they stand beside.
   const short = blockIn(page, "第三会议室", "联络员碰头会")

@@ -23,7 +23,7 @@ async function newMeeting(page: Page, title: string, room: RegExp): Promise<void
   const wanted = choice.locator("option").filter({ hasText: room }).first()
   await choice.selectOption((await wanted.getAttribute("value")) ?? "")
   await form.getByLabel("参加范围").fill("主席团成员")
-  await form.getByRole("button", { name: "保存" }).click()
+  await form.getByRole("button", { name: "保存", exact: true }).click()
   await form.waitFor({ state: "hidden" })
   await block(page, title).waitFor()
 }
@@ -106,10 +106,10 @@ test("a conflict is lived with until a day, by name and with a reason; a change 
   const dialog = page.getByRole("dialog", { name: "注明理由并通过" })
   await dialog.getByLabel("理由").fill("已加 20 把椅子")
   await dialog.getByLabel("有效期").selectOption("day")
-  expect(await dialog.getByRole("button", { name: "保存" }).isDisabled()).toBe(true)
+  expect(await dialog.getByRole("button", { name: "保存", exact: true }).isDisabled()).toBe(true)
   await dialog.getByLabel("有效期至").fill("2026-11-30")
   await axe(page)
-  await dialog.getByRole("button", { name: "保存" }).click()
+  await dialog.getByRole("button", { name: "保存", exact: true }).click()
   // The past is refused in the dialog, and what was written stays.
   await dialog
     .getByRole("alert")
@@ -118,7 +118,7 @@ test("a conflict is lived with until a day, by name and with a reason; a change 
     .waitFor()
   expect(await dialog.getByLabel("理由").inputValue()).toBe("已加 20 把椅子")
   await dialog.getByLabel("有效期至").fill(DAY)
-  await dialog.getByRole("button", { name: "保存" }).click()
+  await dialog.getByRole("button", { name: "保存", exact: true }).click()
   await dialog.waitFor({ state: "hidden" })
   const line = findingOf(page, title, small)
   await line.getByText(/✓ 周海燕：已加 20 把椅子（有效期至 1月14日.*）/).waitFor()
@@ -149,7 +149,7 @@ test("a conflict is lived with until a day, by name and with a reason; a change 
   await there.getByLabel("理由").fill("已加 20 把椅子")
   await there.getByLabel("有效期").selectOption("event")
   await axe(page)
-  await there.getByRole("button", { name: "保存" }).click()
+  await there.getByRole("button", { name: "保存", exact: true }).click()
   await there.waitFor({ state: "hidden" })
   await page.getByText(/周海燕：已加 20 把椅子（有效期至 1月15日.*）/).waitFor()
   await page.goto(`/events/${await sample.eventId()}/schedule?day=${DAY}`)
@@ -168,7 +168,7 @@ async function setApproval(page: Page, room: string, wanted: boolean): Promise<v
   const form = page.getByRole("dialog", { name: `修改“${room}”` })
   await openMoreFields(form)
   await form.getByLabel("预订须审批").setChecked(wanted)
-  await form.getByRole("button", { name: "保存" }).click()
+  await form.getByRole("button", { name: "保存", exact: true }).click()
   await form.waitFor({ state: "hidden" })
 }
 
