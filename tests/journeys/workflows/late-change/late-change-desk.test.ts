@@ -354,6 +354,14 @@ test("a plenary of the second day is put off, and the presidium right after it m
     `update "Meeting" set "startsAt" = '2027-01-14 11:15+08', "endsAt" = '2027-01-14 11:45+08' where ${presidium}`,
     [eventId],
   )
+  // A late change starts from the published times.
+  await rows(
+    `update "PlanVersion" set snapshot = jsonb_set(snapshot, '{meetings}', (
+       select jsonb_agg(case when meeting->>'title' = '主席团第三次会议' then meeting || $2::jsonb else meeting end order by at)
+       from jsonb_array_elements(snapshot->'meetings') with ordinality as listed (meeting, at)))
+     where "eventId" = $1`,
+    [eventId, JSON.stringify({ startsAt: "2027-01-14T03:15:00.000Z", endsAt: "2027-01-14T03:45:00.000Z" })],
+  )
   const plenary = (await plans()).find(({ title }) => title === "第二次全体会议")
   const { page, expectFewClicks } = await deskFor("会议改期")
   await choose(page.getByLabel("会议", { exact: true }), plenary?.id ?? "")
