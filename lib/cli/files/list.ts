@@ -3,6 +3,7 @@ import { basename } from "node:path"
 import { messagesIn } from "@/lib/core/imports/queries/message"
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { type Importer, judgeFile } from "@/lib/core/imports/rules/judge"
+import { notesWithoutRead } from "@/lib/core/imports/rules/kept-note"
 import { type ImporterWords, importerWords } from "@/lib/core/imports/rules/wording"
 import type { Columns } from "@/lib/core/imports/schema/list"
 import {
@@ -14,7 +15,6 @@ import {
   type Question,
   TYPED,
 } from "@/lib/core/imports/schema/preview"
-import { listing } from "@/lib/kernel/file-note"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { InputError } from "../input-error"
@@ -78,15 +78,8 @@ function linesOf(question: Question, words: ImporterWords): string[] {
 
 /** Adds what was assumed and left out to the asides. Throws InputError for the first row that cannot be read. */
 function noteAsides(file: string, preview: Omit<Preview, "digest">, words: ImporterWords, reading: Reading): void {
-  const { asides, leavesOut } = reading
-  const unread = preview.tables
-    .flatMap(({ columns }) => columns)
-    .filter(({ use, heading }) => use === KEEP && !reading.readsKept?.(heading))
-  for (const note of preview.notes.flatMap((own) =>
-    own.code === "columns_kept" && reading.readsKept
-      ? listing(own.code, [...new Set(unread.map(({ heading }) => heading))], "columns")
-      : own,
-  )) {
+  const { asides, leavesOut, readsKept } = reading
+  for (const note of readsKept ? notesWithoutRead(preview, readsKept) : preview.notes) {
     // A command stores nothing, and has no sheets to tick.
     const code = { columns_kept: "columns_unread", sheets_left: "unread_sheets" }[note.code] ?? note.code
     asides.notes.push(noteOf({ ...note, code }))

@@ -6,8 +6,8 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
+import { notesWithoutRead } from "@/lib/core/imports/rules/kept-note"
 import type { Preview } from "@/lib/core/imports/schema/preview"
-import { KEEP } from "@/lib/core/imports/schema/preview"
 import { findUnremovable } from "@/lib/core/people/queries/hanging"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import { loadUnitNames } from "@/lib/core/people/queries/placeholders"
@@ -163,17 +163,6 @@ export async function plannedImport(
   return planImport(tx, { list, context, judge }, input)
 }
 
-/** The notes of a preview, in which the columns that are read as answers are not said to be kept. */
-function withoutRead({ notes, tables }: Preview, read: readonly string[]): FileNote[] {
-  const kept = tables
-    .flatMap(({ columns }) => columns)
-    .filter(({ use, heading }) => use === KEEP && !read.includes(heading))
-  const headings = [...new Set(kept.map(({ heading }) => heading))]
-  return notes.flatMap((note) =>
-    note.code === "columns_kept" && read.length > 0 ? listing(note.code, headings, "columns") : note,
-  )
-}
-
 /** What importing a file would do. Refusals: no_such_event, not_allowed, and as `planImport`. */
 export async function previewImport(actor: Actor, input: EventFile): Promise<Outcome<Preview>> {
   const access = await eventFor(actor, input.eventId)
@@ -182,7 +171,9 @@ export async function previewImport(actor: Actor, input: EventFile): Promise<Out
   const planned = await plannedImport(db(), actor, access.event, input)
   if (!planned.ok) return planned
   const { preview, writes } = planned.value
-  return accept(writes.answers ? { ...preview, notes: withoutRead(preview, writes.answers.read) } : preview)
+  const read = writes.answers?.read ?? []
+  if (read.length === 0) return accept(preview)
+  return accept({ ...preview, notes: notesWithoutRead(preview, (heading) => read.includes(heading)) })
 }
 
 /** previewImport for the way to the browser. */
