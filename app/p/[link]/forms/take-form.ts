@@ -7,7 +7,7 @@ import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { recordReading } from "@/lib/workflows/personal-page/store"
-import { replyPageFor } from "@/lib/workflows/personal-page/store/reply"
+import { loadHoldersForm } from "@/lib/workflows/personal-page/store/reply"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
 /**
@@ -33,7 +33,7 @@ export async function takeForm(
   const given = await fields()
   const typed = typedIn(Object.entries(given ?? {}))
   const saysYes = (form === "answer" && typed.answer === "ATTEND") || form === "withdraw-leave"
-  const reply = saysYes ? await replyPageFor(delegate, clock.now()) : null
+  const reply = saysYes ? await loadHoldersForm(delegate, clock.now()) : null
   const outcome = await editPlan(take)(delegate, given)
   // The form has the organiser's questions, and the waiting list.
   if (

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/attendees"
@@ -17,15 +18,17 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
 import { loadPublishedOptions } from "@/lib/session/itineraries/queries/published-options"
 
-async function loadForm(
-  tx: Tx,
+/** The holder's questions and answers. Null if the event has no reply form. */
+export async function loadHoldersForm(
   { eventId, participationId }: DelegateActor,
   now: Date,
+  tx: Tx = db(),
 ): Promise<(OwnForm & { event: EventHead }) | null> {
   const event = (await eventFor(THE_PROGRAM, eventId, tx))?.event ?? null
+  if (!event || !hasGuestList(event)) return null
   const published = await loadPublishedOptions(eventId, tx)
-  const form = event && (await loadOwnForm(tx, event, participationId, published, now))
-  return event && form && { ...form, event }
+  const form = await loadOwnForm(tx, event, participationId, published, now)
+  return form && { ...form, event }
 }
 
 type Needs = { readonly diet: string; readonly accessNeeds: string }
@@ -38,7 +41,7 @@ export type ReplyPage = ShownForm & {
 
 /** The holder's own reply form. Null if the event has none. */
 export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<ReplyPage | null> {
-  const form = await loadForm(db(), delegate, now)
+  const form = await loadHoldersForm(delegate, now)
   if (!form) return null
   const ids = [form.own, ...form.guests].map(({ id }) => id)
   const needs = await db().participation.findMany({
@@ -81,7 +84,7 @@ type Replied = Outcome<
 export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>
   inQueuedTransaction(delegate.eventId, async (tx): Promise<Replied> => {
     const person = await lockPresence(tx, delegate.eventId, delegate.participationId)
-    const form = person && (await loadForm(tx, delegate, now))
+    const form = person && (await loadHoldersForm(delegate, now, tx))
     if (!form?.isOpen) return refuse({ code: "reply_form_closed" })
     const isComing = reply.reply === "COMING"
     const fault = findReplyFault(reply, form)
