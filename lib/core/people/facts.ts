@@ -35,7 +35,6 @@ const reads = {
     "companions",
     "tasksOnly",
     "listedUntil",
-    "guestOfId",
   ],
   Question: ["id", "kind"],
   QuestionAnswer: ["participationId", "questionId", "optionId", "isWaiting"],

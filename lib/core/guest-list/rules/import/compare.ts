@@ -4,6 +4,7 @@ import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Attendee, Question, Reply } from "../../schema"
 import { areSame, valuesOf } from "../answers"
+import { nameGiven } from "../guests"
 import type { AnswerColumn, EventAsks } from "./columns"
 import type { RowAnswers } from "./values"
 
@@ -102,7 +103,7 @@ export function compareAnswers(
     })
     for (const other of joining) inParty.add(other).add(at)
     if (joining.length > 0) found.partnerAt = joining
-    const party = (parties.get(before?.id ?? "") ?? []).map(({ name, isUnnamed }) => (isUnnamed ? "" : name))
+    const party = (parties.get(before?.id ?? "") ?? []).map(nameGiven)
     const names = (row.guests ?? []).filter(
       (name) => party.includes(name) || name === "" || !(rowsNamed.has(name) || listedNames.has(name)),
     )

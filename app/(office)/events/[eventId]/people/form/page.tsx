@@ -30,11 +30,11 @@ export async function generateMetadata() {
 export default async function ReplyFormPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
   const { eventId } = await params
+  const [t, locale] = await Promise.all([getTranslations("guestList"), currentLocale()])
   const found = await replyFormFor(actor, eventId)
-  const overview = await registrationFor(actor, eventId, clock.now(), await currentLocale())
+  const overview = await registrationFor(actor, eventId, clock.now(), locale)
   if (!found || !overview) notFound()
   const { event, form, questions, demands, unanswered } = found
-  const [t, locale] = await Promise.all([getTranslations("guestList"), currentLocale()])
   const sessions = found.sessions.map(({ id, title, startsAt }) => ({
     id,
     title,

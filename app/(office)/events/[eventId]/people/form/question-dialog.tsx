@@ -31,6 +31,13 @@ const rowsOf = (question?: Question): Row[] =>
     meetingIds: sessions.map(({ id }) => id),
   })) ?? [blankRow(0), blankRow(1)]
 
+const sessionOptions = (sessions: readonly Session[]): ReactElement[] =>
+  sessions.map(({ id, label }) => (
+    <option key={id} value={id}>
+      {label}
+    </option>
+  ))
+
 type OptionProps = {
   row: Row
   number: number
@@ -61,11 +68,7 @@ function OptionFields({ row, number, kind, sessions, onChange, onRemove }: Optio
           onChange={({ target }) => link(target.value)}
         >
           <option value="">{t("question.noSession")}</option>
-          {sessions.map(({ id, label }) => (
-            <option key={id} value={id}>
-              {label}
-            </option>
-          ))}
+          {sessionOptions(sessions)}
         </SelectField>
       ) : null}
       {isYesNo ? null : (
@@ -148,11 +151,7 @@ function QuestionForm({ eventId, question, sessions, onDone }: Props & { onDone:
           onChange={({ target }) => setOwn({ ...own, servedAtId: target.value || null })}
         >
           <option value="">{t("question.everyMeal")}</option>
-          {sessions.map(({ id, label }) => (
-            <option key={id} value={id}>
-              {label}
-            </option>
-          ))}
+          {sessionOptions(sessions)}
         </SelectField>
       ) : null}
       {shown.map((row, at) => (
