@@ -47,7 +47,13 @@ export type ScopeItem = Partial<ItemCall> & {
   optionId?: string
   /** 可不参加; undefined = required. */
   optional?: boolean
+  /** A chair who is billed as moderator. */
+  moderator?: boolean
 }
+
+export const MOST_OTHER_ROOMS = 20
+export const LONGEST_DESCRIPTION = 4000
+export const LONGEST_TRACK = 80
 
 /** This meeting starts at least `minutes` and `days` (whole calendar days) after the end of another one. */
 export const waitsFor = z.object({
@@ -71,7 +77,13 @@ export type MeetingPlan = {
   from: number | null
   to: number | null
   roomId: string | null
+  /** Rooms that it takes besides the main one. See `roomIdsOf`. */
+  otherRoomIds?: readonly string[]
   layout: string
+  description?: string
+  track?: string
+  /** People sit where they like. */
+  freeSeating?: boolean
   scopes: readonly ScopeItem[]
   scopeText: string
   chairText: string

@@ -24,7 +24,7 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { planTable } from "@/lib/kernel/tables/table"
-import { SCOPE_KINDS, SCOPE_ROLES, waitsFor } from "./schema"
+import { MOST_OTHER_ROOMS, SCOPE_KINDS, SCOPE_ROLES, waitsFor } from "./schema"
 
 const participationIds = code(z.array(id.schema).max(500).default([]))
 
@@ -39,7 +39,11 @@ export const meetingTables = {
       startsAt: moment,
       endsAt: moment,
       roomId: perhaps("Room"),
+      otherRoomIds: code(z.array(id.schema).max(MOST_OTHER_ROOMS).default([])),
       layout: label(),
+      description: prose(),
+      track: label(),
+      freeSeating: flag,
       scopeText: prose(),
       chairText: prose(),
       note: prose(),
@@ -62,6 +66,7 @@ export const meetingTables = {
     meetingId: of("Meeting"),
     role: choice(SCOPE_ROLES),
     optional: flag,
+    moderator: flag,
     kind: choice(SCOPE_KINDS),
     ref: prose(),
     participationId: cascading(perhaps("Participation")),

@@ -72,6 +72,7 @@ export const peopleTables = {
       imported: personal(anyRecord),
       keptColumns: personal(keptColumns),
       tasksOnly: flag,
+      sessionsOnly: flag,
       listedFrom: thisTimeOnly(moment),
       listedUntil: thisTimeOnly(moment),
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),

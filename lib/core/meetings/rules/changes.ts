@@ -12,12 +12,14 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   to: meeting.to,
   roomId: meeting.roomId,
   layout: meeting.layout,
-  scopes: meeting.scopes.map(({ role, kind, ref, participationId, optional, ...call }) => ({
+  scopes: meeting.scopes.map(({ role, kind, ref, participationId, optional, moderator, optionId, ...call }) => ({
     role,
     kind,
     ref,
     participationId,
     ...(optional ? { optional } : {}),
+    ...(moderator ? { moderator } : {}),
+    ...(optionId ? { optionId } : {}),
     ...pickCall(call),
   })),
   scopeText: meeting.scopeText,
@@ -33,6 +35,10 @@ export const stateOf = (meeting: MeetingPlan): MeetingState => ({
   waitsFor: (meeting.waitsFor ?? []).map(({ meetingId, minutes, days }) => ({ meetingId, minutes, days })),
   pinned: meeting.pinned ?? false,
   externalId: meeting.externalId ?? "",
+  otherRoomIds: [...(meeting.otherRoomIds ?? [])],
+  description: meeting.description ?? "",
+  track: meeting.track ?? "",
+  freeSeating: meeting.freeSeating ?? false,
 })
 
 type Field = keyof MeetingState
@@ -78,7 +84,7 @@ export function isAsBefore(meeting: MeetingPlan | undefined, { before }: Meeting
 }
 
 /** Where and when a meeting is belongs together: whoever changes one of these has changed the place. */
-const PLACE: readonly string[] = ["from", "to", "roomId", "cancelled", "minutes"]
+const PLACE: readonly string[] = ["from", "to", "roomId", "otherRoomIds", "cancelled", "minutes"]
 
 /** What a change touches: the meeting, and which part of it. */
 export const touchedBy = ({ id, before, after }: MeetingChange): string[] =>

@@ -15,6 +15,7 @@ export type MeetingRow = Omit<MeetingPlan, "from" | "to" | "cancelled" | "waitsF
     ref: string
     participationId: string | null
     optional: boolean
+    moderator?: boolean
     optionId?: string | null
     agendaItems?: readonly number[] | null
     arrivalMinutes?: number | null
@@ -46,13 +47,14 @@ export const planOfRow = ({
   ...(keptColumns?.length ? { keptColumns } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
-    ({ role, kind, ref, participationId, optional, optionId, ...call }) =>
+    ({ role, kind, ref, participationId, optional, moderator, optionId, ...call }) =>
       ({
         role,
         kind,
         ref,
         participationId,
         ...(optional && { optional }),
+        ...(moderator && { moderator }),
         ...(optionId && { optionId }),
         ...pickCall(call),
       }) as ScopeItem,

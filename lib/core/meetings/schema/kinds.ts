@@ -66,6 +66,11 @@ const KINDS = {
     quorum: "committee",
   },
   COMMITTEE: { ...ORDINARY, words: ["专门会议", "专门委员会会议", "Committee", "Committee meeting"] },
+  TALK: { ...ORDINARY, words: ["演讲", "Talk"] },
+  PANEL: { ...ORDINARY, words: ["专题讨论", "Panel"] },
+  WORKSHOP: { ...ORDINARY, words: ["工作坊", "Workshop"] },
+  BREAK: { ...ORDINARY, words: ["休息", "Break"], seated: false, meal: "dropIn" },
+  RECEPTION: { ...ORDINARY, words: ["招待会", "Reception"] },
   MEAL: { ...ORDINARY, words: ["用餐", "就餐", "Meal"], meal: "isMeal" },
   OTHER: { ...ORDINARY, words: ["其他", "其它", "Other"] },
 } as const satisfies Record<string, KindRules>

@@ -20,6 +20,7 @@ const stateV1 = z.object({
       ref: text,
       participationId: text.nullable(),
       optional: z.boolean().optional(),
+      moderator: z.boolean().optional(),
       optionId: text.optional(),
       agendaItems: z.array(z.number()).optional(),
       arrivalMinutes: z.number().optional(),
@@ -46,6 +47,10 @@ const stateV1 = z.object({
   waitsFor: z.array(z.object({ meetingId: text, minutes: z.number(), days: z.number() })),
   pinned: z.boolean(),
   externalId: text,
+  otherRoomIds: z.array(text).optional(),
+  description: text.optional(),
+  track: text.optional(),
+  freeSeating: z.boolean().optional(),
 })
 export type MeetingState = z.output<typeof stateV1>
 

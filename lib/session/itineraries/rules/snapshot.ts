@@ -3,6 +3,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { callsIn } from "@/lib/core/meetings/rules/item-calls"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { indexRoster, type RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { hasChosenRole } from "@/lib/core/people/rules/heads"
@@ -40,7 +41,7 @@ export type DraftRows = {
  */
 export function buildSnapshot(rows: DraftRows): PlanSnapshot {
   const { id, title, shortTitle, startsOn, endsOn, zone, settings } = rows.event
-  const usedRooms = new Set(rows.meetings.map((meeting) => meeting.roomId))
+  const usedRooms = new Set(rows.meetings.flatMap(roomIdsOf))
   const usedHalls = new Set(rows.plans.map((plan) => plan.hallId))
   const halls = rows.halls.filter((hall) => usedHalls.has(hall.id))
   const listed = new Set(rows.people.map((person) => person.id))
@@ -70,6 +71,7 @@ function withChosenRole({ optionIds: _options, guestOfId: _host, ...person }: Pa
 function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): SnapshotMeeting {
   const { id, parentId, code, title, kind, roomId, scopeText, chairText, note, dress, cancelled, agenda } = meeting
   const lists = frozenLists(meeting, roster, presence)
+  const moderate = meeting.scopes.flatMap((item) => (item.moderator && item.participationId) || [])
   const calls = [...callsIn(meeting.scopes)].flatMap(([calledId, call]) => {
     const substituteId = lists.away?.find(({ participationId }) => participationId === calledId)?.substituteId
     const isGuest = substituteId && !resolveScope(meeting.scopes, roster).has(substituteId)
@@ -92,7 +94,11 @@ function frozen(meeting: MeetingPlan, roster: RosterIndex, presence: Presence): 
     // As it is frozen, or the draft would always differ from what was sent.
     agenda: agenda.map(({ title, minutes, speaker }) => ({ title, minutes, speaker })),
     ...(meeting.externalId ? { externalId: meeting.externalId } : {}),
+    ...(meeting.description ? { description: meeting.description } : {}),
+    ...(meeting.track ? { track: meeting.track } : {}),
+    ...(meeting.otherRoomIds?.length ? { otherRoomIds: meeting.otherRoomIds } : {}),
     ...lists,
+    ...(moderate.length > 0 && { moderate }),
     ...(calls.length > 0 && { calls }),
   }
 }

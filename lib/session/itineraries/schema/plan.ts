@@ -83,6 +83,11 @@ const planV2 = planV1.extend({
         notOpenTo: z.array(z.string()).readonly().optional(),
         calls: z.array(callV2).readonly().optional(),
         live: liveV2.optional(),
+        description: z.string().optional(),
+        track: z.string().optional(),
+        otherRoomIds: z.array(z.string()).readonly().optional(),
+        /** Those of `chair` who are billed as moderators. */
+        moderate: participationIds.optional(),
       }),
     )
     .readonly(),
