@@ -1,0 +1,29 @@
+import type { CSSProperties, ReactNode } from "react"
+import { NO_TRACK, type TrackColour } from "@/lib/core/meetings/rules/tracks"
+
+export const CARD =
+  "relative my-px flex min-w-0 flex-col items-stretch rounded-md border-0 border-l-4 px-2 py-1 text-left text-ink text-sm leading-snug"
+
+export const cardColours = ({ fill, edge }: TrackColour = NO_TRACK): CSSProperties => ({
+  backgroundColor: fill,
+  borderColor: edge,
+})
+
+/** Up to this length, in minutes, a card's details follow its title on the same line. */
+const SHORT = 30
+
+type Props = { title: ReactNode; minutes: number; details: readonly string[]; children?: ReactNode }
+
+/** The text of a card. The title is never shortened. */
+export function CardFace({ title, minutes, details, children }: Props): ReactNode {
+  const isShort = minutes <= SHORT
+  return (
+    <span className="block break-words">
+      <span data-title className={`font-semibold text-base leading-tight ${isShort ? "mr-1" : "block"}`}>
+        {title}
+      </span>{" "}
+      <span className={`text-ink-2 ${isShort ? "" : "line-clamp-4"}`}>{details.filter(Boolean).join(" · ")}</span>{" "}
+      {children}
+    </span>
+  )
+}
