@@ -32,17 +32,6 @@ const isBreak = ({ kind, from, to }: MeetingPlan): boolean =>
 
 const isMeal = ({ kind }: Pick<MeetingPlan, "kind">): boolean => kindRules(kind).meal === "isMeal"
 
-/** People walk about at these, so they get seats only on request. */
-const WITHOUT_FIXED_SEATS = /\b(?:tour|site visit|excursion|buffet)\b|参观|观摩|自助/i
-
-/** The word ends the name of the occasion: "Welcome reception" is one, and "The reception of Homer" is not. */
-const INFORMAL =
-  /\b(?:breakfast|brunch|lunch|coffee|tea|refreshments|break|reception|drinks|networking|registration)(?:$| ?[,:(/&+]| (?:[-–—]|and|with|in|at) )|(?:[早午中]餐|茶歇|休息|酒会|报到|签到)(?:$|[：（(、及与和])/i
-const FORMAL_MEAL = /\b(?:dinner|banquet)\b|宴/i
-
-const hasFreeSeating = ({ title }: MeetingPlan): boolean =>
-  WITHOUT_FIXED_SEATS.test(title) || (INFORMAL.test(title) && !FORMAL_MEAL.test(title))
-
 /** One of several parallel sessions that people sign up for. */
 const isOneChoice = ({ id, from, to }: MeetingPlan, all: readonly MeetingPlan[]): boolean =>
   all.some(
@@ -86,7 +75,7 @@ export async function unseatedMeetings(eventId: string): Promise<UnseatedMeeting
     const isCommon = meeting.scopes.some(isSignedUp)
       ? (isMeal(meeting) || coming * 2 > expected.length) && !isOneChoice(meeting, meetings)
       : coming === expected.length
-    const isForEverybody = !isOpen && isCommon && !hasFreeSeating(meeting)
+    const isForEverybody = !isOpen && isCommon && !meeting.freeSeating
     return {
       meeting,
       roomName: room.name,

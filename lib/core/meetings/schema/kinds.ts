@@ -119,13 +119,21 @@ const EVERYDAY_TITLES: readonly (readonly [RegExp, MeetingKind])[] = [
     "REGISTRATION",
   ],
   [
-    /^(?:[\w'’&/-]+ ){0,2}(?:breakfast|brunch|lunch|luncheon|dinner|supper|banquet|coffee|tea|refreshments?)(?: break| (?:and|&) (?:networking|exhibition|posters|awards))?$/i,
+    /^(?:[\w'’&/-]+ ){0,2}(?:breakfast|brunch|lunch|luncheon|dinner|supper|banquet)(?: break| (?:and|&) (?:networking|exhibition|posters|awards))?$/i,
     "MEAL",
   ],
-  [/(?:[早午中晚用就]餐|[午晚]宴|自助餐|茶歇)$/, "MEAL"],
+  [/(?:[早午中晚用就]餐|[午晚]宴|自助餐)$/, "MEAL"],
+  [
+    /^(?:[\w'’&/-]+ ){0,2}(?:coffee|tea|refreshments?|break)(?: (?:and|&) (?:networking|exhibition|posters))?$|(?:茶歇|休息)$/i,
+    "BREAK",
+  ],
+  [/^(?:[\w'’&/-]+ ){0,2}(?:reception|drinks)$|(?:酒会|招待会)$/i, "RECEPTION"],
+  [/\b(?:workshop|tutorial|masterclass)(?: \w{1,2})?$|工作坊$/i, "WORKSHOP"],
+  [/\b(?:panel(?: discussion)?|round ?table)(?: \w{1,2})?$|圆桌(?:论坛|对话|讨论)$/i, "PANEL"],
+  [/\b(?:keynote|talks?|lecture)(?: \w{1,2})?$|(?:演讲|讲座|主旨报告)$/i, "TALK"],
 ]
 
-/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. An ordinary event also gets meals and registration. */
+/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. An ordinary event also gets everyday kinds. This only proposes a kind at entry. */
 export function kindOfTitle(title: string, { followsCongressRules } = { followsCongressRules: true }): string {
   const plain = (title.split(/[:：]/u)[0] ?? "")
     .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")

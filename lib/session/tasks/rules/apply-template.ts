@@ -1,7 +1,7 @@
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { beginsTogether, isMeetingKind, isPlenary, usualWord } from "@/lib/core/meetings/schema/kinds"
+import { beginsTogether, isMeetingKind, isPlenary, kindFromWords, usualWord } from "@/lib/core/meetings/schema/kinds"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 import { listed, withRemark } from "@/lib/kernel/listed"
 import { usesChineseScript } from "@/lib/kernel/locale"
@@ -46,7 +46,9 @@ function scopeName(scope: string): string {
 
 function meetingsOfScope(scope: string, { meetings, only, kindNames = {} }: Ground): (MeetingPlan | null)[] {
   const fits = (meeting: MeetingPlan): boolean =>
-    scope === "PLENARY" ? isPlenary(meeting) : meeting.kind === scope || kindNames[meeting.kind] === scope
+    scope === "PLENARY"
+      ? isPlenary(meeting)
+      : kindFromWords(meeting.kind) === kindFromWords(scope) || kindNames[meeting.kind] === scope
   if (only) return scope === "event" || scope === "meeting" || fits(only) ? [only] : []
   if (scope === "event") return [null]
   return meetings.filter(

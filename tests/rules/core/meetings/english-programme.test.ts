@@ -82,13 +82,17 @@ test.each([
 
 test.each([
   ["Gala dinner", "MEAL"],
-  ["Coffee break", "MEAL"],
+  ["Coffee break", "BREAK"],
+  ["Welcome reception", "RECEPTION"],
+  ["Panel: What funders want", "PANEL"],
+  ["Opening keynote: Soil", "TALK"],
+  ["Solar panel recycling", "OTHER"],
   ["Lunch (buffet)", "MEAL"],
   ["欢迎晚宴", "MEAL"],
   ["Registration and coffee", "REGISTRATION"],
   ["Dinner committee", "OTHER"],
   ["The future of coffee", "OTHER"],
-  ["Workshop: Registration", "OTHER"],
+  ["Workshop: Registration", "WORKSHOP"],
 ])("%s is of the kind %s, except at a congress", (title, kind) => {
   expect(kindOfTitle(title)).toBe("OTHER")
   expect(kindOfTitle(title, traitsOf("ordinary"))).toBe(kind)
