@@ -1,3 +1,4 @@
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isSame } from "@/lib/kernel/same"
 import type { Change } from "./change"
@@ -71,7 +72,7 @@ function ofMeeting(was: MeetingPlan, is: MeetingPlan | undefined): ChangeKind[] 
   const differs = {
     moved: was.from !== is.from,
     lengthened: lengthOf(was) !== lengthOf(is),
-    relocated: was.roomId !== is.roomId,
+    relocated: roomsKey(was) !== roomsKey(is),
     agendaChanged: !isSame(was.agenda, is.agenda),
   }
   return ([...PLACED, "agendaChanged"] as const).filter((kind) => differs[kind])

@@ -22,6 +22,8 @@ export type Column<Schema extends z.ZodType = z.ZodType> = {
   readonly holds: Holds
   /** The table of the row whose id it holds. */
   readonly refers?: string
+  /** It holds a list of such ids. */
+  readonly many?: true
   /** The row that it refers to may be gone. */
   readonly loose?: true
   /** Although it may be null, its row is deleted with the row that it refers to. */
@@ -95,6 +97,20 @@ export const perhaps = (table: string) => ({
   ...code(rowId.nullable().default(null).meta({ refers: table })),
   refers: table,
 })
+/** A list of at most `most` such ids. The database does not check them. */
+export const several = (table: string, most: number) =>
+  ({
+    ...code(
+      z
+        .array(rowId.meta({ refers: table }))
+        .max(most)
+        .default([]),
+    ),
+    refers: table,
+    many: true,
+  }) as const
+/** The ids in the value of a column that refers to other rows. */
+export const idsIn = (value: unknown): unknown[] => (Array.isArray(value) ? value : value === null ? [] : [value])
 /** Marks a reference that may be null, but whose row goes with the row that it refers to. */
 export const cascading = <Schema extends z.ZodType>(column: Column<Schema>): Column<Schema> => ({
   ...column,

@@ -1,3 +1,4 @@
+import { idsIn } from "./columns"
 import {
   type AnyRow,
   type AnyRows,
@@ -25,7 +26,8 @@ function usedIds(order: readonly [string, Table][], rows: AnyRows): Set<unknown>
   for (const [name, table] of [...order].reverse()) {
     const references = referencesOf(table)
     for (const row of rows[name] ?? [])
-      if (!table.belongsTo || used.has(row.id)) for (const column of references) used.add(row[column.name])
+      if (!table.belongsTo || used.has(row.id))
+        for (const column of references) for (const id of idsIn(row[column.name])) used.add(id)
   }
   return used
 }
@@ -48,7 +50,7 @@ export function planRows(tables: Tables, given: AnyRows, leaves: (table: Table, 
       const references = referencesOf(table)
       rows[name] = (rows[name] ?? []).flatMap((row): AnyRow[] => {
         if (table.belongsTo && !table.comesWith && !used.has(row.id)) return []
-        const broken = references.filter((column) => row[column.name] !== null && !present.has(row[column.name]))
+        const broken = references.filter((column) => idsIn(row[column.name]).some((id) => !present.has(id)))
         if (broken.some(({ cascades, schema }) => cascades || !schema.safeParse(null).success)) return []
         return [
           broken.length > 0 ? { ...row, ...Object.fromEntries(broken.map((column) => [column.name, null])) } : row,

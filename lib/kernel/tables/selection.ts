@@ -26,7 +26,8 @@ function ofEvent(tables: Tables, name: string, isEvent: string, narrowed: boolea
     return through(key, table.partOf, key)
   }
   const parent = columnsOf(table).find(
-    ({ refers, loose, schema }) => refers && !loose && !tables[refers]?.belongsTo && !schema.safeParse(null).success,
+    ({ refers, loose, many, schema }) =>
+      refers && !loose && !many && !tables[refers]?.belongsTo && !schema.safeParse(null).success,
   )
   if (!parent?.refers) throw new Error(`${name} needs a column of("…") that leads to an event, or belongsTo: "office"`)
   return through(parent.name, parent.refers, "id")
@@ -39,7 +40,8 @@ function usedRows(tables: Tables, name: string, trail: readonly string[] = []): 
       .filter(({ refers }) => refers === name && user !== name && !trail.includes(user))
       .map((column) => {
         const where = table.belongsTo ? usedRows(tables, user, [...trail, name]) : ofEvent(tables, user, "= $1", true)
-        return where === "false" ? "" : `SELECT "${column.name}" FROM "${user}" WHERE ${where}`
+        const ids = column.many ? `unnest("${column.name}")` : `"${column.name}"`
+        return where === "false" ? "" : `SELECT ${ids} FROM "${user}" WHERE ${where}`
       })
       .filter(Boolean),
   )

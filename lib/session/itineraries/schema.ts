@@ -17,7 +17,7 @@ export type SnapshotMeeting = PlanSnapshot["meetings"][number]
 export type ItineraryEntry = Newest<typeof entriesFormat>[number] & {
   /** The person is away because they may not attend. It is worked out on reading, and never stored. */
   bar?: Bar
-  /** Tells a renamed room from another one. It comes from the plan, and is never stored. */
+  /** The `roomsKey`, which tells a renamed room from another one. It comes from the plan, and is never stored. */
   roomId?: string
 }
 /** A difference for one person between two versions. Texts are messages `changes.<code>`. */

@@ -10,7 +10,7 @@ type ClosedMeeting = { readonly id: string; readonly title: string; readonly fac
 /** A delegation counts by its id, so that it can be renamed. The people of a small meeting are the list of its event. */
 const closedMeetings = (tx: Tx, eventId: string): Promise<ClosedMeeting[]> => tx.$queryRaw`
   ${PREPARED} SELECT m.id, m.title, md5(json_build_array(
-    m.title, m.kind, m."startsAt", m."endsAt", m."roomId", m."cancelledAt", m."chairText",
+    m.title, m.kind, m."startsAt", m."endsAt", m."roomId", m."otherRoomIds", m."cancelledAt", m."chairText",
     ARRAY(SELECT DISTINCT concat_ws(' ', s.role, s.kind, s.optional, s."participationId", coalesce(g.id, s.ref))
       FROM "MeetingScope" s LEFT JOIN "Group" g ON s.kind = 'GROUP' AND g."eventId" = m."eventId" AND g.name = s.ref
       WHERE s."meetingId" = m.id ORDER BY 1),

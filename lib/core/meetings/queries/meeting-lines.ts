@@ -6,6 +6,7 @@ import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PlanPart } from "../checks"
 import { isOfficeOnly } from "../rules/calling"
+import { joinedRoom } from "../rules/rooms"
 
 /** The room and the agenda. */
 export function meetingLines(
@@ -13,7 +14,7 @@ export function meetingLines(
   { plan }: PlanPart,
 ): MeetingLine[] {
   const t = wordsFor(locale, "meetings.onPage")
-  const room = plan.rooms.find(({ id }) => id === meeting.roomId)
+  const room = joinedRoom(meeting, plan.rooms)
   const href = isSmallMeeting(event)
     ? `/meetings/${meeting.id}/edit`
     : `/events/${event.id}/schedule?meeting=${meeting.id}`

@@ -1,5 +1,6 @@
 import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "../schema"
+import { roomIdsOf } from "./rooms"
 import { meetingTree } from "./tree"
 
 /**
@@ -18,6 +19,9 @@ export type RoomHold = {
 }
 
 export type RoomMargins = { id: string; setUpMinutes: number; clearAwayMinutes: number }
+
+/** A meeting has one hold in each of its rooms. */
+export const holdKey = (meetingId: string, roomId: string): string => `${meetingId} ${roomId}`
 
 /** For sorted lists of numbers: true when `outer` contains all of `inner`. */
 export function isSubset(inner: Int32Array, outer: Int32Array): boolean {
@@ -45,32 +49,31 @@ export function roomHolds(
   const placed = meetings.filter(
     (m) => !m.cancelled && m.roomId !== null && m.from !== null && m.to !== null && m.from < m.to,
   )
-  const byId = new Map(placed.map((meeting) => [meeting.id, meeting]))
   const ordered = [...placed].sort(
     (a, b) =>
       tree.depthOf(a.id) - tree.depthOf(b.id) || (a.from as number) - (b.from as number) || a.position - b.position,
   )
   const holdOf = new Map<string, RoomHold>()
   const holds: RoomHold[] = []
-  for (const meeting of ordered) {
-    const from = meeting.from as number
-    const to = meeting.to as number
-    const roomId = meeting.roomId as string
-    const above = tree.ancestorsOf(meeting.id).find((id) => byId.get(id)?.roomId === roomId)
-    const hold = above === undefined ? undefined : holdOf.get(above)
-    if (hold && above !== undefined && from <= hold.held.to && to >= hold.held.from) {
-      const covering = peopleOf(above)
-      if (covering.length === 0 || isSubset(peopleOf(meeting.id), covering)) {
-        hold.held = { from: Math.min(hold.held.from, from), to: Math.max(hold.held.to, to) }
-        hold.members.push(meeting.id)
-        holdOf.set(meeting.id, hold)
-        continue
+  for (const meeting of ordered)
+    for (const roomId of roomIdsOf(meeting)) {
+      const from = meeting.from as number
+      const to = meeting.to as number
+      const above = tree.ancestorsOf(meeting.id).find((id) => holdOf.has(holdKey(id, roomId)))
+      const hold = above === undefined ? undefined : holdOf.get(holdKey(above, roomId))
+      if (hold && above !== undefined && from <= hold.held.to && to >= hold.held.from) {
+        const covering = peopleOf(above)
+        if (covering.length === 0 || isSubset(peopleOf(meeting.id), covering)) {
+          hold.held = { from: Math.min(hold.held.from, from), to: Math.max(hold.held.to, to) }
+          hold.members.push(meeting.id)
+          holdOf.set(holdKey(meeting.id, roomId), hold)
+          continue
+        }
       }
+      const own: RoomHold = { meetingId: meeting.id, roomId, from, to, held: { from, to }, members: [meeting.id] }
+      holds.push(own)
+      holdOf.set(holdKey(meeting.id, roomId), own)
     }
-    const own: RoomHold = { meetingId: meeting.id, roomId, from, to, held: { from, to }, members: [meeting.id] }
-    holds.push(own)
-    holdOf.set(meeting.id, own)
-  }
   for (const hold of holds) {
     const room = margins.get(hold.roomId)
     hold.from = hold.held.from - (room?.setUpMinutes ?? 0)

@@ -1,5 +1,6 @@
 import type { MeetingPlan } from "../schema"
 import { draftSlots } from "./group-slots"
+import { withMainRoom } from "./rooms"
 import { familyOf } from "./tree"
 
 export type Move = {
@@ -19,7 +20,7 @@ export type Move = {
 export function movedMeetings(meetings: readonly MeetingPlan[], move: Move): MeetingPlan[] {
   const main = meetings.find((meeting) => meeting.id === move.meetingId)
   if (!main) return []
-  const moved: MeetingPlan[] = [{ ...main, from: move.from, to: move.to, roomId: move.roomId }]
+  const moved: MeetingPlan[] = [{ ...withMainRoom(main, move.roomId), from: move.from, to: move.to }]
   if (move.slot && (move.from !== main.from || move.to !== main.to))
     for (const { meeting } of draftSlots(meetings).get(main.id)?.members ?? [])
       if (meeting.id !== main.id && !meeting.closed) moved.push({ ...meeting, from: move.from, to: move.to })
@@ -31,7 +32,7 @@ export function movedMeetings(meetings: readonly MeetingPlan[], move: Move): Mee
     const from = below.from === null ? null : below.from + shift
     const to = below.to === null ? null : below.to + shift
     const roomId = below.roomId === main.roomId ? move.roomId : below.roomId
-    if (from !== below.from || roomId !== below.roomId) moved.push({ ...below, from, to, roomId })
+    if (from !== below.from || roomId !== below.roomId) moved.push({ ...withMainRoom(below, roomId), from, to })
   }
   return moved
 }

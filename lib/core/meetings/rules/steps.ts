@@ -1,4 +1,5 @@
 import type { MeetingPlan } from "../schema"
+import { withMainRoom } from "./rooms"
 
 /** The room and time of a meeting. `from` and `to` null = unscheduled. */
 export type MeetingPlace = { roomId: string | null; from: number | null; to: number | null }
@@ -31,6 +32,6 @@ export function afterStep(meetings: readonly MeetingPlan[], step: BoardStep): re
     const spot = spots.get(meeting.id)
     if (!spot || isSamePlace(spot, meeting)) return meeting
     const length = spot.from === null && meeting.from !== null && meeting.to !== null ? meeting.to - meeting.from : null
-    return { ...meeting, ...spot, ...(length === null ? {} : { minutes: length }) }
+    return { ...withMainRoom(meeting, spot.roomId), ...spot, ...(length === null ? {} : { minutes: length }) }
   })
 }

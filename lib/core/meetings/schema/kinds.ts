@@ -88,6 +88,10 @@ export const kindRules = (kind: string): KindRules => KINDS[isMeetingKind(kind) 
 /** Whether people must be in their places when it begins. Not for registration and meals, where they come and go. */
 export const beginsTogether = (kind: string): boolean => kindRules(kind).seated && kindRules(kind).meal !== "isMeal"
 
+/** True for meals and breaks. */
+export const isPause = ({ kind }: { readonly kind: string }): boolean =>
+  kind === "BREAK" || kindRules(kind).meal === "isMeal"
+
 /** True for 全体会议 and 预备会议. */
 export const isPlenary = ({ kind }: { readonly kind: string }): boolean => kindRules(kind).plenary
 

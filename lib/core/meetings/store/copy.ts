@@ -38,7 +38,7 @@ export const copyMeeting = (actor: Actor, input: CopyMeeting): Promise<Outcome<{
       if (!made.ok) return made
       slot = made.value
     }
-    const { parentId, kind, layout, scopeText, chairText, note, dress } = source
+    const { parentId, kind, layout, scopeText, chairText, note, dress, description, track, freeSeating } = source
     const length = source.from !== null && source.to !== null ? source.to - source.from : (source.minutes ?? null)
     const row = await tx.meeting.create({
       data: {
@@ -49,11 +49,15 @@ export const copyMeeting = (actor: Actor, input: CopyMeeting): Promise<Outcome<{
         startsAt: asDate(slot.from),
         endsAt: asDate(slot.to),
         roomId: input.keepRoom ? source.roomId : null,
+        otherRoomIds: input.keepRoom ? [...(source.otherRoomIds ?? [])] : [],
         layout,
         scopeText,
         chairText,
         note,
         dress,
+        description,
+        track,
+        freeSeating,
         minutes: length,
         equipment: [...(source.equipment ?? [])],
         position: meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1,

@@ -4,8 +4,9 @@ import { lockRooms } from "@/lib/core/holds/store/transaction"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { type RoomHold, type RoomMargins, roomHolds } from "../rules/holds"
+import { holdKey, type RoomHold, type RoomMargins, roomHolds } from "../rules/holds"
 import { resolveNumbers } from "../rules/resolve"
+import { roomIdsOf } from "../rules/rooms"
 import { indexRoster } from "../rules/roster-index"
 import { meetingTree } from "../rules/tree"
 import { keepDistance } from "./keep-distance"
@@ -48,15 +49,15 @@ const rowOf = (row: Omit<Row, "from" | "to"> & { from: Date; to: Date }): Row =>
 async function peopleLookup({ meetings, roster }: OpenedMeetings): Promise<(id: string) => Int32Array> {
   const tree = meetingTree(meetings)
   const byId = new Map(meetings.map((meeting) => [meeting.id, meeting]))
-  const shared = meetings.some(
-    (m) => m.roomId !== null && tree.ancestorsOf(m.id).some((id) => byId.get(id)?.roomId === m.roomId),
+  const rooms = new Map(meetings.map((meeting) => [meeting.id, roomIdsOf(meeting)]))
+  const shared = [...rooms].some(([id, own]) =>
+    tree.ancestorsOf(id).some((above) => rooms.get(above)?.some((roomId) => own.includes(roomId))),
   )
   const people = indexRoster(shared ? (await roster()).participants : [])
   return (id) => resolveNumbers(byId.get(id)?.scopes ?? [], people)
 }
 
-const sameHold = (row: Row, hold: RoomHold): boolean =>
-  row.subjectId === hold.roomId && row.from === hold.from && row.to === hold.to
+const sameHold = (row: Row, hold: RoomHold): boolean => row.from === hold.from && row.to === hold.to
 
 /** In these rooms: stored holds that no meeting needs, those with a new title, and the holds that are missing. */
 async function outdatedHolds(
@@ -67,7 +68,9 @@ async function outdatedHolds(
   const roomIds = new Set(rooms.map(({ id }) => id))
   const titles = titlesOf(opened)
   const holds = roomHolds(opened.meetings, rooms, await peopleLookup(opened))
-  const missing = new Map(holds.filter(({ roomId }) => roomIds.has(roomId)).map((hold) => [hold.meetingId, hold]))
+  const missing = new Map(
+    holds.filter(({ roomId }) => roomIds.has(roomId)).map((hold) => [holdKey(hold.meetingId, hold.roomId), hold]),
+  )
   const stored = await tx.occupancy.findMany({
     where: {
       ...ROOM,
@@ -81,12 +84,13 @@ async function outdatedHolds(
   const gone: Row[] = []
   const renamed: Row[] = []
   for (const row of stored.map(rowOf)) {
-    const hold = missing.get(row.causeId)
+    const key = holdKey(row.causeId, row.subjectId)
+    const hold = missing.get(key)
     if (!hold || !sameHold(row, hold)) {
       gone.push(row)
       continue
     }
-    missing.delete(row.causeId)
+    missing.delete(key)
     const title = titles.get(row.causeId) ?? row.title
     if (title !== row.title) renamed.push({ ...row, title })
   }

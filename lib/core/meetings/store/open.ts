@@ -7,6 +7,7 @@ import { type KnownPlan, readPlan } from "../queries/known-plan"
 import { type MeetingRoster, rosterOf } from "../queries/roster"
 import { changesBetween } from "../rules/changes"
 import { inOfficeOrder } from "../rules/office-order"
+import { joinedRoom } from "../rules/rooms"
 import { type MeetingSummary, summaryOf, timeWords, waitWords } from "../rules/summary"
 import type { MeetingPlan, MeetingRefusal } from "../schema"
 import type { MeetingChange } from "../schema/step"
@@ -95,12 +96,14 @@ function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
       const room = (await opened.rooms()).find((candidate) => candidate.id === roomId)
       return room ? roomTitle(room) : null
     },
-    summary: async (meeting) =>
-      summaryOf(meeting, event.zone, {
-        room: (await opened.roomName(meeting.roomId)) ?? "",
+    summary: async (meeting) => {
+      const room = meeting.roomId === null ? undefined : joinedRoom(meeting, await opened.rooms())
+      return summaryOf(meeting, event.zone, {
+        room: room ? roomTitle(room) : "",
         parent: (meeting.parentId === null ? undefined : find(meeting.parentId))?.title ?? "",
         waitsFor: (meeting.waitsFor ?? []).map((wait) => waitWords(find(wait.meetingId)?.title ?? "", wait)),
-      }),
+      })
+    },
     wrote: (changed, deleted = []) => {
       const gone = new Set([...deleted, ...changed.map(({ id }) => id)])
       meetings = inOfficeOrder([...meetings.filter(({ id }) => !gone.has(id)), ...changed])

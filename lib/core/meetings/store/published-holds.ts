@@ -22,8 +22,9 @@ async function publishedPlaces(tx: Tx, eventId: string): Promise<PublishedPlace[
   })
   if (!version) return []
   const read = () => tx.$queryRaw`
-    SELECT line.id, line."roomId", line."startsAt", line."endsAt" FROM "PlanVersion",
-      jsonb_to_recordset(snapshot->'meetings') AS line (id text, "roomId" text, "startsAt" text, "endsAt" text, cancelled boolean)
+    SELECT line.id, room.id AS "roomId", line."startsAt", line."endsAt" FROM "PlanVersion",
+      jsonb_to_recordset(snapshot->'meetings') AS line (id text, "roomId" text, "otherRoomIds" text[], "startsAt" text, "endsAt" text, cancelled boolean),
+      unnest(array_prepend(line."roomId", line."otherRoomIds")) AS room (id)
     WHERE "PlanVersion".id = ${version.id} AND line.cancelled IS NOT TRUE AND line."roomId" IS NOT NULL AND line."startsAt" < line."endsAt"
     ORDER BY line."startsAt", line."endsAt" DESC, line.id`
   return known.get(version.id) ?? known.set(version.id, placeRows.parse(await read()))

@@ -9,11 +9,13 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { writtenMeeting } from "../queries/plan"
 import { isAsBefore, stateOf } from "../rules/changes"
+import { roomIdsOf, roomsKey } from "../rules/rooms"
 import { summaryChanges } from "../rules/summary"
 import { makesRing } from "../rules/tree"
 import type { MeetingPlan, MeetingRefusal, ScopeItem } from "../schema"
 import type { MeetingChange, MeetingState } from "../schema/step"
 import { rewriteHolds } from "./holds"
+import { dropUnnamedSpeakers, restoreSpeakers } from "./link-people"
 import type { OpenedMeetings } from "./open"
 import { asDate, scopeRows } from "./write"
 
@@ -34,6 +36,7 @@ export async function turnMeetings(
 ): Promise<Outcome<Record<string, number>, MeetingRefusal | ChangedSince | InUse>> {
   const stray = changes.find((change) => !isAsBefore(opened.find(change.id), change))
   if (stray) return refuse({ code: "changed_since", id: stray.id, title: stray.title })
+  await restoreSpeakers(tx, opened, removed)
   const records: AuditRecord[] = []
   const taking = new Set<string>()
   const revisions: Record<string, number> = {}
@@ -58,6 +61,7 @@ export async function turnMeetings(
         : { before: summaries[0], after: summaries[1] }),
     })
   }
+  await dropUnnamedSpeakers(tx, actor, opened)
   const holds = await rewriteHolds(tx, opened, taking)
   if (!holds.ok) return holds
   await writeAudits(tx, actor, records)
@@ -66,7 +70,7 @@ export async function turnMeetings(
 
 const rankOf = ({ before, after }: MeetingChange): number => (before === null ? 0 : after === null ? 2 : 1)
 const isElsewhere = (a: MeetingPlan, b: MeetingPlan): boolean =>
-  a.from !== b.from || a.to !== b.to || a.roomId !== b.roomId || a.cancelled !== b.cancelled
+  a.from !== b.from || a.to !== b.to || roomsKey(a) !== roomsKey(b) || a.cancelled !== b.cancelled
 
 /** Tables that are part of a meeting's own state. */
 export const OWN_PARTS: readonly string[] = ["MeetingScope", "AgendaItem"]
@@ -101,7 +105,8 @@ export async function writeState(
   const { from, to, cancelled, scopes, agenda, ...columns } = state
   if (columns.parentId !== null && !opened.find(columns.parentId)) return refuse({ code: "no_such_parent" })
   if (before && makesRing(opened.meetings, id, columns.parentId)) return refuse({ code: "meeting_ring" })
-  if ((await opened.roomName(columns.roomId)) === null) return refuse({ code: "no_such_room" })
+  for (const roomId of roomIdsOf(columns))
+    if ((await opened.roomName(roomId)) === null) return refuse({ code: "no_such_room" })
   const twin = columns.code === "" ? undefined : opened.meetings.find((m) => m.code === columns.code && m.id !== id)
   if (twin) return refuse({ code: "code_taken", meetingCode: twin.code, title: twin.title })
   const { id: eventId, draftRevision } = opened.event

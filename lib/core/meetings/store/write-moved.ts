@@ -3,6 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { checkSlot } from "../rules/meeting-time"
+import { otherRoomsOf, withMainRoom } from "../rules/rooms"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingPlan, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
@@ -30,7 +31,7 @@ export async function checkStandings(
     const slot = checkSlot(from, to)
     if (!slot.ok) return slot
     if ((await opened.roomName(roomId)) === null) return refuse({ code: "no_such_room" })
-    moved.push({ ...found.value, from, to, roomId })
+    moved.push({ ...withMainRoom(found.value, roomId), from, to })
   }
   return accept(moved)
 }
@@ -60,6 +61,7 @@ export async function writeMoved(
         startsAt: asDate(from),
         endsAt: asDate(to),
         roomId,
+        otherRoomIds: otherRoomsOf(meeting),
         revision: { increment: 1 },
         ...(length === null ? {} : { minutes: length }),
       },

@@ -17,10 +17,11 @@ function visible(actor: Actor) {
 
 /** What depends on a room, inside a transaction. Callers check permissions. */
 export async function plainUsage(tx: Tx, actor: Actor, roomId: string): Promise<RoomUsage> {
+  const inRoom = { OR: [{ roomId }, { otherRoomIds: { has: roomId } }] }
   const [meetings, named, bookings, series, blocks, plans, halls] = await Promise.all([
-    tx.meeting.count({ where: { roomId } }),
+    tx.meeting.count({ where: inRoom }),
     tx.meeting.findMany({
-      where: { roomId, ...visible(actor) },
+      where: { ...inRoom, ...visible(actor) },
       orderBy: { startsAt: "asc" },
       take: 10,
       select: { title: true },

@@ -1,3 +1,4 @@
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import type { WebhookKind, WebhookNews } from "../schema/kinds"
 
 type Meeting = {
@@ -5,6 +6,7 @@ type Meeting = {
   readonly startsAt: string | null
   readonly endsAt: string | null
   readonly roomId: string | null
+  readonly otherRoomIds?: readonly string[]
   readonly cancelled: boolean
 }
 type Seat = { readonly seatId: string; readonly participationId: string }
@@ -31,14 +33,15 @@ export function publishedNews(eventId: string, version: number, before: Plan | n
   const news: WebhookNews[] = [{ kind: "event.published", data: { eventId, version } }]
   const tell = (kind: MeetingKind, meetingId: string): void =>
     void news.push({ kind, data: { eventId, meetingId, version } })
-  for (const { id, startsAt, endsAt, roomId } of later.values()) {
+  for (const { id, startsAt, endsAt, roomId, otherRoomIds } of later.values()) {
     const old = earlier.get(id)
     // A heading has no time, and is no meeting.
     if (!old?.startsAt) {
       if (startsAt) tell("meeting.published", id)
       continue
     }
-    if (old.startsAt !== startsAt || old.endsAt !== endsAt || old.roomId !== roomId) tell("meeting.moved", id)
+    const isRelocated = old.roomId !== roomId || inOnlyOne(old.otherRoomIds, otherRoomIds).length > 0
+    if (old.startsAt !== startsAt || old.endsAt !== endsAt || isRelocated) tell("meeting.moved", id)
     if (seatsOf(before, id) !== seatsOf(after, id)) tell("meeting.seats_changed", id)
   }
   for (const { id, startsAt } of earlier.values()) if (startsAt && !later.has(id)) tell("meeting.cancelled", id)

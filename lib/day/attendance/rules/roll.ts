@@ -1,5 +1,6 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { EventSettings } from "@/lib/core/events/schema"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { beginsTogether, isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { hasLeftList, isPlaceholder } from "@/lib/core/people/rules/entry-kind"
@@ -189,7 +190,7 @@ export function buildRoll(
     kind: meeting.kind,
     startsAt,
     endsAt,
-    room: plan.rooms.find(({ id }) => id === meeting.roomId)?.name ?? "",
+    room: joinedRoom(meeting, plan.rooms)?.name ?? "",
     eventTitle: plan.event.title,
     zone: plan.event.zone,
     lateMinutes: graceAt(meeting.kind, settings),

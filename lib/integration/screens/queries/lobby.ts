@@ -1,5 +1,6 @@
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { NO_STATE } from "@/lib/core/meeting-state/schema"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
@@ -31,10 +32,11 @@ export async function lobbyDay({ venueId, withBookings }: ScreenHead, now: Date)
   const entries = [
     ...meetings
       .filter(({ meeting }) => kindRules(meeting.kind).meal !== "isMeal")
-      .map(({ meeting: { id, title, roomId, cancelled }, plan, isSmall, from, to, phase }) => ({
+      .map(({ meeting: { id, title, roomId, otherRoomIds, cancelled }, plan, isSmall, from, to, phase }) => ({
         id,
         title,
         roomId,
+        otherRoomIds,
         from,
         to,
         session: isSmall ? "" : plan.event.shortTitle,
@@ -42,11 +44,19 @@ export async function lobbyDay({ venueId, withBookings }: ScreenHead, now: Date)
       })),
     ...bookings.map(({ id, title, roomId, startsAt, endsAt }) => {
       const time = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
-      return { ...time, id, title, roomId, session: "", state: phaseAt(NO_STATE, time, now.getTime()).phase }
+      return {
+        ...time,
+        id,
+        title,
+        roomId,
+        otherRoomIds: [],
+        session: "",
+        state: phaseAt(NO_STATE, time, now.getTime()).phase,
+      }
     }),
   ]
-  const lines = entries.flatMap(({ roomId, ...entry }): LobbyLine[] => {
-    const room = rooms.find(({ id }) => id === roomId)
+  const lines = entries.flatMap(({ roomId, otherRoomIds, ...entry }): LobbyLine[] => {
+    const room = joinedRoom({ roomId, otherRoomIds }, rooms)
     if (venueId && room?.venueId !== venueId) return []
     return [{ ...entry, place: room ? (venueId ? room.name : roomTitle(room)) : "" }]
   })

@@ -1,6 +1,7 @@
 import { postedMeetings } from "@/lib/core/events/queries/sharing"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { fromMinutes, type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
@@ -33,7 +34,7 @@ export async function publishedMeetings({ period, roomId, also }: Asked, now: Da
     const plan = (await latestPublished(db(), event.id))?.snapshot
     for (const meeting of plan?.meetings ?? []) {
       const { startsAt, endsAt } = meeting
-      if (!plan || !startsAt || !endsAt || (roomId && meeting.roomId !== roomId)) continue
+      if (!plan || !startsAt || !endsAt || (roomId && !roomIdsOf(meeting).includes(roomId))) continue
       const time = { from: toMinutes(new Date(startsAt)), to: toMinutes(new Date(endsAt)) }
       if (overlaps(time, period)) found.push({ ...time, meeting, plan, isSmall: event.kind === "meeting" })
     }

@@ -39,7 +39,7 @@ export type ProposedMove = { meetingId: string; revision: number; roomId: string
 export type Stuck =
   | { reason: "no_room_fits"; meetingId: string; expected: number; largest: number; missing: readonly string[] }
   | { reason: "no_free_time"; meetingId: string }
-  | { reason: "no_length"; meetingId: string }
+  | { reason: "no_length" | "several_rooms"; meetingId: string }
 
 /** The time grid of a plan: grain i begins at `base + i × grainMinutes` (minutes since the epoch). */
 export type PlanGrid = {

@@ -1,3 +1,4 @@
+import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { allOf } from "@/lib/kernel/all-of"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -5,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { mayDecide, mayReadBookings } from "../policy"
 import type { BookingDto } from "../schema"
 import { bookingDtos } from "./dto"
+import { roomFacts } from "./room-facts"
 
 /** A meeting of an event that waits for the approval of its room. */
 export type WaitingMeeting = {
@@ -40,29 +42,34 @@ export async function pendingApprovals(actor: Actor, now: number): Promise<Pendi
 
 async function waitingMeetings(actor: Actor, now: number): Promise<WaitingMeeting[]> {
   const ahead = { gt: fromMinutes(now) }
+  const userId = actor.kind === "user" ? actor.id : ""
   const waiting = await db().roomConfirmation.findMany({
-    where: { meeting: { cancelledAt: null, endsAt: ahead, ...roomsOf(actor), ...(isMember(actor) ?? {}) } },
+    where: { meeting: { cancelledAt: null, endsAt: ahead } },
     include: {
-      meeting: { include: { event: { select: { shortTitle: true } }, room: { select: { needsApproval: true } } } },
+      meeting: {
+        include: { event: { select: { shortTitle: true, members: { where: { userId }, select: { userId: true } } } } },
+      },
     },
     orderBy: { meeting: { startsAt: "asc" } },
   })
+  if (waiting.length === 0) return []
+  const rooms = await roomFacts([...new Set(waiting.flatMap(({ meeting }) => roomIdsOf(meeting)))])
+  // Organisers decide for their own events, keepers (by room) and administrators for all.
+  const ownEventsOnly = actor.kind === "user" && actor.role === "ORGANISER"
   return waiting.flatMap(({ meeting, status, askedByName, ...asked }): WaitingMeeting[] => {
-    const { id: meetingId, title, revision, eventId, roomId, startsAt, endsAt, room } = meeting
-    if (roomId === null || !startsAt || !endsAt) return []
+    const { id: meetingId, title, revision, eventId, startsAt, endsAt } = meeting
+    const room = roomToApprove(roomIdsOf(meeting).flatMap((id) => rooms.get(id) ?? []))
+    if (!room || !startsAt || !endsAt) return []
+    const decides = mayDecide(actor, null) && (!ownEventsOnly || meeting.event.members.length > 0)
+    if (!decides && room.keeperId !== userId) return []
+    const roomId = room.id
     const moved = roomId !== asked.roomId || +startsAt !== +asked.startsAt || +endsAt !== +asked.endsAt
-    if (moved ? !room?.needsApproval : status !== "REQUESTED") return []
+    if (moved ? !room.needsApproval : status !== "REQUESTED") return []
     const slot = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
     const about = { eventId, eventTitle: meeting.event.shortTitle, meetingId, title, revision, roomId }
     return [{ ...about, ...slot, askedByName, moved }]
   })
 }
-
-/** Organisers decide for their own events, keepers (by room) and administrators for all. */
-const isMember = (actor: Actor) =>
-  actor.kind === "user" && actor.role === "ORGANISER"
-    ? { OR: [{ event: { members: { some: { userId: actor.id } } } }, { room: { keeperId: actor.id } }] }
-    : null
 
 /** The number of requests that wait for this actor, shown in the navigation. */
 export async function pendingCount(actor: Actor, now: number): Promise<number> {

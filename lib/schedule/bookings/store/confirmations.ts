@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayEditArea, maySeeEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import { timeWords } from "@/lib/core/meetings/rules/summary"
 import type { RoomConfirmation } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -32,7 +33,8 @@ async function placedMeeting(tx: Tx, input: { eventId: string; meetingId: string
   const where = { id: input.meetingId, eventId: input.eventId, cancelledAt: null }
   const row = await tx.meeting.findFirst({ where, include: { event: { select: { zone: true } } } })
   if (!row?.startsAt || !row.endsAt || row.roomId === null) return null
-  const room = (await roomFacts([row.roomId], tx)).get(row.roomId)
+  const facts = await roomFacts(roomIdsOf(row), tx)
+  const room = roomToApprove(roomIdsOf(row).flatMap((id) => facts.get(id) ?? []))
   const { id, title, revision, eventId, startsAt, endsAt } = row
   return room ? { id, title, revision, eventId, zone: row.event.zone, startsAt, endsAt, room } : null
 }

@@ -1,5 +1,6 @@
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
+import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Confirmation, Finding } from "../schema"
@@ -19,40 +20,68 @@ export function seatsOf(room: RoomDto, layout: string): { layout: string; capaci
   return wanted ?? { layout, capacity: room.capacity }
 }
 
+/** The rooms of a meeting, the main one first. */
+export const roomsOf = (meeting: MeetingPlan, { rooms }: Pick<Prepared, "rooms">): RoomDto[] =>
+  roomIdsOf(meeting).flatMap((id) => rooms.get(id) ?? [])
+
+/** The seats of rooms that are used together. 0 = unknown, because one of them has no capacity. */
+export function seatsIn(rooms: readonly RoomDto[], layout: string): number {
+  const seats = rooms.map((room) => seatsOf(room, layout).capacity)
+  return seats.includes(0) ? 0 : seats.reduce((sum, capacity) => sum + capacity, 0)
+}
+
 /** What is missing for the approval of a room; null = approved for exactly this room and time. */
 export function confirmationLack(
   meeting: MeetingPlan,
   confirmations: readonly Confirmation[],
+  roomId: string | null = meeting.roomId,
 ): "none" | "requested" | "declined" | "lapsed" | null {
   const ofMeeting = confirmations.filter((confirmation) => confirmation.meetingId === meeting.id)
   const exact = ofMeeting.find(
     (confirmation) =>
-      confirmation.roomId === meeting.roomId && confirmation.from === meeting.from && confirmation.to === meeting.to,
+      confirmation.roomId === roomId && confirmation.from === meeting.from && confirmation.to === meeting.to,
   )
   if (!exact) return ofMeeting.length > 0 ? "lapsed" : "none"
   if (exact.status === "CONFIRMED") return null
   return exact.status === "REQUESTED" ? "requested" : "declined"
 }
 
-function roomFindings(meeting: MeetingPlan, room: RoomDto, people: Int32Array, prepared: Prepared): Finding[] {
+/** The rooms share their seats and equipment. Each has its own opening hours and its own keeper. */
+function roomFindings(
+  meeting: MeetingPlan,
+  main: RoomDto,
+  rooms: readonly RoomDto[],
+  people: Int32Array,
+  prepared: Prepared,
+): Finding[] {
   const from = meeting.from as number
   const to = meeting.to as number
   const when = { a: meeting.id, from, to, minutes: to - from }
-  const { id: roomId, opensAt, closesAt } = room
   const found: Finding[] = []
-  const { layout, capacity } = seatsOf(room, meeting.layout)
+  const { layout } = seatsOf(main, meeting.layout)
+  const capacity = seatsIn(rooms, meeting.layout)
   // Without a capacity nothing is known about the size.
   if (capacity > 0 && people.length > capacity) {
-    const data = { kind: "room_too_small", roomId, layout, capacity, expected: people.length } as const
+    const data = { kind: "room_too_small", roomId: main.id, layout, capacity, expected: people.length } as const
     found.push(makeFinding(data, { ...when, people: idsOf(people, prepared.roster) }, prepared))
   }
-  const minutes = closedMinutes(from, to, opensAt, closesAt, prepared.plan.zone)
-  if (minutes > 0)
-    found.push(makeFinding({ kind: "room_closed", roomId, opensAt, closesAt }, { ...when, minutes }, prepared))
-  const missing = missingEquipment(room.equipment, meeting.equipment ?? [])
-  if (missing.length > 0) found.push(makeFinding({ kind: "equipment_missing", roomId, missing }, when, prepared))
-  const status = room.needsApproval ? confirmationLack(meeting, prepared.plan.confirmations ?? []) : null
-  if (status !== null) found.push(makeFinding({ kind: "room_unconfirmed", roomId, status }, when, prepared))
+  const missing = missingEquipment(
+    rooms.flatMap(({ equipment }) => equipment),
+    meeting.equipment ?? [],
+  )
+  if (missing.length > 0)
+    found.push(makeFinding({ kind: "equipment_missing", roomId: main.id, missing }, when, prepared))
+  const asked = roomToApprove(rooms)
+  for (const room of rooms) {
+    const { id: roomId, opensAt, closesAt } = room
+    const about = { ...when, tag: room === main ? undefined : roomId }
+    const minutes = closedMinutes(from, to, opensAt, closesAt, prepared.plan.zone)
+    if (minutes > 0)
+      found.push(makeFinding({ kind: "room_closed", roomId, opensAt, closesAt }, { ...about, minutes }, prepared))
+    if (!room.needsApproval || (room !== asked && room.keeperId === asked?.keeperId)) continue
+    const status = room === asked ? confirmationLack(meeting, prepared.plan.confirmations ?? [], roomId) : "none"
+    if (status !== null) found.push(makeFinding({ kind: "room_unconfirmed", roomId, status }, about, prepared))
+  }
   return found
 }
 
@@ -67,11 +96,12 @@ export function fitOf(
 ): Finding[] {
   if (meeting.from === null || meeting.to === null) return []
   const when = { a: meeting.id, from: meeting.from, to: meeting.to, minutes: meeting.to - meeting.from }
-  const room = meeting.roomId === null ? undefined : prepared.rooms.get(meeting.roomId)
+  const rooms = roomsOf(meeting, prepared)
+  const [room] = rooms
   const found = room
-    ? roomFindings(meeting, room, people, prepared)
+    ? roomFindings(meeting, room, rooms, people, prepared)
     : [makeFinding({ kind: "no_room" }, when, prepared)]
-  const off = dayOff(when.from, when.to, room ?? null, prepared.plan)
+  const off = dayOff(when.from, when.to, rooms.find(({ openDays }) => openDays === "WORKDAYS") ?? null, prepared.plan)
   if (off) found.push(makeFinding(off, when, prepared))
   const attend = meeting.scopes.filter((item) => item.role === "ATTEND")
   const words = attend.filter((item) => item.kind === "TEXT").map((item) => item.ref)

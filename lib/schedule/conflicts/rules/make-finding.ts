@@ -1,3 +1,4 @@
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { Severity } from "@/lib/kernel/severity"
 import type { Finding, FindingData, FindingPair } from "../schema"
@@ -22,7 +23,9 @@ type Parts = {
 /** The time and room of a meeting, as part of the key. Outside holds count only by id. */
 function covered(id: string | null, prepared: Prepared): string {
   const meeting = id === null ? undefined : prepared.meetings.get(id)
-  return meeting ? `${meeting.id}@${meeting.from}-${meeting.to}#${meeting.roomId}/${meeting.layout}` : `${id}`
+  return meeting
+    ? `${meeting.id}@${meeting.from}-${meeting.to}#${roomsKey(meeting) || null}/${meeting.layout}`
+    : `${id}`
 }
 
 /** People who are known only by name may be namesakes, so their conflicts never block saving. */

@@ -82,6 +82,10 @@ function sharedPeople(a: Int32Array, b: Int32Array): number[] {
   return Array.from(a).filter((number) => inB.has(number))
 }
 
+/** The same meetings can clash in several rooms. A room that is not their main one tells these findings apart. */
+const roomTag = (roomId: string, ids: readonly string[], { meetings }: Prepared): string | undefined =>
+  ids.some((id) => (meetings.get(id)?.roomId ?? roomId) !== roomId) ? roomId : undefined
+
 /** The finding for two overlapping claims on one room, including set-up and clear-away. */
 export function clash(first: Claim, second: Claim, prepared: Prepared): Finding {
   const [earlier, other] = inTurn(first, second, prepared)
@@ -98,7 +102,12 @@ export function clash(first: Claim, second: Claim, prepared: Prepared): Finding 
   const data = { kind: "room_taken", roomId: earlier.roomId, marginOnly, withMarginsFrom, withMarginsTo } as const
   const outsideTitle = earlier.outsideTitle ?? other.outsideTitle
   const atMost = earlier.tentative || other.tentative ? "warning" : "blocksSaving"
-  return makeFinding(data, { a: a.id, b: b.id, outsideTitle, from, to, minutes: to - from, people, atMost }, prepared)
+  const tag = roomTag(earlier.roomId, [a.id, b.id], prepared)
+  return makeFinding(
+    data,
+    { a: a.id, b: b.id, outsideTitle, from, to, minutes: to - from, people, atMost, tag },
+    prepared,
+  )
 }
 
 /** One finding for a crowd of claims on a room. Its people are those who are needed in more than one of them. */
@@ -120,7 +129,8 @@ function crowdFinding(crowd: readonly Claim[], prepared: Prepared): Finding {
   const [{ a, b } = { a: "", b: "" }] = pairs
   const margins = { marginOnly, withMarginsFrom: withMargins.from, withMarginsTo: withMargins.to }
   const data = { kind: "room_taken", roomId: crowd[0]?.roomId ?? "", ...margins, crowd: ids.size } as const
-  return makeFinding(data, { a, b, from, to, minutes: to - from, people, pairs, tag: "crowd" }, prepared)
+  const tag = `crowd${roomTag(data.roomId, [a, b], prepared) ?? ""}`
+  return makeFinding(data, { a, b, from, to, minutes: to - from, people, pairs, tag }, prepared)
 }
 
 /** The clashes among claims on one room, sorted by start. A crowd of those that `mayCrowd` is one finding. */

@@ -36,10 +36,12 @@ export async function asPublished(tx: Tx, plan: PlanSnapshot, given?: EventState
   const drafted = new Map(state.meetings.map((meeting) => [meeting.id, meeting]))
   const minutes = (iso: string | null): number | null => (iso === null ? null : toMinutes(new Date(iso)))
   const meetings = plan.meetings.flatMap((published) => {
-    const { id, parentId, roomId, cancelled, startsAt, endsAt } = published
+    const { id, parentId, roomId, otherRoomIds = [], cancelled, startsAt, endsAt } = published
     const meeting = drafted.get(id)
     const hours = { from: minutes(startsAt), to: minutes(endsAt) }
-    return meeting ? { ...meeting, ...hours, parentId, roomId, cancelled, scopes: scopesOf(published) } : []
+    return meeting
+      ? { ...meeting, ...hours, parentId, roomId, otherRoomIds, cancelled, scopes: scopesOf(published) }
+      : []
   })
   return { ...state, meetings }
 }

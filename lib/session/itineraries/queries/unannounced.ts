@@ -1,4 +1,5 @@
 import type { EventHead } from "@/lib/core/events/schema"
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -25,12 +26,12 @@ export async function unannouncedIn(
   const published = byId((await storedPlan(tx, version)).meetings)
   const isAt = (instant: string | null, minutes: number): boolean =>
     instant !== null && toMinutes(new Date(instant)) === minutes
-  const changed = scheduledOf(meetings).filter(({ id, from, to, roomId }) => {
+  const changed = scheduledOf(meetings).filter(({ id, from, to, ...meeting }) => {
     const announced = published.get(id)
     return (
       !announced ||
       announced.cancelled ||
-      announced.roomId !== roomId ||
+      roomsKey(announced) !== roomsKey(meeting) ||
       !isAt(announced.startsAt, from) ||
       !isAt(announced.endsAt, to)
     )

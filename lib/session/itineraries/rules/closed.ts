@@ -1,3 +1,4 @@
+import { roomIdsOf, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
@@ -22,7 +23,7 @@ export function withClosed(draft: PlanSnapshot, published: PlanSnapshot, closedI
     ...own,
     ...old.filter(({ id }) => ids.includes(id) && own.every((known) => known.id !== id)),
   ]
-  const roomIds = [...closed.values()].map(({ roomId }) => roomId)
+  const roomIds = [...closed.values()].flatMap(roomIdsOf)
   const hallIds = seating.map(({ hallId }) => hallId)
   return {
     ...draft,
@@ -48,7 +49,8 @@ export function closedChangedBy(
   const factsOf = (meeting: SnapshotMeeting) => {
     const { attend, chair, speak, serve } = amongListed(meeting, listed)
     return {
-      ...pick(meeting, ["title", "kind", "startsAt", "endsAt", "roomId", "cancelled", "chairText", "agenda"]),
+      ...pick(meeting, ["title", "kind", "startsAt", "endsAt", "cancelled", "chairText", "agenda"]),
+      rooms: roomsKey(meeting),
       lists: [attend, chair, speak, serve].map((ids) => [...ids].sort()),
     }
   }

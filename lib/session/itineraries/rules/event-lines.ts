@@ -1,3 +1,4 @@
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 
@@ -24,12 +25,11 @@ export type EventLine = {
 }
 
 function linesOf({ meetings, rooms }: CalendarVersion): Map<string, EventLine> {
-  const known = new Map(rooms.map((room) => [room.id, room]))
   const lines = new Map<string, EventLine>()
   for (const meeting of meetings) {
     const { id, title, kind, startsAt, endsAt, chairText, note, dress, cancelled } = meeting
     if (startsAt === null || endsAt === null) continue
-    const room = meeting.roomId === null ? undefined : known.get(meeting.roomId)
+    const room = joinedRoom(meeting, rooms)
     lines.set(id, {
       meetingId: id,
       title,

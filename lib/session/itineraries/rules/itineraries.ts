@@ -1,3 +1,4 @@
+import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { clauses, withRemark } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { pick } from "@/lib/kernel/pick"
@@ -71,8 +72,7 @@ export const publicEntries = (plan: PlanSnapshot): ItineraryEntry[] =>
     .filter(isScheduled)
     .sort(byTime)
     .map((meeting) => {
-      const room = plan.rooms.find(({ id }) => id === meeting.roomId)
-      const line = lineOf(meeting, room)
+      const line = lineOf(meeting, joinedRoom(meeting, plan.rooms))
       return {
         ...pick(line, ["meetingId", "title", "startsAt", "endsAt", "cancelled", "removed", "sequence"]),
         ...pick(line, ["room", "floor", "venue", "address"]),
@@ -89,13 +89,12 @@ const isScheduled = ({ startsAt, endsAt }: SnapshotMeeting): boolean => startsAt
 
 /** All that schedules say of each scheduled meeting, by time: the line that everybody shares, and the rest by person. */
 function meetingLines(plan: PlanSnapshot) {
-  const rooms = new Map(plan.rooms.map((room) => [room.id, room]))
   const seatings = new Map(plan.seating.map((seating) => [seating.meetingId, seating]))
   const scheduled = plan.meetings.filter(isScheduled)
   return new Map(
     scheduled.sort(byTime).map((meeting) => {
       const seating = seatings.get(meeting.id)
-      const line = lineOf(meeting, meeting.roomId === null ? undefined : rooms.get(meeting.roomId))
+      const line = lineOf(meeting, joinedRoom(meeting, plan.rooms))
       const calls = Array.from(publishedCalls(meeting, plan.event.zone), ([id, { text, titles, ...times }]) => {
         const note = clauses([withRemark(text, titles, officeLocale()), line.note], officeLocale())
         return [id, { ...line, ...times, note }] as const
@@ -131,7 +130,7 @@ const lineOf = (meeting: SnapshotMeeting, room: Room | undefined): Omit<Itinerar
   title: meeting.title,
   startsAt: meeting.startsAt ?? "",
   endsAt: meeting.endsAt ?? "",
-  roomId: room?.id,
+  roomId: room && roomsKey(meeting),
   room: room?.name ?? "",
   floor: room?.floor ?? "",
   venue: room?.venueName ?? "",

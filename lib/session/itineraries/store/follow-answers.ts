@@ -1,3 +1,4 @@
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { loadLiveAnswers } from "../queries/live-answers"
@@ -44,7 +45,7 @@ export async function rewriteOwnSchedules(tx: Tx, eventId: string, participation
   const stored = await tx.itinerary.findMany({
     where: { versionId: version.id, participationId: { in: [...fresh.keys()] } },
   })
-  const rooms = new Map(published.meetings.map(({ id, roomId }) => [id, roomId ?? undefined]))
+  const rooms = new Map(published.meetings.map((meeting) => [meeting.id, roomsKey(meeting) || undefined]))
   const rows = stored.flatMap(({ participationId: id, entries: frozen }) => {
     const earlier = entriesFormat.open(frozen).map((entry) => ({ ...entry, roomId: rooms.get(entry.meetingId) }))
     const entries = entriesFormat.freeze(follow({ entries: earlier, listed: true }, fresh.get(id) ?? []).entries)

@@ -5,6 +5,7 @@ import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { describeCalls } from "@/lib/core/meetings/rules/call-text"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
@@ -30,8 +31,8 @@ import { attendeeLines, bodyInTitle, requirementLines } from "./small-meeting"
 /** `attendees`: the paragraph of a small meeting (`loadAttendeeText`). The checks of an event do without it. */
 export type LetterContext = PlanPart & EventPart & { readonly attendees?: Pick<AttendeeText, "text" | "isOwn"> | null }
 
-export function placeOfMeeting({ plan }: PlanPart, { roomId }: MeetingPlan): string {
-  const room = plan.rooms.find(({ id }) => id === roomId)
+export function placeOfMeeting({ plan }: PlanPart, meeting: MeetingPlan): string {
+  const room = joinedRoom(meeting, plan.rooms)
   return room ? roomInVenue(room.venueName, room.name) : ""
 }
 

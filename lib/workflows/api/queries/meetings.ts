@@ -1,5 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { otherRoomsOf } from "@/lib/core/meetings/rules/rooms"
 import { namedOnList } from "@/lib/core/people/queries/listing"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
@@ -57,14 +58,16 @@ export const meetings = collection({
   filter: meetingFilter,
   hasExternalIds: true,
   read: async ({ actor }, slice, { eventId, roomId, ...period }) => {
+    const inRoom = roomId ? { AND: { OR: [{ roomId }, { otherRoomIds: { has: roomId } }] } } : {}
     const rows = await db().meeting.findMany({
       ...slice,
-      where: { ...slice.where, eventId, roomId, ...during(period), event: shownEvents(actor) },
+      where: { ...slice.where, eventId, ...inRoom, ...during(period), event: shownEvents(actor) },
       include: { event: { select: { kind: true } }, agenda: { select: { title: true }, orderBy: { position: "asc" } } },
     })
     const stateOf = await meetingStates({ meetingIds: rows.map(({ id }) => id) })
     return rows.map((meeting) => ({
       ...pick(meeting, ["id", "eventId", "parentId", "title", "kind", "roomId", "note", "revision"]),
+      otherRoomIds: otherRoomsOf(meeting),
       small: meeting.event.kind === "meeting",
       startsAt: iso(meeting.startsAt),
       endsAt: iso(meeting.endsAt),

@@ -72,6 +72,7 @@ export const meetingRow = z.object({
   startsAt: instant.nullable(),
   endsAt: instant.nullable(),
   roomId: z.string().nullable(),
+  otherRoomIds: z.array(z.string()).describe("The rooms that it takes besides the main one."),
   agenda: z.array(z.string()),
   note: z.string(),
   state: z.enum(MEETING_PHASES),

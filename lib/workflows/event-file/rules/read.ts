@@ -10,6 +10,7 @@ import { bulkOf, parseJson } from "@/lib/kernel/json/read"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { oncePer } from "@/lib/kernel/recent"
 import { unstorable } from "@/lib/kernel/storable"
+import { idsIn } from "@/lib/kernel/tables/columns"
 import { type AnyRow, type AnyRows, referencesOf } from "@/lib/kernel/tables/table"
 import { NOUNS } from "@/lib/workflows/nouns/list"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
@@ -28,7 +29,7 @@ function strayId(tables: FileTables): string | undefined {
     }
   for (const [table, declared] of FILE_TABLES)
     for (const { name, refers } of referencesOf(declared)) {
-      const at = rowsIn(tables, table).findIndex((row) => row[name] !== null && tableOf.get(row[name]) !== refers)
+      const at = rowsIn(tables, table).findIndex((row) => idsIn(row[name]).some((id) => tableOf.get(id) !== refers))
       if (at >= 0) return `${table}.${at}.${name}`
     }
   return undefined

@@ -1,5 +1,6 @@
 import type { Translator } from "next-intl"
 import { findGroupSlots } from "@/lib/core/meetings/rules/group-slots"
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { oncePer } from "@/lib/kernel/recent"
@@ -55,7 +56,7 @@ function sharedTitle(is: SnapshotMeeting, { before, after, changes }: FactChange
   const slot = slotsOf(before).get(is.id)
   const isAlike = slot?.members.every(({ meeting }) => {
     const present = after.meetings.find(({ id }) => id === meeting.id)
-    return timing(present) === timing(is) && present?.roomId === meeting.roomId
+    return timing(present) === timing(is) && present && roomsKey(present) === roomsKey(meeting)
   })
   return isAlike ? slot?.title : undefined
 }

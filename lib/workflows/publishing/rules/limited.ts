@@ -1,3 +1,4 @@
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
 /** The entries of `newer` with these ids in place of those of `older`; others stay as they were. */
@@ -37,7 +38,7 @@ export function limitedPlan(
     ...published,
     groups: replaced(published.groups, draft.groups, groups),
     people: replaced(published.people, draft.people, people).filter(({ id }) => !gone.has(id)),
-    rooms: replaced(published.rooms, draft.rooms, new Set(meetings.flatMap(({ roomId }) => roomId ?? []))),
+    rooms: replaced(published.rooms, draft.rooms, new Set(meetings.flatMap(roomIdsOf))),
     halls: replaced(published.halls, draft.halls, new Set(seating.map(({ hallId }) => hallId))),
     meetings: replaced(published.meetings, draft.meetings, meetingIds),
     seating: [...published.seating.filter(({ meetingId }) => !meetingIds.has(meetingId)), ...seating],

@@ -1,4 +1,5 @@
 import type { Translator } from "next-intl"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { listed, numbered, withRemark } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { isSame } from "@/lib/kernel/same"
@@ -65,8 +66,8 @@ export function occasionsOf(
 }
 
 /** Venue and room of a meeting; "" without a room. */
-export function placeIn({ rooms }: PlanSnapshot, { roomId }: SnapshotMeeting): string {
-  const room = rooms.find(({ id }) => id === roomId)
+export function placeIn({ rooms }: PlanSnapshot, meeting: SnapshotMeeting): string {
+  const room = joinedRoom(meeting, rooms)
   return room ? placeOf({ venue: room.venueName, room: room.name }) : ""
 }
 

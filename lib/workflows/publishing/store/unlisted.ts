@@ -1,5 +1,6 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { unlistedSpeakerLines } from "@/lib/core/meetings/store/unlisted-speakers"
 import { loadMailWriter } from "@/lib/core/notices/queries/mail-writer"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
@@ -50,7 +51,7 @@ export async function tellRemoved(writing: Writing, before: PlanSnapshot, after:
 }
 
 const placing = (meeting?: SnapshotMeeting): string =>
-  [meeting?.startsAt, meeting?.endsAt, meeting?.roomId, meeting?.cancelled].join()
+  [meeting?.startsAt, meeting?.endsAt, meeting && roomsKey(meeting), meeting?.cancelled].join()
 
 /** Shows the user the chairs and speakers who are not on the list, and whose meeting a version moves or cancels. */
 export function askToTellSpeakers({ tx, now }: Writing, before: PlanSnapshot, after: PlanSnapshot): void {

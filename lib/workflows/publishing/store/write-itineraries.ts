@@ -1,4 +1,5 @@
 import type { Told } from "@/lib/core/contracts/change"
+import { roomsKey } from "@/lib/core/meetings/rules/rooms"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
 import { withSpeeches } from "@/lib/session/itineraries/rules/diff"
@@ -67,7 +68,7 @@ async function earlierParts(
   const rows = await tx.$queryRaw<{ id: string; entries: string }[]>`
     SELECT "participationId" AS id, entries::text FROM "Itinerary"
     WHERE "versionId" = ${last.id} AND "participationId" = ANY(${[...people]})`
-  const rooms = new Map(last.snapshot.meetings.map(({ id, roomId }) => [id, roomId ?? undefined]))
+  const rooms = new Map(last.snapshot.meetings.map((meeting) => [meeting.id, roomsKey(meeting) || undefined]))
   const open = (entries: string): EarlierPart["entries"] =>
     entriesFormat.open(JSON.parse(entries)).map((entry) => ({ ...entry, roomId: rooms.get(entry.meetingId) }))
   return new Map(rows.map(({ id, entries }) => [id, () => ({ entries: open(entries), listed: listed.has(id) })]))

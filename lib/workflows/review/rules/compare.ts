@@ -10,9 +10,9 @@ export type Chart = PlanSnapshot["seating"][number]
 
 /** The fields of a meeting, by the part to which they belong. Its lists of people are compared person by person. */
 export const MEETING_FIELDS = {
-  place: ["parentId", "startsAt", "endsAt", "roomId", "cancelled"],
-  words: ["code", "title", "kind", "note", "dress", "externalId"],
-  roles: ["chairText", "agenda", "calls"],
+  place: ["parentId", "startsAt", "endsAt", "roomId", "otherRoomIds", "cancelled"],
+  words: ["code", "title", "kind", "note", "dress", "externalId", "description", "track"],
+  roles: ["chairText", "agenda", "calls", "moderate"],
   audience: ["scopeText", "open"],
 } as const satisfies Partial<Record<PartKind, readonly (keyof SnapshotMeeting)[]>>
 export const MEETING_PARTS = ["place", "words", "roles", "audience"] as const

@@ -1,3 +1,4 @@
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -22,7 +23,7 @@ const overlap = (a?: SnapshotMeeting, b?: SnapshotMeeting): boolean =>
 /** Whether two meetings want the same room or the same people at the same time. */
 function clash(a?: SnapshotMeeting, b?: SnapshotMeeting): boolean {
   if (!a || !b || !overlap(a, b)) return false
-  if (a.roomId !== null && a.roomId === b.roomId) return true
+  if (roomIdsOf(a).some((id) => roomIdsOf(b).includes(id))) return true
   const people = new Set(peopleAt(a))
   return peopleAt(b).some((id) => people.has(id))
 }

@@ -1,3 +1,4 @@
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { pick } from "@/lib/kernel/pick"
@@ -150,12 +151,7 @@ export function withoutHeld(
     event: isHeld("event") ? was.event : is.event,
     groups,
     people,
-    rooms: needed(
-      was.rooms,
-      is.rooms,
-      meetings.map(({ roomId }) => roomId),
-      (id) => isHeld("room", id),
-    ),
+    rooms: needed(was.rooms, is.rooms, meetings.flatMap(roomIdsOf), (id) => isHeld("room", id)),
     halls: needed(
       was.halls,
       is.halls,

@@ -1,4 +1,5 @@
 import type { Say } from "next-intl"
+import { joinedRoom, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { minutesOrNull } from "@/lib/kernel/interval"
@@ -18,8 +19,9 @@ export type Wording = {
   readonly recordOf?: (id: string) => { readonly what: string; readonly subject: string; readonly isUndone: boolean }
 }
 
-export function placeIn({ rooms }: PlanSnapshot, { startsAt, endsAt, roomId }: SnapshotMeeting): PlaceOf {
-  const room = rooms.find(({ id }) => id === roomId)
+export function placeIn({ rooms }: PlanSnapshot, meeting: SnapshotMeeting): PlaceOf {
+  const { startsAt, endsAt, roomId } = meeting
+  const room = joinedRoom(meeting, rooms)
   return { from: minutesOrNull(startsAt), to: minutesOrNull(endsAt), roomId, room: room ? roomTitle(room) : "" }
 }
 
@@ -42,7 +44,7 @@ function ofPlace(pair: PlanPair, id: string, title: string, { t, locale }: Wordi
   if (!was) return t("parts.added", { title, place: text(after) })
   if (is.cancelled !== was.cancelled) return t(is.cancelled ? "parts.cancelled" : "parts.restored", { title })
   const before = placeIn(pair.was, was)
-  const isSameRoom = was.roomId === is.roomId
+  const isSameRoom = roomsKey(was) === roomsKey(is)
   if (before.from === after.from && before.to === after.to) {
     const rooms = { from: before.room || t("parts.noRoom"), to: after.room || t("parts.noRoom") }
     return isSameRoom ? t("parts.details", { title }) : t("parts.moved", { title, ...rooms })

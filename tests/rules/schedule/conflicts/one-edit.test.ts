@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { withMainRoom } from "@/lib/core/meetings/rules/rooms"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
@@ -11,7 +12,7 @@ import { busyPlan, generator, ROOMS, someTime } from "./random-plan"
 /** The whole engine, asked of the plan with the meeting there. */
 function slowly(plan: ConflictPlan, { meetingId, ...place }: EditPlace): Finding[] {
   const moving = plan.meetings.find(({ id }) => id === meetingId)
-  const then = planWith(plan, moving ? [{ ...moving, ...place }] : [])
+  const then = planWith(plan, moving ? [{ ...withMainRoom(moving, place.roomId), ...place }] : [])
   return findConflicts(then, prepare(then), false).filter((finding) => meetingsIn(finding).has(meetingId))
 }
 

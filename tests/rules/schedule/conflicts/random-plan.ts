@@ -54,6 +54,9 @@ export function busyPlan(seed: number, count = 30): ConflictPlan {
       waitsFor: next(5) === 0 ? [{ meetingId: `m${next(count)}`, minutes: 5 * next(12), days: next(2) }] : [],
     })
   })
+  const more = generator(seed + 1)
+  for (const session of meetings)
+    if (more(5) === 0) session.otherRoomIds = ROOMS.filter(() => more(3) === 0).map(({ id }) => id)
   const outside = Array.from({ length: 6 }, (_, i): OutsideHold => {
     const from = someTime(next)
     const to = from + 5 * (1 + next(30))

@@ -1,4 +1,5 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
+import { otherRoomsOf } from "@/lib/core/meetings/rules/rooms"
 import { fromMinutes, overlaps } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { dayNumber } from "@/lib/schedule/conflicts/rules/clock-days"
@@ -38,7 +39,7 @@ export function groundOf(input: FewestInput): { ground: ClashContext; places: Pl
         room: roomAt.get(slot.meeting?.roomId ?? "") ?? -1,
         venue: venueAt(slot.venueId),
       },
-      free: slot.meeting !== null && free.has(slot.id),
+      free: slot.meeting !== null && free.has(slot.id) && otherRoomsOf(slot.meeting).length === 0,
       busy: mealRole(slot.meeting) === BUSY,
       slot,
     }),

@@ -5,7 +5,7 @@ import { dayOff } from "@/lib/schedule/conflicts/rules/day-off"
 import { expectedPeople } from "@/lib/schedule/conflicts/rules/fit"
 import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
-import { fitFor } from "../from-plan/rooms"
+import { fitFor, holdsAsOtherRoom } from "../from-plan/rooms"
 import { daysOf } from "../from-plan/starts"
 import type { FewestInput } from "./input"
 import type { Piece, Spot } from "./pieces"
@@ -28,9 +28,10 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: P
   const { prepared, pieces, days, venueOf } = parts
   const { plan } = prepared
   const { rooms, zone } = plan
-  const outside = rooms.map(({ id }) =>
-    plan.outside.filter((hold) => hold.subjectKind === "ROOM" && hold.subjectId === id),
-  )
+  const outside = rooms.map(({ id }) => [
+    ...plan.outside.filter((hold) => hold.subjectKind === "ROOM" && hold.subjectId === id),
+    ...holdsAsOtherRoom(id, prepared),
+  ])
   const known = new Map<string, boolean>()
 
   /** The room is open, and nobody from outside has it. */

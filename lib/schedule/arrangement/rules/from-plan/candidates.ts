@@ -1,3 +1,4 @@
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { overlaps } from "@/lib/kernel/interval"
@@ -54,8 +55,8 @@ export function hitBy(plan: ConflictPlan, loss: Loss): string[] {
   if (!room) return []
   return placeable(plan)
     .filter(
-      ({ roomId, from, to }) =>
-        roomId === loss.roomId &&
+      ({ from, to, ...meeting }) =>
+        roomIdsOf(meeting).includes(loss.roomId) &&
         from !== null &&
         to !== null &&
         overlaps({ from: from - room.setUpMinutes, to: to + room.clearAwayMinutes }, loss),

@@ -1,3 +1,4 @@
+import { otherRoomsOf } from "@/lib/core/meetings/rules/rooms"
 import { hasTime, type Timed } from "@/lib/core/meetings/rules/timed"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { expectedPeople } from "@/lib/schedule/conflicts/rules/fit"
@@ -75,6 +76,8 @@ export function placingOf(plan: ConflictPlan, wishes: ArrangeWishes, prepared: P
     })
   }
   return (meeting: MeetingPlan): Placing => {
+    if (otherRoomsOf(meeting).length > 0)
+      return { allowedRooms: [], allowedStarts: [], stuck: { reason: "several_rooms", meetingId: meeting.id } }
     const parent = parentAround(plan, meeting)
     let rows = everywhere(meeting)
     if (parent) rows = besideParent(meeting, parent, rows, plan, grid)

@@ -1,3 +1,4 @@
+import type { RoomHold } from "@/lib/core/meetings/rules/holds"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { addUnlisted } from "@/lib/core/meetings/rules/unlisted"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -44,6 +45,10 @@ export function fitFor(meeting: MeetingPlan, expected: number, settings: Conflic
   }
 }
 
+/** The searches know only main rooms. They never move a meeting with several rooms, and treat its other rooms as taken. */
+export const holdsAsOtherRoom = (roomId: string, { holds, meetings }: Prepared): RoomHold[] =>
+  holds.filter((hold) => hold.roomId === roomId && hold.members.some((id) => meetings.get(id)?.roomId !== roomId))
+
 /**
  * For each grain whether the room is free for a meeting: open, and without other holds, extended by this room's set-up
  * and clear-away. Partly taken grains are taken.
@@ -61,8 +66,10 @@ export function freeGrains(room: RoomDto, grid: PlanGrid, prepared: Prepared): U
       if (closedMinutes(at, at + step, room.opensAt, room.closesAt, prepared.plan.zone) === 0) free[grain] = 1
     }
   }
-  for (const hold of prepared.plan.outside) {
-    if (hold.subjectKind !== "ROOM" || hold.subjectId !== room.id || hold.tentative) continue
+  const outside = prepared.plan.outside.filter(
+    (hold) => hold.subjectKind === "ROOM" && hold.subjectId === room.id && !hold.tentative,
+  )
+  for (const hold of [...outside, ...holdsAsOtherRoom(room.id, prepared)]) {
     const { start, length } = span(grid, hold.from - room.clearAwayMinutes, hold.to + room.setUpMinutes)
     free.fill(0, Math.max(0, start), Math.max(0, Math.min(count, start + length)))
   }

@@ -1,3 +1,4 @@
+import { roomIdsOf, withMainRoom } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Finding } from "../../schema"
 import { bothInOneRoom, inOrder } from "../conflicts"
@@ -63,12 +64,14 @@ export function editJudge(prepared: Prepared): EditJudge {
     const known = prepared.meetings.get(meetingId)
     if (!known || known.cancelled || from === null || to === null || from >= to) return []
     look ??= lookupOf(prepared)
-    const edited = { ...known, roomId, from, to }
+    const edited = { ...withMainRoom(known, roomId), from, to }
     meetings.set(meetingId, edited)
     const slot = slotOfMeeting(edited, rooms, roster, prepared.peopleOf(meetingId), presence)
     const old = look.slotOf.get(meetingId) ?? -1
     const { settings } = plan
-    const taken = roomId === null ? [] : visibleFindings(roomSide({ ...edited, roomId }, look, view), settings)
+    const clashes: Finding[] = []
+    for (const held of roomIdsOf(edited)) clashes.push(...roomSide({ ...edited, roomId: held }, look, view))
+    const taken = visibleFindings(clashes, settings)
     const found = [
       ...peopleSide(slot, old, look, view, bothInOneRoom(taken)),
       ...fitOf(edited, view, look.expectedOf(known)),

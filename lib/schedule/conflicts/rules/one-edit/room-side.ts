@@ -1,12 +1,15 @@
 import { roomHolds } from "@/lib/core/meetings/rules/holds"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Interval } from "@/lib/kernel/interval"
 import type { Finding } from "../../schema"
 import type { Prepared } from "../prepare"
 import { type Claim, claimOf, clash, insideClaim } from "../room-clashes"
 import { firstFrom } from "./bounds"
 import type { Lookup } from "./lookup"
 
-type Timed = MeetingPlan & { from: number; to: number; roomId: string }
+/** A meeting at its new time, and the one of its rooms that is judged. */
+type Timed = Interval & { id: string; parentId: string | null; roomId: string }
 
 /** The meeting with everything above and below it: the meetings that may share its hold. */
 function family(id: string, look: Lookup): MeetingPlan[] {
@@ -27,7 +30,8 @@ function family(id: string, look: Lookup): MeetingPlan[] {
 function sharesRoom(meeting: Timed, look: Lookup, view: Prepared): boolean {
   if (meeting.parentId === null && look.childrenOf(meeting.id).length === 0) return false
   return family(meeting.id, look).some(
-    ({ id, roomId }) => id !== meeting.id && roomId === meeting.roomId && view.tree.related(id, meeting.id),
+    (other) =>
+      roomIdsOf(other).includes(meeting.roomId) && view.tree.related(other.id, meeting.id) && other.id !== meeting.id,
   )
 }
 
@@ -47,7 +51,7 @@ function familyClaims(meeting: Timed, look: Lookup, view: Prepared): { claims: C
 
 const holds = (claim: Claim, id: string): boolean => claim.members.some((member) => member.id === id)
 
-/** Room conflicts of the meeting. `view`: the plan with the meeting at its new place. */
+/** Conflicts of the meeting in one room. `view`: the plan with the meeting at its new place. */
 export function roomSide(meeting: Timed, look: Lookup, view: Prepared): Finding[] {
   const room = view.rooms.get(meeting.roomId)
   const line = look.roomLine(meeting.roomId)
