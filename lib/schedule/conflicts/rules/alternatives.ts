@@ -1,4 +1,5 @@
 import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { oncePer, Recent } from "@/lib/kernel/recent"
@@ -10,8 +11,8 @@ import { estimateOpenAudience, inputOfMeeting } from "./finder/input"
 import { momentOf } from "./finder/moment"
 import type { AgainstReason, RoomFit } from "./finder/reasons"
 import { roomFits } from "./finder/room-fits"
-import { type RoomNature, takenAt } from "./finder/room-nature"
-import { closedAt } from "./finder/room-open"
+import { closedThen, type RoomNature, takenBy } from "./finder/room-nature"
+import { DIFFERENT, SIMILAR } from "./finder/room-use"
 import { isPossible, timeReasons } from "./finder/time-reasons"
 import { editJudge } from "./one-edit/judge"
 import type { Prepared } from "./prepare"
@@ -78,8 +79,13 @@ function roomAlternatives(finder: Finder, limit = 3): RoomAlternative[] {
   const { meetingId, now } = finder.ask
   if (meetingId === null || now === null) return []
   const currentRoom = now.roomId === null ? undefined : finder.prepared.rooms.get(now.roomId)
-  return roomFits(finder, now)
-    .filter((fit) => fit.verdict !== "no" && fit.roomId !== now.roomId)
+  const own = roomIdsOf(finder.prepared.meetings.get(meetingId) ?? now)
+  const uses = new Map(finder.rooms.map(({ room, use }) => [room.id, use.rank]))
+  const fits = roomFits(finder, now).filter((fit) => fit.verdict !== "no" && !own.includes(fit.roomId))
+  // Beside a free workshop room, nobody wants to hear of the lobby.
+  const hasSimilar = fits.some(({ roomId, verdict }) => verdict === "fits" && uses.get(roomId) === SIMILAR)
+  return fits
+    .filter((fit) => !hasSimilar || uses.get(fit.roomId) !== DIFFERENT)
     .filter((fit) => !fit.against.some(({ code }) => code === "lacks" || code === "no_layout"))
     .slice(0, limit)
     .map((fit): RoomAlternative => {
@@ -102,12 +108,12 @@ function roomAlternatives(finder: Finder, limit = 3): RoomAlternative[] {
 
 /** True when the meeting's own room and all its people are free at another time. */
 function timeIsFree(finder: Finder, nature: RoomNature | undefined, from: number, to: number): boolean {
-  if (nature && takenAt(nature, from, to) >= 0) return false
+  if (nature && takenBy(nature, from, to)) return false
   const venue = nature?.venue ?? -1
   const presence = finder.presence(from, to, venue)
   if (presence.busyRequired > 0 || (nature && presence.lateRequired > 0)) return false
   const moment = momentOf(finder, from, to)
-  if (nature && closedAt(nature.room, moment.wallFrom, moment.wallTo, moment.calendar)) return false
+  if (nature && closedThen(nature, moment)) return false
   return isPossible(timeReasons(finder, moment))
 }
 
@@ -187,7 +193,8 @@ const blockersIn = oncePer((prepared: Prepared) => {
   )
 })
 
-/** Yields the alternatives for a finding lazily: those that clear the most conflicts first, then by ease of moving. */
+/** Yields the alternatives for a finding lazily: those that clear the most conflicts first, then rooms before times, then by
+ * ease of moving. Rooms that are a little too small, or free a little later, come last. */
 function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRooms = true): Generator<Alternative> {
   const kinds = (["room", "time"] as const).filter((kind) => isSolvedBy(finding, kind))
   const ways = movable(finding, prepared).flatMap((id) => {
@@ -206,16 +213,20 @@ function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRo
         clears: Math.max(1, blockers.filter((blocker) => isSolvedBy(blocker, kind)).length),
       }))
   })
-  for (const { meeting, others, kind } of ways.sort((x, y) => y.clears - x.clears)) {
+  ways.sort((x, y) => y.clears - x.clears || kinds.indexOf(x.kind) - kinds.indexOf(y.kind))
+  const compromises: RoomAlternative[] = []
+  for (const { meeting, others, kind } of ways) {
     const finder = finderOf(meeting, prepared, otherRooms)
-    if (kind === "room") yield* roomAlternatives(finder, limit)
-    else
-      yield* timeAlternatives(
-        finder,
-        others.map((other) => finderOf(other, prepared, false)),
-        limit,
-      )
+    if (kind === "time") {
+      const groups = others.map((other) => finderOf(other, prepared, false))
+      yield* timeAlternatives(finder, groups, limit)
+      continue
+    }
+    for (const offer of roomAlternatives(finder, limit))
+      if (offer.shortBy + offer.wait > 0) compromises.push(offer)
+      else yield offer
   }
+  yield* compromises
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Prepared } from "../prepare"
+import { type Audience, audienceOf } from "./audience"
 import { type Bounds, boundsOf } from "./bounds"
 import type { FinderInput } from "./input"
 import { type PeopleClass, type Presence, peopleClasses, presenceAt } from "./people-times"
@@ -15,6 +16,7 @@ export type Finder = {
   classes: readonly PeopleClass[]
   rooms: readonly RoomNature[]
   bounds: Bounds
+  audience: Audience
   /** The presence of the people at [from, to) in a venue (`ways.numberOf`; −1 = anywhere). */
   presence(from: number, to: number, venue: number): Presence
 }
@@ -33,6 +35,7 @@ export function finderFor(ask: FinderInput, prepared: Prepared, { within, rooms 
     classes,
     rooms: roomNatures(ask, prepared, ways, rooms),
     bounds: boundsOf(ask, prepared),
+    audience: audienceOf(ask, prepared),
     presence: (from, to, venue) => presenceAt(classes, ways, from, to, venue),
   }
 }

@@ -4,8 +4,7 @@ import type { Finder } from "./finder"
 import { type Moment, momentOf } from "./moment"
 import { nearness } from "./nearness"
 import type { TimeReason } from "./reasons"
-import { type RoomNature, takenAt } from "./room-nature"
-import { closedAt } from "./room-open"
+import { closedThen, type RoomNature, takenBy } from "./room-nature"
 import { isPossible, timeReasons } from "./time-reasons"
 
 /** good: everybody, in office hours. fair: possible with a drawback. poor: required people are missing. */
@@ -35,8 +34,8 @@ function roomIsFree(nature: RoomNature, moment: Moment): boolean {
   return (
     nature.no === 0 &&
     nature.near === 0 &&
-    takenAt(nature, moment.from, moment.to) < 0 &&
-    closedAt(nature.room, moment.wallFrom, moment.wallTo, moment.calendar) === null &&
+    !takenBy(nature, moment.from, moment.to) &&
+    closedThen(nature, moment) === null &&
     moment.at(nature.venue).lateRequired === 0
   )
 }
@@ -53,7 +52,7 @@ function bestRoom(finder: Finder, moment: Moment): { best: RoomNature | null; co
     ways.set(nature.venue, way)
     const roomChange = finder.ask.now?.roomId === nature.room.id ? 0 : 1
     const approval = nature.room.needsApproval ? 1 : 0
-    const order = [roomChange, nature.size, way, nature.usedBefore > 0 ? 0 : 1, approval, nature.spare]
+    const order = [roomChange, nature.use.rank, nature.size, way, nature.usedBefore > 0 ? 0 : 1, approval, nature.spare]
     if (best === null || compareOrders(order, bestOrder) < 0) {
       best = nature
       bestOrder = order

@@ -3,7 +3,7 @@ import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
 import { addUnlisted } from "@/lib/core/meetings/rules/unlisted"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import { expectedPeople, seatsOf } from "../fit"
+import { expectedPeople, roomsOf, seatsIn } from "../fit"
 import { MEAL, mealRole } from "../meals/windows"
 import { isOpenIn } from "../open"
 import type { Prepared } from "../prepare"
@@ -57,6 +57,9 @@ function splitPeople(
   return { required: addUnlisted(pick(2), scopes, roster), optional: pick(1) }
 }
 
+export const seatsNeeded = (meeting: MeetingPlan, prepared: Prepared): number =>
+  Math.max(expectedPeople(meeting, prepared).length, estimateOpenAudience(meeting, prepared))
+
 /** The request of a meeting of the plan, scheduled or not. */
 export function inputOfMeeting(meeting: MeetingPlan, prepared: Prepared, hours: Interval = SESSION_HOURS): FinderInput {
   const { from, to, roomId } = meeting
@@ -64,7 +67,7 @@ export function inputOfMeeting(meeting: MeetingPlan, prepared: Prepared, hours: 
   return {
     meetingId: meeting.id,
     ...splitPeople(meeting.scopes, prepared.roster),
-    expected: Math.max(expectedPeople(meeting, prepared).length, estimateOpenAudience(meeting, prepared)),
+    expected: seatsNeeded(meeting, prepared),
     layout: meeting.layout,
     equipment: meeting.equipment ?? [],
     minutes: placed ? to - from : (meeting.minutes ?? USUAL_MINUTES),
@@ -110,8 +113,7 @@ export function adHocInput(
 }
 
 /** Nobody is assigned to an open session, so it is assumed to fill the room that the organiser chose. Zero for any other meeting. */
-export function estimateOpenAudience(meeting: MeetingPlan | undefined, { plan, rooms }: Prepared): number {
-  const room = rooms.get(meeting?.roomId ?? "")
-  if (!meeting || !room || !isOpenIn(plan, meeting)) return 0
-  return Math.min(plan.participants.length, seatsOf(room, meeting.layout).capacity)
+export function estimateOpenAudience(meeting: MeetingPlan | undefined, prepared: Prepared): number {
+  if (!meeting || !isOpenIn(prepared.plan, meeting)) return 0
+  return Math.min(prepared.plan.participants.length, seatsIn(roomsOf(meeting, prepared), meeting.layout))
 }

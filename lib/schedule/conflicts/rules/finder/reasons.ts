@@ -53,6 +53,10 @@ export type RoomFit = {
 export type TimeReason =
   | { code: "required_busy"; people: number; title: string; asOf?: number; roster: readonly number[] }
   | { code: "optional_busy"; people: number }
+  /** It would run beside this session, and one of the two (`own`: only the request) is for all. */
+  | { code: "for_all"; title: string; own: boolean }
+  /** People who can come now are not at the event then. */
+  | { code: "away"; people: number }
   | { code: "against_parent"; title: string }
   /** It must come after another meeting, or (`before`) end before it. */
   | { code: "order"; title: string; before: boolean }

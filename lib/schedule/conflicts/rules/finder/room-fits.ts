@@ -4,16 +4,14 @@ import type { Finder } from "./finder"
 import { type Moment, momentOf } from "./moment"
 import { nearness } from "./nearness"
 import type { AgainstReason, ForReason, RoomFit, Verdict } from "./reasons"
-import { type RoomNature, takenAt } from "./room-nature"
-import { closedAt } from "./room-open"
+import { closedThen, type RoomNature, takenBy } from "./room-nature"
+import type { Holder } from "./room-times"
 
 const STEP = 5
 const LONGEST_WAIT = 30
 
 /** The reason that the room is taken, and by whom. */
-function takenReason(nature: RoomNature, index: number, { from, to }: Interval): AgainstReason {
-  const holder = nature.times.holders[index]
-  if (!holder) throw new Error("no such holder")
+function takenReason(holder: Holder, { from, to }: Interval): AgainstReason {
   const marginOnly = !(holder.heldFrom < to && from < holder.heldTo)
   return { code: "room_taken", by: holder.title, from: holder.heldFrom, until: holder.heldTo, marginOnly }
 }
@@ -22,10 +20,11 @@ function takenReason(nature: RoomNature, index: number, { from, to }: Interval):
 function waitFor(finder: Finder, nature: RoomNature, moment: Moment): number {
   const bound = finder.bounds(moment.from, moment.to)
   for (let wait = STEP; wait <= LONGEST_WAIT; wait += STEP) {
-    if (takenAt(nature, moment.from + wait, moment.to + wait) >= 0) continue
+    if (takenBy(nature, moment.from + wait, moment.to + wait)) continue
     const then = moment.later(wait)
-    if (closedAt(nature.room, then.wallFrom, then.wallTo, then.calendar)) return 0
+    if (closedThen(nature, then)) return 0
     if (bound === null && finder.bounds(then.from, then.to) !== null) return 0
+    if (finder.audience(then.from, then.to).length > 0) return 0
     if (then.busyRequired > moment.busyRequired) return 0
     if (then.at(nature.venue).lateRequired === 0) return wait
   }
@@ -38,17 +37,17 @@ function roomFit(finder: Finder, nature: RoomNature, moment: Moment): RoomFit {
   const against: AgainstReason[] = [...nature.against]
   let { near, no } = nature
   let slot: Interval = { from: moment.from, to: moment.to }
-  const closed = closedAt(room, moment.wallFrom, moment.wallTo, moment.calendar)
+  const closed = closedThen(nature, moment)
   if (closed) {
     against.push(closed)
     no += 1
   }
-  const holder = takenAt(nature, slot.from, slot.to)
+  const holder = takenBy(nature, slot.from, slot.to)
   let wait = 0
-  if (holder >= 0) {
+  if (holder) {
     // Only one condition may be missed slightly, not two.
     wait = no === 0 && near === 0 ? waitFor(finder, nature, moment) : 0
-    const reason = takenReason(nature, holder, slot)
+    const reason = takenReason(holder, slot)
     if (wait > 0) {
       against.push({ code: "free_later", wait, by: reason.code === "room_taken" ? reason.by : "" })
       slot = { from: slot.from + wait, to: slot.to + wait }
@@ -106,7 +105,7 @@ function miss(fit: RoomFit): number {
  * Evaluates all rooms of the plan for a request at a time (minutes since the epoch), with reasons.
  * Best first: suitable rooms, then those that miss one condition slightly (free a little later, a few seats
  * short, another layout, one item missing), then the rest, rooms with enough seats first: others may give them up. Equal
- * rooms are sorted by: current room, size, travel, same floor, familiarity, spare seats. People who are busy in any case do not count against a room; see `timeReasons`.
+ * rooms are sorted by: current room, use for similar sessions, size, travel, same floor, familiarity, spare seats. People who are busy in any case do not count against a room; see `timeReasons`.
  */
 export function roomFits(finder: Finder, slot: Interval): RoomFit[] {
   const moment = momentOf(finder, slot.from, slot.to)
@@ -118,11 +117,13 @@ export function roomFits(finder: Finder, slot: Interval): RoomFit[] {
         fit.verdict === "no" ? Math.max(0, fit.expected - fit.capacity) : 0,
         fit.verdict === "no" ? fit.against.length : miss(fit),
         finder.ask.now?.roomId === fit.roomId ? 0 : 1,
+        nature.use.rank,
         nature.size,
         Math.round(fit.way),
         fit.sameFloor ? 0 : 1,
         nature.usedBefore > 0 ? 0 : 1,
         nature.room.needsApproval ? 1 : 0,
+        -nature.use.likeness,
         nature.spare,
         index,
       ]

@@ -1,11 +1,15 @@
+import { otherRoomsOf, withMainRoom } from "@/lib/core/meetings/rules/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
-import { seatsOf } from "../fit"
+import { seatsIn, seatsOf } from "../fit"
 import type { Prepared } from "../prepare"
 import type { FinderInput } from "./input"
+import type { Moment } from "./moment"
 import type { AgainstReason, ForReason } from "./reasons"
-import { holderAt, type RoomTimes, roomTimes } from "./room-times"
+import { closedAt } from "./room-open"
+import { type Holder, holderAt, type RoomTimes, roomTimes } from "./room-times"
+import { type RoomUse, usageOf } from "./room-use"
 import type { Ways } from "./ways"
 
 /** A room as seen by a request, independent of the time: its advantages, its drawbacks and when it is taken. */
@@ -13,6 +17,10 @@ export type RoomNature = {
   room: RoomDto
   venue: number
   times: RoomTimes
+  /** The rooms that the meeting takes together with this one. */
+  others: readonly { room: RoomDto; times: RoomTimes }[]
+  /** How well the room's other sessions match the request. */
+  use: RoomUse
   layout: string
   capacity: number
   /** The number of meetings of the same people in it. */
@@ -59,25 +67,34 @@ function stability(input: FinderInput, prepared: Prepared): Map<string, number> 
   return counts
 }
 
-function natureOf(room: RoomDto, input: FinderInput, used: number): Omit<RoomNature, "venue" | "times"> {
-  const { layout, capacity } = seatsOf(room, input.layout)
+function natureOf(
+  room: RoomDto,
+  others: readonly RoomDto[],
+  input: FinderInput,
+  used: number,
+): Omit<RoomNature, "venue" | "times" | "others" | "use"> {
+  const { layout } = seatsOf(room, input.layout)
+  const capacity = seatsIn([room, ...others], input.layout)
   const reasons: ForReason[] = []
   const against: AgainstReason[] = []
   let near = 0
   let no = 0
   if (input.now?.roomId === room.id) reasons.push({ code: "here" })
-  const short = input.expected - capacity
+  // Without a capacity nothing is known about the size.
+  const short = capacity === 0 ? 0 : input.expected - capacity
   if (short > 0) {
     against.push({ code: "too_small", short, capacity, expected: input.expected })
     if (short <= nearShort(input.expected)) near += 1
     else no += 1
-  } else reasons.push({ code: "seats", capacity, expected: input.expected, layout })
+  } else if (capacity > 0) reasons.push({ code: "seats", capacity, expected: input.expected, layout })
   const otherLayout = input.layout !== "" && !room.layouts.some((setup) => setup.layout === input.layout)
   if (otherLayout) {
     against.push({ code: "no_layout", layout: input.layout, instead: layout })
     near += 1
   }
-  const missing = input.equipment.filter((thing) => !room.equipment.includes(thing))
+  const missing = input.equipment.filter(
+    (thing) => ![room, ...others].some(({ equipment }) => equipment.includes(thing)),
+  )
   if (missing.length > 0) {
     against.push({ code: "lacks", missing })
     if (missing.length === 1) near += 1
@@ -104,13 +121,35 @@ export function roomNatures(
 ): RoomNature[] {
   const timesOf = roomTimes(input, prepared)
   const used = stability(input, prepared)
-  return rooms.map((room) => ({
-    ...natureOf(room, input, used.get(room.id) ?? 0),
-    venue: ways.numberOf(room.venueId),
-    times: timesOf(room.id),
-  }))
+  const meeting = prepared.meetings.get(input.meetingId ?? "")
+  return rooms.map((room) => {
+    const others = meeting
+      ? otherRoomsOf(withMainRoom(meeting, room.id)).flatMap((id) => prepared.rooms.get(id) ?? [])
+      : []
+    return {
+      ...natureOf(room, others, input, used.get(room.id) ?? 0),
+      venue: ways.numberOf(room.venueId),
+      times: timesOf(room.id),
+      others: others.map((other) => ({ room: other, times: timesOf(other.id) })),
+      use: usageOf(room, meeting, prepared),
+    }
+  })
 }
 
-/** The index of whoever has the room in [from, to) with set-up and clear-away; −1 = nobody. */
-export const takenAt = ({ room, times }: RoomNature, from: number, to: number): number =>
-  holderAt(times, from, to, room.setUpMinutes, room.clearAwayMinutes)
+/** Whoever has the room, or one that goes with it, in [from, to) with set-up and clear-away. */
+export function takenBy(nature: RoomNature, from: number, to: number): Holder | undefined {
+  for (const { room, times } of [nature, ...nature.others]) {
+    const index = holderAt(times, from, to, room.setUpMinutes, room.clearAwayMinutes)
+    if (index >= 0) return times.holders[index]
+  }
+  return undefined
+}
+
+/** Why the room, or one that goes with it, is closed at this moment; null = all are open. */
+export function closedThen(nature: RoomNature, { wallFrom, wallTo, calendar }: Moment): AgainstReason | null {
+  for (const { room } of [nature, ...nature.others]) {
+    const closed = closedAt(room, wallFrom, wallTo, calendar)
+    if (closed) return closed
+  }
+  return null
+}

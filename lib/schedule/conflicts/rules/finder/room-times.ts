@@ -1,4 +1,5 @@
 import { isSubset, type RoomHold, roomHolds } from "@/lib/core/meetings/rules/holds"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import type { Prepared } from "../prepare"
@@ -8,7 +9,7 @@ import type { FinderInput } from "./input"
  * A hold of a room. `heldFrom`–`heldTo` excludes set-up and clear-away. `rides`: the requesting meeting may share the
  * hold.
  */
-type Holder = { title: string; heldFrom: number; heldTo: number; rides: boolean; meetingId: string | null }
+export type Holder = { title: string; heldFrom: number; heldTo: number; rides: boolean; meetingId: string | null }
 
 /** The busy times of one room by start, with set-up and clear-away. `latest[i]` = the latest end of the first i + 1. */
 export type RoomTimes = {
@@ -90,7 +91,7 @@ export function roomTimes(input: FinderInput, prepared: Prepared): (roomId: stri
     members.some((id) => above.includes(id) && covers(peopleOf(id), people)) ||
     members.every((id) => tree.ancestorsOf(id).includes(own) && covers(people, peopleOf(id)))
   const ids = new Set(family.map(({ id }) => id))
-  const rooms = new Set(family.map(({ roomId }) => roomId))
+  const rooms = new Set(family.flatMap(roomIdsOf))
   const others = prepared.holds.filter(({ roomId, meetingId }) => rooms.has(roomId) && !ids.has(meetingId))
   const kin = roomHolds(
     family.filter(({ id }) => id !== own),

@@ -43,6 +43,7 @@ export function timeReasons(finder: Finder, moment: Moment): TimeReason[] {
   }
   const bound = bounds(from, to)
   if (bound) found.push(bound)
+  found.push(...finder.audience(from, to))
   if (!insideHours(finder, wallFrom, wallTo)) found.push({ code: "outside_hours" })
   const { day, works, name } = moment.calendar(wallFrom)
   if (ask.allowedDays.length > 0 && !ask.allowedDays.includes(day)) found.push({ code: "other_day" })

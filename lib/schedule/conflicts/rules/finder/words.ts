@@ -77,6 +77,8 @@ export function timeSentence(reason: TimeReason, prepared: Prepared): Sentence {
       const cause = asOf === undefined ? title : { source: title, asOf }
       return { key, values: { people, title: cause, known: title ? "yes" : "no", names: namesOf(ids, prepared) } }
     }
+    case "for_all":
+      return { key, values: { title: reason.title, own: reason.own ? "yes" : "no" } }
     case "order":
       return { key, values: { title: reason.title, before: reason.before ? "yes" : "no" } }
     case "day_off":
