@@ -5,7 +5,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { wordsFor } from "@/lib/platform/messages"
 import { conflictsOf } from "@/lib/schedule/conflicts/checks"
-import { type Alternative, alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import { type Alternative, solvingMoves } from "@/lib/schedule/conflicts/rules/alternatives"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { alternativeSentence, findingSentence } from "@/lib/schedule/conflicts/rules/words"
 import type { Finding as Conflict } from "@/lib/schedule/conflicts/schema"
@@ -84,7 +84,7 @@ export async function run(argv: string[]): Promise<number> {
     const advised = new Set(findings.slice(0, MOST_ADVISED))
     // Rooms known only by name are not offered, because their size is unknown.
     const offersOf: OffersOf = (finding) =>
-      advised.has(finding) ? alternatives(finding, prepared, 3, asked.rooms !== null) : []
+      advised.has(finding) ? solvingMoves(finding, prepared, 3, asked.rooms !== null) : []
     const others = findAll(
       CHECKS.filter(({ noun }) => noun !== "occupancy"),
       { plan },

@@ -31,6 +31,8 @@ export const peopleInputs: Record<string, Trial> = {
   bulkUpdateAction: { input: { eventId, ids: [personId, thirdPersonId], patch: { diet: "清真" } } },
   // The seeded event is a congress. tests/store/core/guest-list has these at an ordinary one.
   setAnswersAction: { input: { eventId, ids: [personId], column: "reply", values: ["COMING"] }, ...OF_ORDINARY },
+  changeSignUpAction: { input: { eventId, participationId: personId, optionId: groupId }, ...OF_ORDINARY },
+  signUpChoicesAction: { input: { eventId, optionId: groupId } },
   saveReplyFormAction: { input: { eventId, isOpen: true, lastDay: "", mostGuests: 1, guestsAtId: "" }, ...OF_ORDINARY },
   saveRegistrationAction: {
     input: { eventId, isOn: true, needsApproval: false, privacyNote: "仅用于会务" },

@@ -19,7 +19,7 @@ const removedFormat = frozenFormat(removedV1)
 export type RemovedRows = Newest<typeof removedFormat>
 export type KeptRow = z.output<typeof rows>[number]
 
-const NOTHING_REMOVED: RemovedRows = { deleted: [], cleared: [], unkept: [] }
+export const NOTHING_REMOVED: RemovedRows = { deleted: [], cleared: [], unkept: [] }
 
 /** The deleted rows of one table. */
 export const deletedFrom = ({ deleted }: RemovedRows, table: string): KeptRow[] =>

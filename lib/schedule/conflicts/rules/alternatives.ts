@@ -15,6 +15,7 @@ import { closedThen, type RoomNature, takenBy } from "./finder/room-nature"
 import { DIFFERENT, SIMILAR } from "./finder/room-use"
 import { isPossible, timeReasons } from "./finder/time-reasons"
 import { editJudge } from "./one-edit/judge"
+import { personFixes } from "./person-fixes"
 import type { Prepared } from "./prepare"
 import { CONFLICT_CHECKS } from "./severity"
 import { wallMinutes } from "./wall-clock"
@@ -185,11 +186,13 @@ const isSolvedBy = (finding: Finding, kind: Alternative["kind"]): boolean =>
   CONFLICT_CHECKS[finding.kind].solvedBy.includes(kind) &&
   !(kind === "room" && finding.kind === "room_taken" && finding.people.length > 0)
 
-/** Looks up the blocking conflicts that a meeting has at its present place. */
+/** Looks up the blocking conflicts that a meeting has at its present place, and that call for a move. */
 const blockersIn = oncePer((prepared: Prepared) => {
   const judge = editJudge(prepared)
   return oncePer(({ id, roomId, from, to }: MeetingPlan) =>
-    judge({ meetingId: id, roomId, from, to }).filter(blocksPublishing),
+    judge({ meetingId: id, roomId, from, to }).filter(
+      (finding) => blocksPublishing(finding) && personFixes(finding, prepared).length === 0,
+    ),
   )
 })
 
@@ -230,14 +233,17 @@ function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRo
 }
 
 /**
- * Alternatives for a finding: the best free rooms and the nearest free times of its meetings, while everything else
- * stays in place. Suitable rooms come first; others say what is missing. Empty when nothing fits or nothing needs to
- * move. Without `otherRooms` only times are offered.
+ * The moves that solve a finding: the best free rooms and the nearest free times of its meetings, while everything else stays in
+ * place. Empty when nothing fits or nothing needs to move. Without `otherRooms` only times are offered.
  */
-export const alternatives = (finding: Finding, prepared: Prepared, limit = 3, otherRooms = true): Alternative[] => [
+export const solvingMoves = (finding: Finding, prepared: Prepared, limit = 3, otherRooms = true): Alternative[] => [
   ...offersFor(finding, prepared, limit, otherRooms),
 ]
 
+/** The moves to suggest. One person's clash gets none if it can be solved for that person. */
+export const alternatives = (finding: Finding, prepared: Prepared, limit = 3): Alternative[] =>
+  personFixes(finding, prepared).length > 0 ? [] : solvingMoves(finding, prepared, limit)
+
 /** The first of `alternatives`, without computing the others; null when there is none. */
 export const firstAlternative = (finding: Finding, prepared: Prepared): Alternative | null =>
-  offersFor(finding, prepared, 3).next().value ?? null
+  personFixes(finding, prepared).length > 0 ? null : (offersFor(finding, prepared, 3).next().value ?? null)

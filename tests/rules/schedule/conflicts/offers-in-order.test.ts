@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
-import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import { solvingMoves } from "@/lib/schedule/conflicts/rules/alternatives"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes } from "@/lib/schedule/conflicts/rules/finder/free-times"
@@ -46,7 +46,7 @@ describe("what is offered keeps the order of a session", () => {
     const prepared = prepare(plan)
     const [clash] = findConflicts(plan, prepared)
     if (!clash) throw new Error("no conflict")
-    const times = alternatives(clash, prepared).flatMap((one) =>
+    const times = solvingMoves(clash, prepared).flatMap((one) =>
       one.kind === "time" && one.meetingId === late.id ? [clock(one.from)] : [],
     )
     expect(times).toEqual(["09:30"])
