@@ -12,7 +12,7 @@ import { type Offer, type OfferInput, useOffer } from "./use-offer"
 /** A candidate, or an id that is looked up in `from`. An empty one is no choice. */
 type Choice = Candidate | string | null | undefined
 
-type PickerProps = Pick<OfferInput, "from" | "pasted" | "takesTyped"> & {
+type PickerProps = Pick<OfferInput, "from" | "pasted" | "takesTyped" | "takesNew"> & {
   label: string
   hideLabel?: boolean
   /** The name for screen readers, where several fields have one label. */
@@ -73,6 +73,7 @@ export function Picker(props: PickerProps) {
     pasted,
     except: many ? [...except, ...chosen.map(({ id }) => id)] : except,
     takesTyped: props.takesTyped,
+    takesNew: props.takesNew,
     offersNew: newName !== undefined,
     onChoose: (choice, typed) =>
       set([...(many ? chosen.filter((other) => keyOf(other) !== keyOf(choice)) : []), choice], typed),

@@ -11,6 +11,8 @@ export type OfferInput = {
   offersNew: boolean
   /** A whole name that was typed is chosen when the field is left. Not for people, who have namesakes. */
   takesTyped?: boolean
+  /** A name that finds nobody is chosen as new by Enter, and when the field is left. */
+  takesNew?: boolean
   /** The one option for a text that finds nobody because it holds several names. Null for any other text. */
   pasted?: (text: string) => Candidate | null
   onChoose: (choice: Candidate, typed: string) => void
@@ -32,7 +34,7 @@ export type Offer = {
 const SHOWN = 50
 
 /** What is typed into a picker, what it offers for that, and its keys. */
-export function useOffer({ from, except, offersNew, takesTyped, pasted, onChoose }: OfferInput): Offer {
+export function useOffer({ from, except, offersNew, takesTyped, takesNew, pasted, onChoose }: OfferInput): Offer {
   const [typed, setTyped] = useState("")
   const [isWanted, setWanted] = useState(false)
   /** Null until an arrow is pressed. */
@@ -46,7 +48,8 @@ export function useOffer({ from, except, offersNew, takesTyped, pasted, onChoose
   const isNew = offersNew && isAnswered && query !== "" && !several && !found.some((other) => hasName(other, query))
   const offered = isNew ? [...listed, { id: "", name: query }] : listed
   const isOpen = isWanted && (query !== "" || offered.length > 0)
-  const at = moved ?? (query !== "" && isFirstMeant(listed) ? 0 : -1)
+  const isOnlyNew = takesNew === true && isNew && listed.length === 0
+  const at = moved ?? (isOnlyNew || (query !== "" && isFirstMeant(listed)) ? 0 : -1)
   const show = (text: string, wanted: boolean): void => {
     setTyped(text)
     setWanted(wanted)
@@ -80,7 +83,8 @@ export function useOffer({ from, except, offersNew, takesTyped, pasted, onChoose
     onClick: () => setWanted(true),
     onBlur: () => {
       show(typed, false)
-      if (takesTyped) choose(onlyNamed(listed, query))
+      if (isOnlyNew) choose(offered[0])
+      else if (takesTyped) choose(onlyNamed(listed, query))
     },
     onKeyDown,
   }

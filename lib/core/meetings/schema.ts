@@ -2,6 +2,7 @@ import { z } from "zod"
 import { idInput, isoDay, zonedClockTime } from "@/lib/core/events/schema"
 import type { HoldRefusal } from "@/lib/core/holds/schema"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import type { LocalTimeRefusal } from "@/lib/kernel/clock-change"
 import { kindFromWords } from "./schema/kinds"
 
@@ -142,9 +143,32 @@ const meetingFields = z.object({
   scopeText: z.string().trim().max(500).default(""),
   chairText: z.string().trim().max(200).default(""),
   people: z
-    .array(z.object({ role: z.enum(SCOPE_ROLES), participationId: idInput, optional: z.boolean().optional() }))
+    .array(
+      z.object({
+        role: z.enum(SCOPE_ROLES),
+        participationId: idInput,
+        optional: z.boolean().optional(),
+        moderator: z.boolean().optional(),
+      }),
+    )
     .max(500)
     .default([]),
+  /** Speakers and moderators who are not on the list yet. */
+  newPeople: z
+    .array(
+      z.object({
+        name: FIELDS.name.input.min(1),
+        unit: FIELDS.unit.input.default(""),
+        billing: z.enum(["SPEAKER", "MODERATOR"]),
+      }),
+    )
+    .max(50)
+    .optional(),
+  // Where one of the next four is left out, the meeting keeps what it has.
+  otherRoomIds: z.array(idInput).max(MOST_OTHER_ROOMS).optional(),
+  description: z.string().trim().max(LONGEST_DESCRIPTION).optional(),
+  track: z.string().trim().max(LONGEST_TRACK).optional(),
+  freeSeating: z.boolean().optional(),
   /** Existing items to remove that the text does not name (e.g. speakers from an imported programme). */
   without: z
     .array(z.object({ role: z.enum(SCOPE_ROLES), kind: z.enum(SCOPE_KINDS), ref: z.string().max(200) }))
@@ -234,6 +258,7 @@ export type SetAgenda = z.output<typeof setAgendaInput>
 export type MeetingRefusal =
   | { readonly code: "meeting_has_register" }
   | { readonly code: "meeting_has_minutes" }
+  | { readonly code: "meeting_has_seats" }
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }

@@ -4,6 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -45,6 +46,9 @@ export async function writePlan(
   const [situation = found] = byGivenRank ? await seatingSituations(input.eventId, input.meetingId, tx) : []
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
   const settings = usualSettings(opened.value.event, situation)
+  // Whoever makes a chart wants assigned seats, also after the chart is taken back.
+  if (found.meeting.freeSeating)
+    await unnoted(tx, () => tx.meeting.update({ where: { id: input.meetingId }, data: { freeSeating: false } }))
   const plan = await tx.seatingPlan.create({
     data: {
       eventId: input.eventId,

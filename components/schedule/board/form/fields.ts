@@ -1,10 +1,13 @@
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
+import { proposeFreeSeating } from "@/lib/core/meetings/rules/propose"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { kindOfTitle } from "@/lib/core/meetings/schema/kinds"
 import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { Placement } from "../board-geometry"
 
-/** The text values of a meeting's form. `day` "": unscheduled. `endDay` "": ends on the same day. */
+/** The values of a meeting's form. `day` "": unscheduled. `endDay` "": ends on the same day. */
 export type MeetingFields = {
   code: string
   title: string
@@ -15,7 +18,11 @@ export type MeetingFields = {
   to: string
   endDay: string
   roomId: string
+  otherRoomIds: string[]
   layout: string
+  description: string
+  track: string
+  freeSeating: boolean
   scopeText: string
   chairText: string
   note: string
@@ -42,7 +49,11 @@ export function fieldsOf(
     to: spot ? clock(spot.to) : "10:00",
     endDay: spot && day(spot.to) !== day(spot.from) ? day(spot.to) : "",
     roomId: spot?.roomId ?? "",
+    otherRoomIds: [...(meeting?.otherRoomIds ?? [])],
     layout: meeting?.layout ?? "",
+    description: meeting?.description ?? "",
+    track: meeting?.track ?? "",
+    freeSeating: meeting?.freeSeating ?? false,
     scopeText: meeting?.scopeText ?? "",
     chairText: meeting?.chairText ?? "",
     note: meeting?.note ?? "",
@@ -57,3 +68,10 @@ export const askOfFields = (fields: MeetingFields) => ({
   parentId: fields.parentId || null,
   roomId: fields.roomId || null,
 })
+
+/** The fields of a new session with the kind and the seating that its title suggests, unless the user has `chosen` them. */
+export function withProposals(fields: MeetingFields, chosen: ReadonlySet<string>, assembly: Assembly): MeetingFields {
+  const kind = chosen.has("kind") ? fields.kind : kindOfTitle(fields.title, traitsOf(assembly))
+  const session = { title: fields.title, kind, from: null, to: null }
+  return { ...fields, kind, freeSeating: chosen.has("freeSeating") ? fields.freeSeating : proposeFreeSeating(session) }
+}

@@ -13,6 +13,7 @@ import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { ArrangingFields } from "./arranging-fields"
 import { MorePlaceFields, PlaceFields } from "./place-fields"
+import { isBilled, ProgrammeFields, SeatingField } from "./programme-fields"
 import { SinglePeople } from "./single-people"
 import { type MeetingDraft, useMeetingForm } from "./use-meeting-form"
 
@@ -62,7 +63,7 @@ export function MeetingForm({
     >
       <div className="grid gap-3 sm:grid-cols-6">
         <TextField
-          className="sm:col-span-6"
+          className="sm:col-span-4"
           label={t("form.title")}
           value={fields.title}
           required
@@ -71,7 +72,15 @@ export function MeetingForm({
           error={bad("title")}
         />
 
+        <SelectField className="sm:col-span-2" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
+          {[...new Set([...offeredKinds(assembly), fields.kind])].map((kind) => (
+            <option key={kind} value={kind}>
+              {scene.kindLabels[kind] ?? kind}
+            </option>
+          ))}
+        </SelectField>
         <PlaceFields scene={scene} meeting={meeting} form={form} />
+        {scene.hasOpenSessions ? <ProgrammeFields scene={scene} form={form} /> : null}
         <TextField
           className="sm:col-span-6"
           label={t("form.scope")}
@@ -80,18 +89,13 @@ export function MeetingForm({
           maxLength={500}
           onChange={put("scopeText")}
         />
+        <SeatingField scene={scene} form={form} />
         <MoreFields>
           <div className="grid gap-3 sm:grid-cols-6">
-            <SelectField className="sm:col-span-3" label={t("form.kind")} value={fields.kind} onChange={put("kind")}>
-              {[...new Set([...offeredKinds(assembly), fields.kind])].map((kind) => (
-                <option key={kind} value={kind}>
-                  {scene.kindLabels[kind] ?? kind}
-                </option>
-              ))}
-            </SelectField>
+            {scene.hasOpenSessions ? null : <ProgrammeFields scene={scene} form={form} />}
             <TextField
-              className="sm:col-span-3"
-              label={t("form.chair", { assembly })}
+              className="sm:col-span-6"
+              label={t("form.chair")}
               hint={t("form.chairHint", { assembly })}
               value={fields.chairText}
               maxLength={200}
@@ -101,8 +105,8 @@ export function MeetingForm({
             <SinglePeople
               eventId={scene.eventId}
               people={scene.plan.participants}
-              picked={form.people}
-              onChange={form.setPeople}
+              picked={form.people.filter((pick) => !isBilled(pick))}
+              onChange={(picked) => form.setPeople([...form.people.filter(isBilled), ...picked])}
               brought={form.brought}
               onBrought={form.setBrought}
             />

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
 import { SelectField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
@@ -80,10 +81,11 @@ export function PlaceFields({
   )
 }
 
-/** The last day and the layout, which few meetings need. */
+/** The last day, the layout and further rooms, which few meetings need. */
 export function MorePlaceFields({ scene: { venues }, form }: { scene: Scene; form: MeetingDraft }): ReactNode {
   const t = useTranslations("schedule")
   const { fields, put, bad } = form
+  const rooms = venues.flatMap((venue) => venue.rooms.map(({ id, name }) => ({ id, name, unit: venue.name })))
   const layouts = venues.flatMap((venue) => venue.rooms).find((room) => room.id === fields.roomId)?.layouts ?? []
   return (
     <>
@@ -104,6 +106,18 @@ export function MorePlaceFields({ scene: { venues }, form }: { scene: Scene; for
           </option>
         ))}
       </SelectField>
+      {fields.roomId !== "" && rooms.length > 1 ? (
+        <Picker
+          className="sm:col-span-6"
+          many
+          label={t("form.otherRooms")}
+          hint={t("form.otherRoomsHint")}
+          empty={t("form.otherRoomsEmpty")}
+          from={rooms.filter(({ id }) => id !== fields.roomId)}
+          value={fields.otherRoomIds.filter((id) => id !== fields.roomId)}
+          onChange={(chosen) => form.set({ otherRoomIds: chosen.map(({ id }) => id) })}
+        />
+      ) : null}
     </>
   )
 }

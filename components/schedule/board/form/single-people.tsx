@@ -8,7 +8,7 @@ import { SCOPE_ROLES, type ScopeItem, type ScopeRole } from "@/lib/core/meetings
 import type { Participant } from "@/lib/core/people/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 
-export type Picked = { role: ScopeRole; participationId: string; optional: boolean }
+export type Picked = { role: ScopeRole; participationId: string; optional: boolean; moderator?: boolean }
 
 const chip = "inline-flex items-center gap-1 rounded-sm bg-paper-3 py-0.5 pr-1 pl-2 text-[14px]"
 
@@ -36,7 +36,11 @@ export function SinglePeople({
   const byId = new Map(people.map((person) => [person.id, person]))
   const setRole = (pick: Picked, name: string): void => {
     const role = SCOPE_ROLES.find((known) => known === name) ?? pick.role
-    onChange(picked.map((other) => (other === pick ? { ...pick, role, optional: false } : other)))
+    onChange(
+      picked.map((other) =>
+        other === pick ? { participationId: pick.participationId, role, optional: false } : other,
+      ),
+    )
   }
   const nameOf = (id: string) => byId.get(id)?.name ?? ""
   const broughtName = ({ kind, ref }: ScopeItem): string =>

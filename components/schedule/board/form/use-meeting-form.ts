@@ -7,13 +7,16 @@ import { useAssembly } from "@/components/core/events/assembly"
 import { useAction } from "@/components/ui/use-action"
 import { pickedOf, rosterOfPeople, scopesNotInWords } from "@/lib/core/meetings/rules/form-scopes"
 import { sameItem } from "@/lib/core/meetings/rules/scope-words"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { CreateMeeting, MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Placement } from "../board-geometry"
 import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { arrangingOf } from "./arranging"
-import { askOfFields, fieldsOf, type MeetingFields } from "./fields"
+import { askOfFields, fieldsOf, type MeetingFields, withProposals } from "./fields"
 import type { Picked } from "./single-people"
+
+/** A speaker or moderator who is not on the list yet. */
+type NewPerson = NonNullable<CreateMeeting["newPeople"]>[number]
 
 /** The state of a meeting's form, and saving. */
 export function useMeetingForm(
@@ -26,9 +29,14 @@ export function useMeetingForm(
   const { eventId, plan, today } = scene
   const router = useRouter()
   const t = useTranslations("schedule")
-  const [fields, setFields] = useState(() => fieldsOf(meeting, place, today.iso, plan.zone))
-  // People named in the scope's text are left out. These were added one by one, or by an imported programme.
+  const [initial] = useState(() => fieldsOf(meeting, place, today.iso, plan.zone))
+  const [typed, setTyped] = useState<Partial<MeetingFields>>({})
+  const set = (part: Partial<MeetingFields>): void => setTyped((before) => ({ ...before, ...part }))
   const assembly = useAssembly()
+  const entered = { ...initial, ...typed }
+  const fields = meeting ? entered : withProposals(entered, new Set(Object.keys(typed)), assembly)
+  const [newPeople, setNewPeople] = useState<NewPerson[]>([])
+  // People named in the scope's text are left out. These were added one by one, or by an imported programme.
   const [people, setPeople] = useState<Picked[]>(() => pickedOf(meeting, rosterOfPeople(plan.participants, assembly)))
   const [brought, setBrought] = useState(() => scopesNotInWords(meeting, rosterOfPeople(plan.participants, assembly)))
   const [arranging, setArranging] = useState(() => arrangingOf(meeting, plan.meetings))
@@ -38,7 +46,14 @@ export function useMeetingForm(
   const without = scopesNotInWords(meeting, rosterOfPeople(plan.participants, assembly))
     .filter((item) => !brought.some((other) => sameItem(other, item)))
     .map(({ role, kind, ref }) => ({ role, kind, ref }))
-  const toInput = (values: MeetingFields) => ({ eventId, ...askOfFields(values), ...arranging, people, without })
+  const toInput = (values: MeetingFields) => ({
+    eventId,
+    ...askOfFields(values),
+    ...arranging,
+    people,
+    newPeople,
+    without,
+  })
   const save = () => {
     const input = toInput(fields)
     return meeting ? change.run({ ...input, meetingId: meeting.id, revision: meeting.revision }) : creation.run(input)
@@ -49,10 +64,9 @@ export function useMeetingForm(
 
   return {
     fields,
-    set: (part: Partial<MeetingFields>) => setFields((before) => ({ ...before, ...part })),
+    set,
     /** Returns the change handler of a field. */
-    put: (key: keyof MeetingFields) => (event: { target: { value: string } }) =>
-      setFields((before) => ({ ...before, [key]: event.target.value })),
+    put: (key: keyof MeetingFields) => (event: { target: { value: string } }) => set({ [key]: event.target.value }),
     /** The error text of a field that the server refused. */
     bad: (key: keyof MeetingFields) =>
       refusal?.code === "bad_input" && Array.isArray(refusal.fields) && refusal.fields.includes(key)
@@ -60,6 +74,8 @@ export function useMeetingForm(
         : undefined,
     people,
     setPeople,
+    newPeople,
+    setNewPeople,
     brought,
     setBrought,
     /** Existing items to remove. */

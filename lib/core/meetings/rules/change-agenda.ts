@@ -4,6 +4,7 @@ import { minuteOfDay, type Zone } from "@/lib/kernel/zoned"
 import type { AgendaItem, CallRefusal, ItemCall, MeetingPlan, ScopeItem } from "../schema"
 import { resolveCall, rewriteCalls, splitAttending } from "./call-text"
 import { callsIn, checkCall, followAgenda, mergeCalls, pickCall, pickItem, withCalls } from "./item-calls"
+import { namedIds } from "./link-people"
 import { parseScope, type ScopeRoster } from "./scope"
 
 /** An item that does not say who its people are keeps those it had, and its reporters while the speaker is the same. */
@@ -16,7 +17,7 @@ export function withKnownPeople(items: readonly AgendaItem[], known: readonly Ag
   })
 }
 
-/** A meeting with another agenda. Calls follow their items, and whoever an item names as attending is called for it. */
+/** A meeting with another agenda. Calls follow their items, and whoever an item names as attending is called for it. A reporter without an item is no longer a speaker. */
 export function changeAgenda(
   meeting: MeetingPlan,
   items: MeetingPlan["agenda"],
@@ -35,8 +36,13 @@ export function changeAgenda(
     meeting.agenda,
   )
   const follow = (call: ItemCall): ItemCall | undefined => followAgenda(call, meeting.agenda, agenda)
+  const reporting = namedIds({ agenda })
+  const replaced = namedIds({ agenda: meeting.agenda }).filter((id) => !reporting.includes(id))
+  const staying = meeting.scopes.filter(
+    (item) => item.role !== "SPEAK" || !replaced.includes(item.participationId ?? ""),
+  )
   let scopes: ScopeItem[] = []
-  for (const { agendaItems, arrivalMinutes, ...item } of meeting.scopes) {
+  for (const { agendaItems, arrivalMinutes, ...item } of staying) {
     const call = pickCall({ agendaItems, arrivalMinutes })
     const moved = call && follow(call)
     if (call && !moved) {

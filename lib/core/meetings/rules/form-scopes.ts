@@ -7,7 +7,12 @@ import { plainWord, sameItem } from "./scope-words"
 import { isSignedUp } from "./sign-ups"
 
 /** A person added by hand in the form of a meeting. */
-export type Picked = { role: ScopeRole; participationId: string; optional?: boolean | undefined }
+export type Picked = {
+  role: ScopeRole
+  participationId: string
+  optional?: boolean | undefined
+  moderator?: boolean | undefined
+}
 
 /** The people of a meeting as sent by its form. `without`: existing items to remove that the text does not name. */
 export type ScopeFields = {
@@ -51,13 +56,14 @@ export function scopesNotInWords(before: Before | null, roster: ScopeRoster): Sc
 }
 
 /** People who are not named in the text for their role, or who need not attend. The form lists them one by one. */
-export function pickedOf(before: Before | null, roster: ScopeRoster): Required<Picked>[] {
+export function pickedOf(before: Before | null, roster: ScopeRoster): (Picked & { optional: boolean })[] {
   if (!before) return []
   const named = meetingScopes(before.scopeText, before.chairText, roster).items
   return before.scopes.flatMap((item) => {
-    const { role, kind, participationId, optional = false } = item
+    const { role, kind, participationId, optional = false, moderator } = item
     if (kind !== "PERSON" || participationId === null || isSignedUp(item)) return []
-    return optional || !named.some((other) => sameItem(other, item)) ? [{ role, participationId, optional }] : []
+    const isPicked = optional || moderator || !named.some((other) => sameItem(other, item))
+    return isPicked ? [{ role, participationId, optional, ...(moderator && { moderator }) }] : []
   })
 }
 
@@ -76,8 +82,15 @@ export function scopesOfForm(
   const items = meetingScopes(fields.scopeText, fields.chairText, roster, start).items.map((item) =>
     wasOptional(item) ? { ...item, optional: true } : item,
   )
-  for (const { role, participationId, optional = false } of fields.people) {
-    const item: ScopeItem = { role, kind: "PERSON", ref: "", participationId, ...(optional ? { optional } : {}) }
+  for (const { role, participationId, optional = false, moderator } of fields.people) {
+    const item: ScopeItem = {
+      role,
+      kind: "PERSON",
+      ref: "",
+      participationId,
+      ...(optional ? { optional } : {}),
+      ...(moderator && role === "CHAIR" && { moderator }),
+    }
     const at = items.findIndex((known) => sameItem(known, item))
     if (at < 0) items.push(item)
     else items[at] = { ...item, ...pickCall(items[at]) }

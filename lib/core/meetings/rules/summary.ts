@@ -27,6 +27,9 @@ export type MeetingSummary = {
   scope: string
   chair: string
   layout: string
+  description: string
+  track: string
+  freeSeating: boolean
   note: string
   dress: string
   cancelled: boolean
@@ -56,6 +59,9 @@ export function summaryOf(
     scope,
     chair,
     layout,
+    description: meeting.description ?? "",
+    track: meeting.track ?? "",
+    freeSeating: meeting.freeSeating ?? false,
     note,
     dress,
     cancelled,

@@ -10,6 +10,7 @@ import { followAgenda, pickCall, withCalls } from "../rules/item-calls"
 import type { AgendaItem, ItemCall, MeetingPlan, MeetingRefusal, SetAgenda } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
+import { linkSessionPeople } from "./link-people"
 import { expectCurrent, type OpenedMeetings, openMeetings } from "./open"
 import { scopeRows } from "./write"
 
@@ -48,6 +49,7 @@ const writeAgenda = (
       data: { scopeText, revision: { increment: 1 } },
     })
     opened.value.wrote([await writtenMeeting(tx, row)])
+    await linkSessionPeople(tx, actor, opened.value, [id])
     const holds = await rewriteHolds(tx, opened.value, new Set<string>())
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {

@@ -6,8 +6,9 @@ import { writtenMeeting } from "../queries/plan"
 import type { CreateMeeting, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
+import { linkSessionPeople } from "./link-people"
 import { openMeetings } from "./open"
-import { checkFields, scopeRows } from "./write"
+import { checkFields, scopeRows, withNewPeople } from "./write"
 
 /**
  * Creates a meeting at the end of the schedule and holds its room. Refuses `room_taken` (by whom, from, until) when the
@@ -18,7 +19,7 @@ export const createMeeting = (actor: Actor, input: CreateMeeting): Promise<Outco
     const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event, meetings, summary, wrote } = opened.value
-    const checked = await checkFields(opened.value, input, null)
+    const checked = await checkFields(opened.value, await withNewPeople(tx, actor, opened.value, input), null)
     if (!checked.ok) return checked
     const position = meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1
     const row = await tx.meeting.create({
@@ -26,6 +27,7 @@ export const createMeeting = (actor: Actor, input: CreateMeeting): Promise<Outco
     })
     const made = await writtenMeeting(tx, row)
     wrote([made])
+    await linkSessionPeople(tx, actor, opened.value, [row.id])
     const holds = await rewriteHolds(tx, opened.value, new Set([row.id]))
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {

@@ -17,6 +17,7 @@ import { SCHEDULE } from "../rules/import/list"
 import type { MeetingPlan } from "../schema"
 import { type MeetingChange, meetingStep } from "../schema/step"
 import { rewriteHolds } from "./holds"
+import { dropUnnamedSpeakers, restoreSpeakers } from "./link-people"
 import type { OpenedMeetings } from "./open"
 import { OWN_PARTS, writeState } from "./turn"
 
@@ -98,6 +99,7 @@ export async function turnImport(
   const all = redo ? meetings : meetings.map(turned)
   const left = redo ? new Set(noted.left) : await stayingOf(tx, opened, all)
   const changes = all.filter(({ id }) => !left.has(id))
+  await restoreSpeakers(tx, opened, step.removed)
   if (redo) {
     const stray = changes.find((change) => !isAsBefore(opened.find(change.id), change))
     if (stray) return refuse({ code: "changed_since", id: stray.id, title: stray.title })
@@ -129,6 +131,7 @@ export async function turnImport(
     UPDATE "Meeting" m SET imported = v.imported, "keptColumns" = v."keptColumns"
     FROM jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) AS v(id text, imported jsonb, "keptColumns" jsonb) WHERE m.id = v.id`
   await opened.wroteMany()
+  await dropUnnamedSpeakers(tx, actor, opened)
   const holds = await rewriteHolds(tx, opened, new Set())
   if (!holds.ok) return holds
   await writeAudit(tx, actor, { eventId: step.eventId, action: redo ? "step.redo" : "step.undo", subject })

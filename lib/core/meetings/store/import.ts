@@ -9,6 +9,7 @@ import { plannedSchedule, type ScheduleInput } from "../queries/import"
 import { rewriteHolds } from "./holds"
 import { makeRooms } from "./import-rooms"
 import { keepImport, provenanceOf } from "./import-step"
+import { dropUnnamedSpeakers, linkSessionPeople } from "./link-people"
 import { openMeetings } from "./open"
 import { takePlacesFromProgramme } from "./places"
 import { writeProgramme } from "./write-programme"
@@ -32,6 +33,16 @@ export const importSchedule = (actor: Actor, input: ScheduleInput & ConfirmInput
       if ("newRooms" in writes) await writeSchedule(tx, eventId, writes.items, made.value)
       else await writeProgramme(tx, eventId, writes, made.value, { newId: randomUUID, now: clock.now() })
       await opened.value.wroteMany()
+      const revisions = new Map(before.meetings.map(({ id, revision }) => [id, revision]))
+      const written = opened.value.meetings.filter(({ id, revision }) => revisions.get(id) !== revision)
+      await linkSessionPeople(
+        tx,
+        actor,
+        opened.value,
+        written.map(({ id }) => id),
+      )
+      await dropUnnamedSpeakers(tx, actor, opened.value)
+      opened.value.allowConflicts()
       await takePlacesFromProgramme(tx, before.meetings, opened.value.meetings)
       await keepImport(tx, actor, opened.value, before, input.file.name, planned.value.preview.counts)
       return rewriteHolds(tx, opened.value, new Set())

@@ -3,6 +3,7 @@ import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { touchedBy } from "../rules/changes"
+import { dropUnnamedSpeakers } from "./link-people"
 import type { OpenedMeetings } from "./open"
 
 /**
@@ -16,6 +17,7 @@ export async function keepMeetings(
   code: StepWords["code"],
   subject: string,
 ): Promise<MadeStep> {
+  await dropUnnamedSpeakers(tx, actor, opened)
   const meetings = opened.takeChanges()
   const main = meetings.find(({ id }) => id === subject) ?? meetings[0]
   if (!main) return null

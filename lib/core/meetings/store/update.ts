@@ -2,14 +2,16 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { writtenMeeting } from "../queries/plan"
+import { roomsKey } from "../rules/rooms"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingRefusal, UpdateMeeting } from "../schema"
 import { rewriteHolds } from "./holds"
 import { keepMeetings } from "./keep"
+import { linkSessionPeople } from "./link-people"
 import { expectCurrent, openMeetings } from "./open"
-import { checkFields, scopeRows } from "./write"
+import { checkFields, scopeRows, withNewPeople } from "./write"
 
 /**
  * Saves the form of a meeting. Refuses `meeting_changed_meanwhile` for an outdated form, and `room_taken` when a new
@@ -28,9 +30,15 @@ export const updateMeeting = (
     const found = await expectCurrent(opened.value, input.meetingId, isStale ? input.revision : null)
     if (!found.ok) return found
     const before = found.value
-    const checked = await checkFields(opened.value, input, before.id)
+    const checked = await checkFields(opened.value, await withNewPeople(tx, actor, opened.value, input), before.id)
     if (!checked.ok) return checked
     const { data, from, to, items } = checked.value
+    if (
+      data.freeSeating &&
+      !before.freeSeating &&
+      (await tx.seatingPlan.count({ where: { meetingId: before.id } })) > 0
+    )
+      return refuse({ code: "meeting_has_seats" })
     await tx.meetingScope.deleteMany({ where: { meetingId: before.id } })
     const row = await tx.meeting.update({
       where: { id: before.id },
@@ -38,7 +46,8 @@ export const updateMeeting = (
     })
     const after = await writtenMeeting(tx, row)
     wrote([after])
-    const booked = before.from !== from || before.to !== to || before.roomId !== data.roomId
+    await linkSessionPeople(tx, actor, opened.value, [row.id])
+    const booked = before.from !== from || before.to !== to || roomsKey(before) !== roomsKey(data)
     const holds = await rewriteHolds(tx, opened.value, new Set(booked ? [row.id] : []))
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {

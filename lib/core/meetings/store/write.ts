@@ -1,11 +1,16 @@
+import { addSpeakers } from "@/lib/core/people/store/speakers"
+import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { minuteOfDay } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
 import { rewriteCalls } from "../rules/call-text"
 import { scopesOfForm } from "../rules/form-scopes"
 import { callsIn, checkCall } from "../rules/item-calls"
 import { meetingScopes } from "../rules/meeting-scopes"
 import { slotOf } from "../rules/meeting-time"
+import { proposeFreeSeating } from "../rules/propose"
+import { roomIdsOf } from "../rules/rooms"
 import { makesRing } from "../rules/tree"
 import { waitsInRing } from "../rules/waits"
 import type { MeetingFields, MeetingRefusal, ScopeItem, WaitsFor } from "../schema"
@@ -25,7 +30,11 @@ export type Checked = {
     startsAt: Date | null
     endsAt: Date | null
     roomId: string | null
+    otherRoomIds: string[]
     layout: string
+    description: string
+    track: string
+    freeSeating: boolean
     scopeText: string
     chairText: string
     note: string
@@ -63,12 +72,13 @@ export async function checkFields(
   }
   if (ownId !== null && waitsInRing(opened.meetings, ownId, fields.waitsFor))
     return refuse({ code: "meeting_waits_ring" })
-  if ((await opened.roomName(fields.roomId)) === null) return refuse({ code: "no_such_room" })
+  const before = (ownId !== null && opened.find(ownId)) || null
+  const roomIds = roomIdsOf({ roomId: fields.roomId, otherRoomIds: fields.otherRoomIds ?? before?.otherRoomIds })
+  for (const roomId of roomIds) if ((await opened.roomName(roomId)) === null) return refuse({ code: "no_such_room" })
   const roster = await opened.roster()
   const known = new Set(roster.participants.map(({ id }) => id))
   if (people.some(({ participationId }) => !known.has(participationId))) return refuse({ code: "no_such_person" })
   const { from, to } = slot.value
-  const before = (ownId !== null && opened.find(ownId)) || null
   const start = from === null ? null : minuteOfDay(fromMinutes(from), opened.event.zone)
   const items = scopesOfForm(fields, before, roster, start)
   if (fields.scopeText !== before?.scopeText) {
@@ -88,7 +98,11 @@ export async function checkFields(
     startsAt: asDate(from),
     endsAt: asDate(to),
     roomId: texts.roomId,
+    otherRoomIds: roomIds.slice(1),
     layout: texts.layout,
+    description: texts.description ?? before?.description ?? "",
+    track: texts.track ?? before?.track ?? "",
+    freeSeating: texts.freeSeating ?? before?.freeSeating ?? proposeFreeSeating({ ...texts, from, to }),
     scopeText: rewriteCalls(texts.scopeText),
     chairText: texts.chairText,
     note: texts.note,
@@ -100,4 +114,22 @@ export async function checkFields(
     pinned: texts.pinned,
   }
   return accept({ data, from, to, items })
+}
+
+/** Lists the form's new speakers and moderators, and returns its fields with them among the people. */
+export async function withNewPeople(
+  tx: Tx,
+  actor: Actor,
+  opened: OpenedMeetings,
+  fields: MeetingFields,
+): Promise<MeetingFields> {
+  const { newPeople = [] } = fields
+  if (newPeople.length === 0) return fields
+  const ids = await addSpeakers(tx, actor, opened.event, newPeople)
+  opened.wrotePeople()
+  const added = newPeople.map(({ billing }, at) => ({
+    participationId: ids[at] ?? "",
+    ...(billing === "SPEAKER" ? { role: "SPEAK" as const } : { role: "CHAIR" as const, moderator: true }),
+  }))
+  return { ...fields, people: [...fields.people, ...added] }
 }

@@ -42,6 +42,12 @@ function nameWords(person: Identity): readonly string[] {
   return person.words
 }
 
+/** What the spellings of one name share, with or without a title: Dr Seán Lee, and Lee, Sean. */
+export function untitledKey(name: string): string {
+  const identity = identify({ name })
+  return nameWords(identity).join(" ") || identity.name
+}
+
 /** Judges two who have one address or number and differently written names. A common surname alone means a family. */
 function judgeNames(a: Identity, b: Identity): Verdict {
   const own = nameWords(a)

@@ -69,18 +69,20 @@ export async function situationOf(
   described: readonly PersonDescription[],
 ): Promise<Omit<ImportSituation, "words" | "groups">> {
   const eventId = event.id
-  const existing = await listedPeople(eventId, tx)
+  const listed = await listedPeople(eventId, tx)
   const ownBody = { OR: [{ events: { some: { id: eventId } } }, { takenBy: { some: { eventId } } }] }
-  const officePeople = await officePeopleNamed(tx, actor, described, existing, ownBody)
+  const officePeople = await officePeopleNamed(tx, actor, described, listed, ownBody)
   const rows = await tx.participation.findMany({
     where: { eventId },
-    select: { id: true, imported: true, standsForId: true, guestOfId: true },
+    select: { id: true, imported: true, standsForId: true, guestOfId: true, sessionsOnly: true },
   })
-  const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
+  const speakerIds = new Set(rows.filter(({ sessionsOnly }) => sessionsOnly).map(({ id }) => id))
+  const personIds = [...listed.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
   return {
     ...(await officeReaders(tx, actor)),
     of: "event",
-    existing,
+    existing: listed.filter(({ id }) => !speakerIds.has(id)),
+    speakers: listed.filter(({ id }) => speakerIds.has(id)),
     imported: new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)])),
     substitutes: new Set(rows.filter(({ standsForId, guestOfId }) => standsForId ?? guestOfId).map(({ id }) => id)),
     officePeople,

@@ -26,6 +26,7 @@ import { participationData, personData } from "./person-data"
 import { type AmbiguousUnit, addRequestedPlaces } from "./placeholders"
 import { askAboutVote } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
+import { findSpeaker } from "./speakers"
 import { updatePersons } from "./update-persons"
 
 export type EditRefusal =
@@ -78,11 +79,12 @@ export async function addParticipant(
     await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, ids), "people_added")
     return accept({ id: ids[0], kept: false, ...(ids.length > 1 && { furtherIds: ids.slice(1) }) })
   }
-  const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values))
+  const speaker = await findSpeaker(tx, eventId, values.name)
+  const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values)) ?? speaker
   if (
     known &&
     (await tx.participation.findFirst({
-      where: { eventId, personId: known.id, ...ON_LIST },
+      where: { eventId, personId: known.id, sessionsOnly: false, ...ON_LIST },
       select: { id: true },
     }))
   )

@@ -12,6 +12,7 @@ import { insertParticipations } from "./insert"
 import { participationData, personData } from "./person-data"
 import { saveUnitContact } from "./placeholders"
 import { type ChangedDetails, tellOtherEvents } from "./shared-details"
+import { linkSpeakerTo } from "./speakers"
 import { updatePersons } from "./update-persons"
 
 type GroupIds = ReadonlyMap<string, string>
@@ -95,6 +96,8 @@ async function writeCreates(
   create: readonly PlaceWrite[],
   groups: GroupIds,
 ): Promise<string[]> {
+  for (const { speaker, personId } of create)
+    if (speaker && personId && personId !== speaker.personId) await linkSpeakerTo(tx, speaker, personId)
   const participations = (await writePersons(tx, actor, eventId, create)).map(
     ({ values, personId, said, listNumber, keptColumns }) => ({
       id: newId(),

@@ -16,6 +16,7 @@ import { seatName } from "@/lib/core/venues/rules/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 import { liveLists } from "./live-lists"
+import { withReporters } from "./speeches"
 
 export type DraftRows = {
   event: EventHead
@@ -46,7 +47,7 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
   const halls = rows.halls.filter((hall) => usedHalls.has(hall.id))
   const listed = new Set(rows.people.map((person) => person.id))
   const roster = indexRoster(rows.people)
-  return {
+  const plan: PlanSnapshot = {
     format: 2,
     event: { id, title, shortTitle, startsOn, endsOn, zone, settings },
     groups: rows.groups,
@@ -60,6 +61,7 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
     })),
     seating: seatingOf(rows.plans, halls, listed),
   }
+  return withReporters(plan, rows.meetings)
 }
 
 /** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */

@@ -1,4 +1,7 @@
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { isSame } from "@/lib/kernel/same"
 import type { Change, PlanSnapshot, SnapshotMeeting } from "../schema"
 import { listedNames } from "./listed-names"
@@ -9,6 +12,7 @@ const BETWEEN_NAMES = /[、，,；;/（）()]/
 
 /** Whom the speaker of an item names: "王伟", "县长 王伟", "王伟（城关镇）、李龚". A name that can mean two people means nobody. */
 function peopleNamed(speaker: string, meeting: SnapshotMeeting, plan: PlanSnapshot): string[] {
+  if (speaker === "") return []
   const words = new Set(speaker.split(BETWEEN_NAMES).flatMap((part) => [part.trim(), ...part.split(/\s/)]))
   const tests = [
     () => true,
@@ -23,11 +27,32 @@ function peopleNamed(speaker: string, meeting: SnapshotMeeting, plan: PlanSnapsh
   })
 }
 
+/**
+ * A plan whose agendas have the linked reporters of these drafts. Older plans have names only, so ids that say no more than
+ * the names are left out, and an unchanged agenda stays equal to theirs. A unit's place is told through its own notice.
+ */
+export function withReporters(plan: PlanSnapshot, drafts: readonly MeetingPlan[]): PlanSnapshot {
+  const meetings = plan.meetings.map((meeting, at) => {
+    const linked = drafts[at]?.agenda ?? []
+    if (linked.every(({ reporterIds }) => !reporterIds?.length)) return meeting
+    const agenda = meeting.agenda.map((item, nth) => {
+      const reporterIds = (linked[nth]?.reporterIds ?? []).filter((id) => {
+        const person = listedAs(plan.people, id)
+        return person && !person.forUnit
+      })
+      const named = peopleNamed(item.speaker, meeting, plan)
+      return reporterIds.length === 0 || inOnlyOne(named, reporterIds).length === 0 ? item : { ...item, reporterIds }
+    })
+    return { ...meeting, agenda }
+  })
+  return { ...plan, meetings }
+}
+
 /** The items of a meeting's agenda by the participation id of who speaks on them. */
 export function speechesAt(meeting: SnapshotMeeting, plan: PlanSnapshot): Map<string, Speech[]> {
   const speeches = new Map<string, Speech[]>()
-  for (const [at, { title, speaker }] of meeting.agenda.entries())
-    for (const id of speaker === "" ? [] : peopleNamed(speaker, meeting, plan))
+  for (const [at, { title, speaker, reporterIds }] of meeting.agenda.entries())
+    for (const id of reporterIds ?? peopleNamed(speaker, meeting, plan))
       speeches.set(id, [...(speeches.get(id) ?? []), { number: at + 1, title }])
   return speeches
 }

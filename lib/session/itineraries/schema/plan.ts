@@ -83,6 +83,10 @@ const planV2 = planV1.extend({
         notOpenTo: z.array(z.string()).readonly().optional(),
         calls: z.array(callV2).readonly().optional(),
         live: liveV2.optional(),
+        /** `reporterIds` is left out where the names in `speaker` say the same. */
+        agenda: z
+          .array(meetingV1.shape.agenda.unwrap().element.extend({ reporterIds: participationIds.optional() }))
+          .readonly(),
         description: z.string().optional(),
         track: z.string().optional(),
         otherRoomIds: z.array(z.string()).readonly().optional(),

@@ -8,7 +8,9 @@ export function chairsOrSpeaks(plan: PlanSnapshot, meeting: Meeting, id: string)
   const name = plan.people.find((person) => person.id === id)?.name ?? ""
   const texts = [meeting.chairText, ...meeting.agenda.map(({ speaker }) => speaker)]
   return (
-    [...meeting.chair, ...meeting.speak].includes(id) ||
+    [...meeting.chair, ...meeting.speak, ...meeting.agenda.flatMap(({ reporterIds = [] }) => reporterIds)].includes(
+      id,
+    ) ||
     (name !== "" && texts.some((text) => mentions(text, name, plan.people)))
   )
 }

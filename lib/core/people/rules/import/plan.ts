@@ -18,6 +18,7 @@ import { fillMerged } from "./merged"
 import { matchPlaceholders } from "./placeholder-rows"
 import type { UnitContact } from "./placeholder-text"
 import { keepPost, takeBothPosts } from "./role"
+import { matchSpeakers } from "./speakers"
 import { partKnownUnits, replacesUnit } from "./unit-and-post"
 import { checkWithinFile } from "./within-file"
 
@@ -36,6 +37,8 @@ export type ImportSituation = {
   readonly imported: ReadonlyMap<string, Imported>
   /** The ids of substitutes and guests, whom no file is expected to name. */
   readonly substitutes?: ReadonlySet<string>
+  /** Those whom only the programme names. They are not among `existing`, and a row with their name takes their place. */
+  readonly speakers?: readonly ListedPerson[]
   readonly groups: readonly GroupRow[]
   /** People of the directory who are not on this list, and have a name, a near name, an address or a number of the file. Oldest first. */
   readonly officePeople: readonly OfficePerson[]
@@ -59,6 +62,8 @@ export type PersonWrite = {
   readonly changes: readonly FieldChange[]
   readonly keptColumns: KeptColumns | null
   readonly placeholder?: UnitContact
+  /** The entry of the programme's speaker who becomes this attendee. */
+  readonly speaker?: Pick<ListedPerson, "id" | "personId">
 }
 /** `shown`: the changes in the preview, to which a list adds its own. */
 export type PlannedPerson = { readonly entry: Entry; readonly write: PersonWrite; readonly shown: Change[] }
@@ -101,9 +106,14 @@ function keepsName(known: OfficePerson, values: PersonValues): boolean {
   return name === "differs" && !(verdict === "renamed" && isAlphabetic(values.name))
 }
 
-type Found = { readonly entry: Entry; readonly listed?: ListedPerson; readonly known?: OfficePerson }
+type Found = {
+  readonly entry: Entry
+  readonly listed?: ListedPerson
+  readonly known?: OfficePerson
+  readonly speaker?: ListedPerson
+}
 
-function planPerson({ entry, listed, known }: Found, situation: ImportSituation): PlannedPerson {
+function planPerson({ entry, listed, known, speaker }: Found, situation: ImportSituation): PlannedPerson {
   const { of, words, imported, readOnly } = situation
   const personId = listed?.personId ?? known?.id ?? null
   const kept = readOnly.has(personId ?? "")
@@ -154,6 +164,7 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
       changes,
       keptColumns: keepsColumns ? columns.kept : null,
       ...(entry.placeholder && { placeholder: entry.placeholder }),
+      ...(speaker && { speaker }),
     },
     shown: keepsColumns && isStored ? [...shown, ...columns.changes] : shown,
   }
@@ -178,12 +189,14 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
     ...matchPlaceholders(sound(), existing, imported),
   ])
   const names = entries.map(({ values }) => values.name)
-  const records = matchKnown(
-    named().filter((entry) => !matched.has(entry)),
-    officePeople,
-    names,
-  )
-  const found = sound().map((entry): Found => ({ entry, listed: matched.get(entry), known: records.get(entry) }))
+  const newcomers = named().filter((entry) => !matched.has(entry))
+  const records = matchKnown(newcomers, officePeople, names)
+  const speakers = matchSpeakers(newcomers, situation.speakers ?? [])
+  const found = sound().map((entry): Found => {
+    const speaker = speakers.get(entry)
+    const known = records.get(entry) ?? (speaker && { ...speaker, id: speaker.personId, member: false })
+    return { entry, listed: matched.get(entry), known, speaker }
+  })
   const units = new Set(entries.map(({ values }) => values.unit))
   for (const { entry, listed, known } of found) {
     keepUnit(entry, (listed ?? known)?.unit ?? "", units)
