@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Panel } from "@/components/ui/panel"
+import type { DocumentKind } from "@/lib/session/documents/schema"
 import { paperAddress } from "./paper-address"
 import { PrintLinks } from "./print-links"
 import { SheetPicture } from "./sheet-picture"
@@ -11,11 +12,21 @@ type Props = {
   small: boolean
   offersAgenda: boolean
   offersBadges: boolean
+  /** The papers of the programme that would have something on them. */
+  programmePapers: readonly DocumentKind[]
   children: ReactNode
 }
 
-/** Documents of the whole event: the schedule, the agenda, and slips. */
-export async function WholeEvent({ eventId, version, small, offersAgenda, offersBadges, children }: Props) {
+/** Documents of the whole event: the schedule as a list and a grid, room signs, lists of names, the agenda, and slips. */
+export async function WholeEvent({
+  eventId,
+  version,
+  small,
+  offersAgenda,
+  offersBadges,
+  programmePapers,
+  children,
+}: Props) {
   const t = await getTranslations("documents")
   const link = (kind: string, what: string, format: string, more: Record<string, string> = {}) => ({
     what,
@@ -39,6 +50,12 @@ export async function WholeEvent({ eventId, version, small, offersAgenda, offers
             links={[link("schedule", schedule, "PDF"), link("schedule", schedule, "Excel", { format: "xlsx" })]}
           />
         </div>
+        {programmePapers.map((kind) => (
+          <div key={kind} className="flex items-center gap-3">
+            <SheetPicture address={pictureOf(kind)} what={t(`kind.${kind}`)} />
+            <PrintLinks what={t(`kind.${kind}`)} opens={opens} links={[link(kind, t(`kind.${kind}`), "PDF")]} />
+          </div>
+        ))}
         <div className="flex items-center gap-3">
           <SheetPicture address={pictureOf("slips")} what={slips} />
           <PrintLinks what={slips} opens={opens} links={[link("slips", slips, "PDF")]} />

@@ -1,5 +1,6 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
-import type { ClosedPart, NowPart } from "@/lib/core/findings/rules/details"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import type { ClosedPart, EventPart, NowPart } from "@/lib/core/findings/rules/details"
 import { endedMeetingIds } from "@/lib/core/findings/rules/ended"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { oncePer } from "@/lib/kernel/recent"
@@ -43,7 +44,15 @@ const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.op
 /** `plans`: those of `comparedVersions` by their numbers. A server keeps them in memory, because each may weigh megabytes. */
 function facts(
   rows: PrintRows,
-  { releases, stages, documentWords, plan, closedIds, now }: SeatingFacts & WordsPart & PlanPart & ClosedPart & NowPart,
+  {
+    releases,
+    stages,
+    documentWords,
+    plan,
+    closedIds,
+    now,
+    event,
+  }: EventPart & SeatingFacts & WordsPart & PlanPart & ClosedPart & NowPart,
   plans?: ReadonlyMap<number, PlanSnapshot | null>,
 ): { prints: readonly StalePrints[]; papers: PaperFacts } {
   const records = newestFirst(rows).map((row) => ({
@@ -54,7 +63,7 @@ function facts(
   const { newest, schedule, slips } = comparedVersions(rows)
   const published = newest ? { ...dated(newest, "publishedAt"), plan: planOf(newest) } : null
   const printed = { schedule: schedule ? planOf(schedule) : null, slips: slips ? planOf(slips) : null }
-  const whole = published && staleSince(printed, published.plan, documentWords)
+  const whole = published && staleSince(printed, published.plan, documentWords, assemblyOf(event))
   const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
   const withoutCard = stages.flatMap(({ meetingId, rostrum }) => {
     const own = records.filter((record) => record.meetingId === meetingId)

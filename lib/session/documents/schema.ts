@@ -13,6 +13,9 @@ export const DOCUMENT_KINDS = [
   "sign-in",
   "slips",
   "schedule-picture",
+  "programme-grid",
+  "room-signs",
+  "session-lists",
 ] as const
 export type DocumentKind = (typeof DOCUMENT_KINDS)[number]
 
@@ -56,7 +59,7 @@ export const documentInput = z.object({
     ])
     .default("latest"),
   meeting: z.string().min(1).max(64).optional(),
-  /** The one day of a picture of the schedule. */
+  /** The one day of a picture of the schedule, a grid, the room signs or the lists of names. */
   day: z.iso.date().optional(),
   format: z.enum(["pdf", "xlsx", "svg", "png"]).default("pdf"),
   size: z.enum(["a3", "a4"]).default("a3"),

@@ -2,7 +2,7 @@ import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import type { EventHead } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -11,7 +11,7 @@ import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
-import type { DocumentInput } from "../schema"
+import type { DocumentInput, DocumentKind } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
 import { type StaleCatering, staleCateringLists } from "./catering"
 import { forMeeting, planToPrint } from "./plan"
@@ -36,6 +36,8 @@ export type PrintPageData = {
   hasUnpublishedChanges: boolean
   offersAgenda: boolean
   offersBadges: boolean
+  /** The papers of the programme that would have something on them. */
+  programmePapers: readonly DocumentKind[]
   offersCateringList: boolean
   prints: readonly PrintedRecord[]
 }
@@ -86,8 +88,20 @@ export async function printPageData(
     hasUnpublishedChanges: (since?.changes ?? 0) > 0,
     offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
     offersBadges: mayIssueLinks(actor, access.membership),
+    programmePapers: programmePapers(found.value.plan, isSmallMeeting(access.event)),
     prints: records,
   }
+}
+
+/** A single meeting needs no grid, and has its own sign-in sheet. */
+function programmePapers({ meetings }: PlanSnapshot, isSmall: boolean): DocumentKind[] {
+  const scheduled = meetings.filter(({ cancelled, startsAt }) => !cancelled && startsAt !== null)
+  const offered: [DocumentKind, boolean][] = [
+    ["programme-grid", !isSmall && scheduled.length > 0],
+    ["room-signs", scheduled.some(({ roomId }) => roomId !== null)],
+    ["session-lists", !isSmall && scheduled.some(({ attend }) => attend.length > 0)],
+  ]
+  return offered.filter(([, isOffered]) => isOffered).map(([kind]) => kind)
 }
 
 function meetingsOf(plan: PlanSnapshot, countsAbsent: boolean): PrintMeeting[] {

@@ -1,3 +1,5 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
@@ -26,5 +28,10 @@ export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleW
   const schedule = await before("schedule")
   const slips = await before("slips")
   if (!newest || (!schedule && !slips)) return { schedule: false, slips: new Set() }
-  return staleSince({ schedule, slips }, await storedPlan(tx, newest), wordsFor("zh-CN", "documents"))
+  const { kind, settings } = await tx.event.findUniqueOrThrow({
+    where: { id: eventId },
+    select: { kind: true, settings: true },
+  })
+  const assembly = assemblyOf({ kind, settings: eventSettings.parse(settings) })
+  return staleSince({ schedule, slips }, await storedPlan(tx, newest), wordsFor("zh-CN", "documents"), assembly)
 }

@@ -1,11 +1,16 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { type DocumentHead, type DocumentInput, MEETING_KINDS_OF_PAPER } from "../schema"
 import type { StaleCards } from "../schema/cards"
 import { cardChangesDocument } from "./cards/changes"
 import { cardPieces, nameCardsDocument } from "./cards/name-cards"
 import { seatChartDocument } from "./chart/seat-chart"
 import { indexDocument } from "./name-index"
-import type { Paper } from "./paper"
+import { assemblyOn, type Paper } from "./paper"
 import { photoDocument } from "./photo"
+import { programmeGrid } from "./programme/grid"
+import { programmeList } from "./programme/list"
+import { roomSigns } from "./programme/room-signs"
+import { listPieces, sessionLists } from "./programme/session-lists"
 import { readAloudDocument } from "./read-aloud"
 import { scheduleDocument } from "./schedule"
 import { schedulePicture } from "./schedule-picture"
@@ -40,7 +45,17 @@ export function buildDocument(
     data && { template: input.kind, data, tags }
   switch (input.kind) {
     case "schedule":
-      return built(scheduleDocument(paper), true)
+      return ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules
+        ? built(scheduleDocument(paper), true)
+        : { template: "programme-list", data: programmeList(paper), tags: true }
+    case "programme-grid":
+      return built(programmeGrid(paper, input.day))
+    case "room-signs":
+      return built(roomSigns(paper, input.day))
+    case "session-lists": {
+      const data = sessionLists(paper, input.day)
+      return data && { template: input.kind, data, tags: false, pieces: listPieces(data) }
+    }
     case "schedule-picture":
       return built(schedulePicture(paper, input.day))
     case "seat-chart":

@@ -31,6 +31,7 @@ export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, sect
   if (kind === "index") return [paper]
   if (kind === "photo") return [paperSheet("a3").name]
   return [
+    ["programme-grid", "room-signs", "session-lists"].includes(kind) ? (input.day ?? "") : "",
     kind === "slips" && only === "changed" ? t("choice.only.changed") : "",
     kind === "read-aloud" ? t(`choice.reading.${reading}`) : "",
     kind === "sign-in" && turn === "landscape" ? t("choice.turn.landscape") : "",

@@ -3,6 +3,10 @@ import type { BuiltDocument } from "./build"
 /** The lists that make a document long, each with more entries than its first page can hold. */
 const ENOUGH: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   schedule: { days: 14 },
+  "programme-list": { days: 14 },
+  "programme-grid": { pages: 1 },
+  "room-signs": { signs: 1 },
+  "session-lists": { lists: 1 },
   "seat-chart": { tiles: 2 },
   index: { pages: 1, groups: 1 },
   "name-cards": { cards: 6 },

@@ -14,6 +14,10 @@ const MOST_LINES = { whole: 90, day: 330 } as const
 const ADDRESS_OR_PHONE = /https?:\/\/[!-~]+|(?<!\d)(?:1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)/g
 const posted = (text: string): string => text.replace(ADDRESS_OR_PHONE, "…")
 
+/** Whether a title is kept from papers that anybody may see. */
+export const isWithheld = ({ isRestricted }: Paper, title: string): boolean =>
+  Boolean(isRestricted || markInName(title))
+
 const dayOfMeeting = ({ plan }: Paper, { startsAt }: SnapshotMeeting): string | null =>
   startsAt === null ? null : dayOf(new Date(startsAt), plan.event.zone)
 
@@ -32,8 +36,7 @@ function linesOf({ head, days, rooms }: SchedulePicture): number {
  */
 export function schedulePicture(paper: Paper, day?: string): SchedulePicture | null {
   const { plan, t } = paper
-  const titleOf = (title: string): string =>
-    paper.isRestricted || markInName(title) ? t("picture.untitled") : posted(title)
+  const titleOf = (title: string): string => (isWithheld(paper, title) ? t("picture.untitled") : posted(title))
   // The table of rooms may name a group, but no person.
   const groupIn = ({ scopeText }: SnapshotMeeting): string =>
     plan.groups.find(({ name }) => scopeText.startsWith(name))?.name ?? ""

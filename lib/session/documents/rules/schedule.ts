@@ -1,13 +1,17 @@
+import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { findGroupSlots, foldSlots, type GroupSlot, sharedText } from "@/lib/core/meetings/rules/group-slots"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { numbered } from "@/lib/kernel/listed"
 import { officialFullDay } from "@/lib/kernel/official/dates"
 import { weekdaysInWords } from "@/lib/kernel/official/reworded"
 import { dayOf, instantOf, minuteOfDay, spanLabel } from "@/lib/kernel/zoned"
+import { billedPeople } from "@/lib/session/itineraries/rules/billed"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ScheduleDocument, ScheduleRow } from "../schema"
 import { PARTS_OF_DAY } from "../schema/weekly"
 import { ems, POINTS_PER_MM } from "./fit"
 import { assemblyOn, headOf, type Paper, placeWords, toldApart } from "./paper"
+import { needsSignUp } from "./programme/audience"
 import { roomTables } from "./schedule-rooms"
 
 type Tree = { children: Map<string | null, SnapshotMeeting[]>; byId: Map<string, SnapshotMeeting> }
@@ -46,18 +50,24 @@ function listed(
   }
 }
 
+/** The agenda, the note and the dress code, a line each. */
+export const notesOf = ({ t }: Paper, { agenda, note, dress }: SnapshotMeeting): string[] => [
+  ...numbered(agenda.map(({ title, speaker }) => (speaker ? t("agendaItem", { title, speaker }) : title))),
+  ...[note, dress].filter((text) => text !== ""),
+]
+
 function wordDetails(paper: Paper, meeting: SnapshotMeeting): Pick<ScheduleRow, "people" | "chair" | "notes"> {
   const { t } = paper
-  const chairs = meeting.chairText
-    ? [meeting.chairText]
-    : meeting.chair.slice(0, 3).flatMap((id) => toldApart(paper, id) || [])
+  // Outside a congress the column is that of speakers and chairs.
+  const chairs = !ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules
+    ? billedPeople(meeting, (id) => toldApart(paper, id)).flatMap(({ names }) => names)
+    : meeting.chairText
+      ? [meeting.chairText]
+      : meeting.chair.slice(0, 3).flatMap((id) => toldApart(paper, id) || [])
   return {
-    people: meeting.open ? t("openToAll") : meeting.scopeText,
+    people: meeting.open ? t("openToAll") : needsSignUp(meeting) ? t("programme.signUp") : meeting.scopeText,
     chair: chairs.join(t("comma")),
-    notes: [
-      ...numbered(meeting.agenda.map(({ title, speaker }) => (speaker ? t("agendaItem", { title, speaker }) : title))),
-      ...[meeting.note, meeting.dress].filter((text) => text !== ""),
-    ],
+    notes: notesOf(paper, meeting),
   }
 }
 
@@ -106,7 +116,9 @@ export function scheduleDocument(paper: Paper, { fold = true } = {}): ScheduleDo
         : "",
     depth,
     title: meeting.cancelled ? t("cancelled", { title: meeting.title }) : meeting.title,
-    place: placeWords(paper, meeting.roomId),
+    place: roomIdsOf(meeting)
+      .map((id) => placeWords(paper, id))
+      .join(" + "),
     ...wordDetails(paper, meeting),
     cancelled: meeting.cancelled,
   })

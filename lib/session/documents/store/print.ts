@@ -103,14 +103,14 @@ export async function prepare(
   if (isPosted && found.value.version === null) return refuse({ code: "not_published" })
   const ids = found.value.plan.people.map(({ id }) => id)
   const dead = await deadBefore(ids, db(), asked.meeting)
-  const barred = ["sign-in", "slips"].includes(asked.kind)
-    ? [...(await barredAbsences({ eventIds: [eventId] })).values()]
-    : []
+  const isOfAllMeetings = asked.kind === "slips" || asked.kind === "session-lists"
+  const barred =
+    isOfAllMeetings || asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
   const barredIds = barred.length > 0 ? (await loadAbsences(db(), eventId, asked.meeting ?? null)).barredIds : []
   const paper = {
     ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
-    barred: barred.filter(({ participationId }) => asked.kind === "slips" || barredIds.includes(participationId)),
-    isRestricted: isPosted && (await isRestrictedMeeting(found.value.access.event)),
+    barred: barred.filter(({ participationId }) => isOfAllMeetings || barredIds.includes(participationId)),
+    isRestricted: (isPosted || asked.kind === "room-signs") && (await isRestrictedMeeting(found.value.access.event)),
   }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())

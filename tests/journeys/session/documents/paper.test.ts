@@ -67,7 +67,8 @@ test("every kind of paper of the published version: a PDF with pages, a Chinese 
     .filter(({ href }) => href.includes(opening) || !href.includes("meeting="))
   const kinds = new Set(ofOpening.map(({ href }) => /documents\/([a-z-]+)/.exec(href)?.[1]))
   expect([...kinds].sort()).toEqual([
-    ...["index", "name-cards", "photo", "read-aloud", "schedule", "schedule-picture", "seat-chart", "sign-in", "slips"],
+    ...["index", "name-cards", "photo", "programme-grid", "read-aloud", "room-signs", "schedule", "schedule-picture"],
+    ...["seat-chart", "session-lists", "sign-in", "slips"],
   ])
   const least: Record<string, number> = {
     "name-cards": 100,

@@ -54,7 +54,8 @@ describe.each(DOCUMENT_KINDS.filter((kind) => kind !== "schedule-picture"))("%s"
           (own) =>
             own.text.includes(unit) &&
             // Not in a list of all three, which does not say who is where.
-            (kind === "schedule" || units.filter((other) => own.text.includes(other)).length === 1),
+            (["schedule", "programme-grid", "room-signs"].includes(kind) ||
+              units.filter((other) => own.text.includes(other)).length === 1),
         ),
       )
       expect(beside, unit).toBe(true)

@@ -127,6 +127,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             small={small}
             offersAgenda={pageData.offersAgenda}
             offersBadges={pageData.offersBadges}
+            programmePapers={pageData.programmePapers}
           >
             <SchedulePictures actor={actor} eventId={eventId} />
           </WholeEvent>

@@ -1,8 +1,10 @@
+import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
 import type { PrintedRecord, StalePrints } from "../../schema/printed"
 import type { DocumentWords, Paper } from "../paper"
+import { programmeList } from "../programme/list"
 import { planOfRelease } from "../release-plan"
 import { scheduleDocument } from "../schedule"
 import { changedSlips } from "../slips"
@@ -89,8 +91,11 @@ export function staleSince(
   { schedule, slips }: Record<keyof StaleWhole, PlanSnapshot | null>,
   now: PlanSnapshot,
   t: DocumentWords,
+  assembly: Assembly,
 ): StaleWhole {
   const scheduleText = (plan: PlanSnapshot): string => {
+    if (!ASSEMBLIES[assembly].followsCongressRules)
+      return JSON.stringify(programmeList({ ...paperOf(plan, t), assembly }).days)
     const { days, rooms } = scheduleDocument(paperOf(plan, t))
     return JSON.stringify([days, rooms])
   }

@@ -2,6 +2,7 @@ import type { DocumentInput } from "../../schema"
 import type { StaleCards } from "../../schema/cards"
 import { cardFacts } from "../cards/facts"
 import { meetingOf, type Paper, seatsOf } from "../paper"
+import { sessionsWithLists } from "../programme/session-lists"
 
 /**
  * Ids of the people a document names, for the audit log. `stale`: the cards that are outdated. `slips`: whose slips are
@@ -18,7 +19,15 @@ export function peopleOn(
   switch (input.kind) {
     case "slips":
       return plan.people.map(({ id }) => id).filter((id) => slips?.has(id) ?? true)
+    case "session-lists":
+      return [
+        ...new Set(
+          sessionsWithLists(paper, input.day).flatMap(({ chair, speak, attend }) => [...chair, ...speak, ...attend]),
+        ),
+      ]
     case "schedule":
+    case "programme-grid":
+    case "room-signs":
       return [...new Set(plan.meetings.flatMap(({ chair, speak }) => [...chair, ...speak]))]
     case "schedule-picture":
       return []

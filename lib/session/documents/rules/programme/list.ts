@@ -1,0 +1,36 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { timeOf } from "@/lib/kernel/zoned"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
+import type { ListedSession, ProgrammeList } from "../../schema/programme"
+import { headOf, meetingOf, type Paper } from "../paper"
+import { notesOf } from "../schedule"
+import { audienceWords } from "./audience"
+import { cardMaker, programmeDays, roomsWords, soleVenue } from "./sessions"
+
+/** The programme to hand out: by day and time, with parallel sessions together. Sessions without a time come last. */
+export function programmeList(paper: Paper): ProgrammeList {
+  const { plan, t } = paper
+  const cardOf = cardMaker(paper)
+  const listed = (meeting: SnapshotMeeting): ListedSession => ({
+    ...cardOf(meeting),
+    place: roomsWords(paper, meeting),
+    audience: audienceWords(paper, meeting),
+    partOf: meeting.parentId === null ? "" : (meetingOf(paper, meeting.parentId)?.title ?? ""),
+    description: meeting.description ?? "",
+    notes: notesOf(paper, meeting),
+  })
+  const days = programmeDays(paper).map(({ title, sessions }) => ({
+    title,
+    slots: [...groupedBy(sessions, ({ from }) => from)].map(([from, parallel]) => ({
+      time: timeOf(new Date(from), plan.event.zone),
+      sessions: parallel.map(({ meeting }) => listed(meeting)),
+    })),
+  }))
+  const headings = new Set(plan.meetings.map(({ parentId }) => parentId))
+  const untimed = plan.meetings.filter(({ id, startsAt }) => startsAt === null && !headings.has(id)).map(listed)
+  return {
+    head: headOf(paper, t("title.schedule", { event: plan.event.title }), soleVenue(paper)),
+    comma: t("comma"),
+    days: untimed.length > 0 ? [...days, { title: t("unscheduled"), slots: [{ time: "", sessions: untimed }] }] : days,
+  }
+}
