@@ -66,7 +66,18 @@ export const meetings = collection({
     })
     const stateOf = await meetingStates({ meetingIds: rows.map(({ id }) => id) })
     return rows.map((meeting) => ({
-      ...pick(meeting, ["id", "eventId", "parentId", "title", "kind", "roomId", "note", "revision"]),
+      ...pick(meeting, [
+        "id",
+        "eventId",
+        "parentId",
+        "title",
+        "kind",
+        "roomId",
+        "note",
+        "description",
+        "track",
+        "revision",
+      ]),
       otherRoomIds: otherRoomsOf(meeting),
       small: meeting.event.kind === "meeting",
       startsAt: iso(meeting.startsAt),

@@ -75,6 +75,8 @@ export const meetingRow = z.object({
   otherRoomIds: z.array(z.string()).describe("The rooms that it takes besides the main one."),
   agenda: z.array(z.string()),
   note: z.string(),
+  description: z.string().describe("What the programme says about it. Plain text."),
+  track: z.string().describe("The name of its track in the programme, or empty."),
   state: z.enum(MEETING_PHASES),
   cancelled: z.boolean(),
   revision: z.int(),
