@@ -1,7 +1,10 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { RoomDto } from "@/lib/core/venues/schema"
+import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { inLanes } from "@/lib/kernel/lanes"
 import type { Zone } from "@/lib/kernel/zoned"
 import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
+import type { ConflictPlan, OutsideHold } from "@/lib/schedule/conflicts/schema"
 
 /** A day of the schedule: [from, to) in minutes since the epoch. */
 export type BoardDay = { iso: string; label: string; from: number; to: number }
@@ -28,6 +31,16 @@ export const isScheduled = (meeting: MeetingPlan): meeting is ScheduledMeeting =
 export const ofDay = (meetings: readonly MeetingPlan[], dayFrom: number, dayTo: number): ScheduledMeeting[] =>
   meetings.filter(isScheduled).filter((meeting) => meeting.from < dayTo && meeting.to > dayFrom)
 
+/** The holds of a room by others on a day. */
+export const outsideHoldsOf = ({ outside }: ConflictPlan, roomId: string, day: Interval): OutsideHold[] =>
+  outside.filter((hold) => hold.subjectKind === "ROOM" && hold.subjectId === roomId && overlaps(hold, day))
+
+/** The parts of a day before a room opens and after it closes. */
+export const closedHours = ({ opensAt, closesAt }: RoomDto, day: Interval, zone: Zone): Interval[] => [
+  ...(opensAt > 0 ? [{ from: day.from, to: atClock(day.from, opensAt, zone) }] : []),
+  ...(closesAt < 1440 ? [{ from: atClock(day.from, closesAt, zone), to: day.to }] : []),
+]
+
 /** The hours always shown, so that there is space to plan in the evening. */
 const EARLY = 7 * 60
 const LATE = 22 * 60
@@ -35,11 +48,7 @@ const LATE = 22 * 60
 /**
  * The hours to show: 7 to 22 o'clock, extended for earlier or later meetings. Full hours, in minutes since the epoch.
  */
-export function dayWindow(
-  meetings: readonly ScheduledMeeting[],
-  dayFrom: number,
-  dayTo: number,
-): { from: number; to: number } {
+export function dayWindow(meetings: readonly Interval[], dayFrom: number, dayTo: number): { from: number; to: number } {
   const hour = (minutes: number, round: (hours: number) => number) => dayFrom + round((minutes - dayFrom) / 60) * 60
   const from = Math.min(dayFrom + EARLY, ...meetings.map((meeting) => hour(meeting.from, Math.floor)))
   const to = Math.max(dayFrom + LATE, ...meetings.map((meeting) => hour(meeting.to, Math.ceil)))

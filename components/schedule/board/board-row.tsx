@@ -3,13 +3,13 @@
 import { useTranslations } from "next-intl"
 import { Fragment } from "react"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import type { Zone } from "@/lib/kernel/zoned"
-import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
-import { freeHour, type Laned, NO_ROOM } from "./board-geometry"
+import { closedHours, type Laned, NO_ROOM } from "./board-geometry"
 import { RowHint } from "./hand/row-hint"
-import { type Marks, MeetingTile } from "./meeting-tile"
+import { MeetingTile } from "./meeting-tile"
+import { NewInRoom } from "./new-in-room"
 import type { Scene } from "./scene"
+import type { Marks } from "./use-marks"
 
 export type Row = {
   room: RoomDto | null
@@ -23,7 +23,6 @@ export type Sheet = {
   from: number
   to: number
   dayFrom: number
-  zone: Zone
   scale: number
   names: number
   lane: number
@@ -62,22 +61,14 @@ export function BoardRow({
 }) {
   const t = useTranslations("board")
   const { room, lanes, outside } = row
-  const { to, dayFrom, lane } = sheet
+  const { lane } = sheet
   return (
     <div className="board-row flex border-line-2 border-b" data-room={room?.id ?? NO_ROOM}>
       <RoomName row={row} sheet={sheet} scene={scene} />
       <div data-hours className="board-hours relative flex-1" style={{ minHeight: lanes * lane }}>
-        {room && room.opensAt > 0 ? (
-          <Strip
-            sheet={sheet}
-            className="board-closed"
-            from={dayFrom}
-            to={atClock(dayFrom, room.opensAt, sheet.zone)}
-          />
-        ) : null}
-        {room && room.closesAt < 1440 ? (
-          <Strip sheet={sheet} className="board-closed" from={atClock(dayFrom, room.closesAt, sheet.zone)} to={to} />
-        ) : null}
+        {(room ? closedHours(room, scene.today, scene.plan.zone) : []).map((closed) => (
+          <Strip key={closed.from} sheet={sheet} className="board-closed" {...closed} />
+        ))}
         {outside.map((hold) => (
           <Strip
             key={`${hold.causeId} ${hold.from}`}
@@ -98,16 +89,7 @@ export function BoardRow({
 /** The name of the room, with a button to create a meeting in its next free hour. */
 function RoomName({ row, sheet, scene }: { row: Row; sheet: Sheet; scene: Scene }) {
   const t = useTranslations("board")
-  const { room, blocks, outside } = row
-  const addMeeting = () => {
-    if (!room) return
-    const meetings = blocks.map(({ meeting }) => ({
-      from: meeting.from - room.setUpMinutes,
-      to: meeting.to + room.clearAwayMinutes,
-    }))
-    const free = freeHour([...meetings, ...outside], sheet.dayFrom, sheet.zone)
-    scene.open({ what: "form", meetingId: null, place: { roomId: room.id, ...free } })
-  }
+  const { room } = row
   return (
     <div
       data-room-name
@@ -115,17 +97,7 @@ function RoomName({ row, sheet, scene }: { row: Row; sheet: Sheet; scene: Scene 
       style={{ width: sheet.names, minHeight: sheet.lane }}
     >
       <div className="truncate font-medium text-[14px]">{room?.name ?? t("noRoom")}</div>
-      {room && scene.editable ? (
-        <button
-          type="button"
-          className="board-new absolute top-1 right-1 min-h-6 min-w-6 rounded-sm border border-line bg-white p-0 text-[15px] text-blue leading-none"
-          aria-label={t("newIn", { room: room.name })}
-          title={t("newIn", { room: room.name })}
-          onClick={addMeeting}
-        >
-          <span aria-hidden="true">+</span>
-        </button>
-      ) : null}
+      {room ? <NewInRoom scene={scene} room={room} /> : null}
       {room ? (
         <div className="truncate text-[13px] text-ink-2">
           {t("seats", { seats: room.capacity, layout: room.layouts[0]?.layout ?? "" })}
@@ -191,6 +163,7 @@ function Blocks({ row, sheet, scene, marksOf }: Parameters<typeof BoardRow>[0]) 
           width={width}
           beside={besideOf(width, x(nextIn(blocks, laned)?.from ?? to) - x(meeting.from))}
           laneHeight={lane}
+          colour={scene.trackColours.get(meeting.track ?? "")}
           time={`${scene.timeAt(meeting.from)}–${scene.timeAt(meeting.to)}`}
           editable={scene.editable && !meeting.closed}
           wordsOf={scene.words.finding}

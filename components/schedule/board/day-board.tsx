@@ -4,15 +4,12 @@ import { useTranslations } from "next-intl"
 import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
-import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
-import { peopleAt } from "@/lib/schedule/conflicts/rules/prepare"
-import type { Finding } from "@/lib/schedule/conflicts/schema"
-import { dayWindow, lanesOf, ofDay } from "./board-geometry"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
+import { dayWindow, lanesOf, ofDay, outsideHoldsOf } from "./board-geometry"
 import { BoardRow, type Row, type Sheet } from "./board-row"
 import { HandGhost } from "./hand/hand-ghost"
-import type { Marks } from "./meeting-tile"
 import type { Scene } from "./scene"
+import { useMarks } from "./use-marks"
 
 /** Pixels per minute, height of a lane, width of the names. */
 const SCALE = 1.4
@@ -20,7 +17,6 @@ const LANE = 54
 const NAMES = 176
 /** Room for the label of the hour before the first meeting, in pixels. */
 const MARGIN = 28
-const NONE: readonly Finding[] = []
 
 /** An event without office hours opens each day at its first meeting if the last does not fit. Later edits do not scroll. */
 function useInitialScroll(
@@ -42,55 +38,35 @@ function useInitialScroll(
 }
 
 /**
- * One day: rooms as rows, time from left to right, conflicts hatched. Only renders: dragging is handled by hand/, which
+ * One day as a timeline: rooms as rows, time from left to right, conflicts hatched. Only renders: dragging is handled by hand/, which
  * reads the scale from the sheet.
  */
 export function DayBoard({ scene }: { scene: Scene }) {
   const t = useTranslations("board")
-  const { plan, venues, findings, today, words, fresh } = scene
+  const { plan, venues, today } = scene
   const meetings = useMemo(() => ofDay(plan.meetings, today.from, today.to), [plan.meetings, today])
   const sheet = useMemo<Sheet>(
     () => ({
       ...dayWindow(meetings, today.from, today.to),
       dayFrom: today.from,
-      zone: plan.zone,
       scale: SCALE,
       names: NAMES,
       lane: LANE,
     }),
-    [meetings, today, plan.zone],
+    [meetings, today],
   )
   const rows = useMemo(() => {
-    const outside = plan.outside.filter(
-      (hold) => hold.subjectKind === "ROOM" && hold.from < today.to && hold.to > today.from,
-    )
     const rowOf = (room: Row["room"]): Row => ({
       room,
-      ...lanesOf(meetings.filter((meeting) => meeting.roomId === (room?.id ?? null))),
-      outside: outside.filter((hold) => hold.subjectId === room?.id),
+      ...lanesOf(meetings.filter((meeting) => (room ? roomIdsOf(meeting).includes(room.id) : meeting.roomId === null))),
+      outside: room ? outsideHoldsOf(plan, room.id, today) : [],
     })
     return [
       ...venues.map((venue) => ({ venue, rows: venue.rooms.map(rowOf) })),
       { venue: null, rows: meetings.some((meeting) => meeting.roomId === null) ? [rowOf(null)] : [] },
     ]
-  }, [venues, meetings, plan.outside, today])
-  const marksOf = useMemo(() => {
-    const troubled = new Map<string, Finding[]>()
-    for (const finding of findings)
-      for (const id of meetingsIn(finding)) troubled.set(id, [...(troubled.get(id) ?? []), finding])
-    const open = new Set(plan.meetings.filter((meeting) => isOpenIn(plan, meeting)).map(({ id }) => id))
-    const { prepared } = words
-    const countComing = (id: string): number => {
-      const meeting = prepared.meetings.get(id)
-      return meeting ? peopleAt(meeting, prepared.roster, prepared.presence, prepared.peopleOf(id)).people.length : 0
-    }
-    return (id: string): Marks => ({
-      findings: troubled.get(id) ?? NONE,
-      people: open.has(id) ? null : countComing(id),
-      fresh: fresh.has(id),
-    })
-  }, [findings, words, fresh, plan])
-
+  }, [venues, meetings, plan, today])
+  const marksOf = useMarks(scene)
   const board = useInitialScroll(meetings, sheet)
   const hours: number[] = []
   for (let minute = sheet.from; minute <= sheet.to; minute += 60) hours.push(minute)
@@ -101,7 +77,7 @@ export function DayBoard({ scene }: { scene: Scene }) {
       aria-label={t("label", { day: today.label })}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
       tabIndex={0}
-      data-board
+      data-board="timeline"
       className="board-box overflow-auto rounded-lg border border-line bg-white"
     >
       <div
@@ -109,6 +85,7 @@ export function DayBoard({ scene }: { scene: Scene }) {
         data-from={sheet.from}
         data-scale={SCALE}
         data-names={NAMES}
+        data-lane={LANE}
         className="relative"
         style={{ width: NAMES + (sheet.to - sheet.from) * SCALE + 16 }}
       >
@@ -151,7 +128,7 @@ export function DayBoard({ scene }: { scene: Scene }) {
             ))}
           </Fragment>
         ))}
-        <HandGhost scene={scene} from={sheet.from} scale={SCALE} names={NAMES} height={LANE - 8} />
+        <HandGhost scene={scene} />
       </div>
     </section>
   )

@@ -1,86 +1,77 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useMemo } from "react"
+import type { ReactNode } from "react"
 import { Menu } from "@/components/ui/menu"
 import { blocksPublishing } from "@/lib/kernel/severity"
-import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import { defaultPlacement, ofDay } from "./board-geometry"
+import { defaultPlacement, ofDay, type ScheduledMeeting } from "./board-geometry"
+import { cardColours } from "./calendar/card-face"
+import { TrackLegend } from "./calendar/track-legend"
 import type { Scene } from "./scene"
+import { useMarks } from "./use-marks"
+import { useSessionWords } from "./use-session-words"
 
-/** The day on a narrow screen: meetings by room and time, with menus instead of dragging. */
-export function DayList({ scene }: { scene: Scene }) {
-  const t = useTranslations("board")
-  const { plan, today, findings, words } = scene
-  const rooms = useMemo(() => {
-    const meetings = ofDay(plan.meetings, today.from, today.to).sort((a, b) => a.from - b.from)
-    const ids = [...scene.venues.flatMap((venue) => venue.rooms.map((room): string | null => room.id)), null]
-    return ids
-      .map((id) => ({ id, meetings: meetings.filter((meeting) => meeting.roomId === id) }))
-      .filter((room) => room.meetings.length > 0)
-  }, [plan.meetings, today, scene.venues])
+/** The day on a narrow screen: sessions by time, with menus instead of dragging. */
+export function DayList({ scene }: { scene: Scene }): ReactNode {
+  const { plan, today } = scene
+  const marksOf = useMarks(scene)
+  const words = useSessionWords(scene)
+  const meetings = ofDay(plan.meetings, today.from, today.to).sort((a, b) => a.from - b.from || a.to - b.to)
   return (
-    <ul className="m-0 list-none p-0">
-      {rooms.map((room) => (
-        <li key={room.id} className="mb-3 overflow-hidden rounded-lg border border-line bg-white">
-          <h2 className="m-0 border-line border-b bg-paper-2 px-3 py-1.5 font-medium text-[14px]">
-            {scene.roomName(room.id)}
-          </h2>
-          <ul className="m-0 list-none p-0">
-            {room.meetings.map((meeting) => {
-              const own = findings.filter((finding) => blocksPublishing(finding) && meetingsIn(finding).has(meeting.id))
-              return (
-                <li
-                  key={meeting.id}
-                  className="flex items-start gap-2 border-line-2 border-b px-3 py-2 last:border-b-0"
-                >
-                  <div className="min-w-0 flex-1">
-                    <div className={`font-medium ${own.length > 0 ? "text-seal" : ""}`}>
-                      {own.length > 0 ? <span aria-hidden="true">● </span> : null}
-                      {meeting.title}
-                    </div>
-                    <div className="text-[14px] text-ink-2">
-                      {scene.timeAt(meeting.from)}–{scene.timeAt(meeting.to)} {meeting.scopeText}
-                    </div>
-                    {own.map((finding) => (
-                      <div key={finding.key} className="text-[13px] text-seal">
-                        {words.finding(finding)}
-                      </div>
-                    ))}
-                  </div>
-                  <Menu
-                    size="sm"
-                    label={t("menu.label")}
-                    ariaLabel={t("menu.of", { title: meeting.title })}
-                    entries={[
-                      ...(scene.editable && !meeting.closed
-                        ? [
-                            {
-                              label: t("menu.move"),
-                              onSelect: () =>
-                                scene.open({
-                                  what: "move",
-                                  placement: defaultPlacement(meeting, today.from, plan.zone),
-                                }),
-                            },
-                            {
-                              label: t("menu.shelve"),
-                              onSelect: () => scene.open({ what: "shelve", meetingId: meeting.id }),
-                            },
-                          ]
-                        : []),
-                      {
-                        label: t("menu.look"),
-                        onSelect: () => scene.open({ what: "panel", meetingId: meeting.id }),
-                      },
-                    ]}
-                  />
-                </li>
-              )
-            })}
-          </ul>
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul data-day-list className="mt-0 mb-2 grid list-none grid-cols-1 gap-1.5 p-0">
+        {meetings.map((meeting) => {
+          const blocking = marksOf(meeting.id).findings.filter(blocksPublishing)
+          const people = [words.billing(meeting), words.places(meeting) || meeting.scopeText].filter(Boolean)
+          return (
+            <li
+              key={meeting.id}
+              className="break-words rounded-md border-l-4 px-3 py-2"
+              style={cardColours(scene.trackColours.get(meeting.track ?? ""))}
+            >
+              <div className="flex items-center justify-between gap-2">
+                <span className="font-medium text-sm">
+                  {scene.timeAt(meeting.from)}–{scene.timeAt(meeting.to)}
+                </span>
+                <SessionMenu scene={scene} meeting={meeting} />
+              </div>
+              <div data-title className={`font-semibold leading-snug ${blocking.length > 0 ? "text-seal" : ""}`}>
+                {blocking.length > 0 ? <span aria-hidden="true">● </span> : null}
+                {meeting.title}
+              </div>
+              <div className="text-ink-2 text-sm">{words.rooms(meeting)}</div>
+              <div className="text-ink-2 text-sm">{people.join(" · ")}</div>
+              {blocking.map((finding) => (
+                <div key={finding.key} className="text-seal text-sm">
+                  {scene.words.finding(finding)}
+                </div>
+              ))}
+            </li>
+          )
+        })}
+      </ul>
+      <TrackLegend colours={scene.trackColours} />
+    </>
+  )
+}
+
+function SessionMenu({ scene, meeting }: { scene: Scene; meeting: ScheduledMeeting }): ReactNode {
+  const t = useTranslations("board.menu")
+  const { open, today, plan } = scene
+  const edits = [
+    {
+      label: t("move"),
+      onSelect: () => open({ what: "move", placement: defaultPlacement(meeting, today.from, plan.zone) }),
+    },
+    { label: t("shelve"), onSelect: () => open({ what: "shelve", meetingId: meeting.id }) },
+  ]
+  const look = { label: t("look"), onSelect: () => open({ what: "panel", meetingId: meeting.id }) }
+  return (
+    <Menu
+      size="sm"
+      label={t("label")}
+      ariaLabel={t("of", { title: meeting.title })}
+      entries={scene.editable && !meeting.closed ? [...edits, look] : [look]}
+    />
   )
 }

@@ -38,7 +38,7 @@ export function DayTabs({ scene, view }: { scene: Scene; view: View }) {
               aria-pressed={day.iso === today.iso}
               onClick={() => scene.show(day.iso, view)}
               className={classNames(
-                "min-h-8 whitespace-nowrap border-0 border-line border-r px-3 py-1 text-[14px] first:rounded-l-md last:rounded-r-md last:border-r-0",
+                "min-h-8 whitespace-nowrap border-0 border-line border-r px-3 py-1.5 text-base first:rounded-l-md last:rounded-r-md last:border-r-0",
                 day.iso === today.iso ? "bg-ink text-white" : "bg-transparent text-ink hover:bg-paper-2",
               )}
             >

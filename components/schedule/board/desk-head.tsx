@@ -1,32 +1,31 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import type { ReactNode } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
-import { countChecked } from "@/lib/core/meetings/rules/checked"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { isScheduled } from "./board-geometry"
-import type { Scene } from "./scene"
+import { DayTabs } from "./day-tabs"
+import type { Scene, View } from "./scene"
+import type { Live } from "./use-live"
+import { ViewMenu } from "./view-menu"
 
-/** The summary of the schedule, with buttons to add meetings. */
-export function DeskHead({
-  eventId,
-  plan,
-  findings,
-  words,
-  editable,
-  open,
-  mayExport,
-}: Scene & { mayExport: boolean }) {
+type Props = { scene: Scene; view: View; mayExport: boolean; isSaving: boolean; live: Live }
+
+/** The summary of the schedule and who else is working on it, with its days, views and actions. */
+export function DeskHead({ scene, view, mayExport, isSaving, live }: Props): ReactNode {
   const t = useTranslations("schedule")
+  const board = useTranslations("board")
+  const { eventId, plan, findings, editable, open } = scene
   const blocking = findings.filter(blocksPublishing).length
   return (
     <PageHead
       title={t("title")}
       lead={
         <>
-          {t("lead", { meetings: plan.meetings.filter(isScheduled).length, rooms: plan.rooms.length })} ·{" "}
+          {t("lead", { meetings: plan.meetings.filter(isScheduled).length })} ·{" "}
           <span className={blocking > 0 ? "text-seal" : "text-pine"}>
             {blocking > 0 ? (
               <a href="#conflicts" className="text-seal underline">
@@ -36,11 +35,18 @@ export function DeskHead({
               `✓ ${t("clean")}`
             )}
           </span>
-          {blocking === 0 ? ` · ${t("checked", countChecked(plan.meetings, words.prepared.roster))}` : null}
+          {isSaving ? <span data-saving> · {board("saving")}</span> : null}
+          {live.news !== "" || live.present ? (
+            <span role="status" className="ml-3 text-amber">
+              {live.news || board("live.present", { name: live.present ?? "" })}
+            </span>
+          ) : null}
         </>
       }
       actions={
         <>
+          {view === "day" || view === "people" ? <DayTabs scene={scene} view={view} /> : null}
+          <ViewMenu scene={scene} view={view} />
           {mayExport || editable ? (
             <More>
               {mayExport ? <LinkButton href={`/events/${eventId}/schedule/export`}>{t("export")}</LinkButton> : null}

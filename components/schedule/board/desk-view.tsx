@@ -15,7 +15,23 @@ import { WeekGrid } from "./week-grid"
 export const DeskView = memo(function SelectedView({ view, ...scene }: Scene & { view: View }): ReactNode {
   const t = useTranslations("schedule")
   const onOpen = (meetingId: string) => scene.open({ what: "panel", meetingId })
-  if (scene.plan.meetings.length === 0)
+  const isEmpty = scene.plan.meetings.length === 0
+  // An empty calendar is where the first session is drawn.
+  if (view === "day" && (!isEmpty || (scene.editable && !scene.narrow)))
+    return (
+      <>
+        {isEmpty ? (
+          <p className="mt-0 mb-3 flex flex-wrap items-center gap-3">
+            <strong>{t("none")}</strong> {t("noneBody")}
+            <LinkButton size="sm" href={`/events/${scene.eventId}/schedule/import`}>
+              {t("import")}
+            </LinkButton>
+          </p>
+        ) : null}
+        <DayView scene={scene} />
+      </>
+    )
+  if (isEmpty)
     return (
       <Panel>
         <EmptyState
@@ -31,8 +47,6 @@ export const DeskView = memo(function SelectedView({ view, ...scene }: Scene & {
       </Panel>
     )
   switch (view) {
-    case "day":
-      return <DayView scene={scene} />
     case "week":
       return scene.narrow ? (
         <WeekGrid

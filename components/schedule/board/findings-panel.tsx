@@ -7,6 +7,7 @@ import { FirstFindings } from "@/components/core/findings/first-findings"
 import { UnwaiveButton, WaiveButton, type WaiverActions } from "@/components/core/findings/waive-button"
 import { WaivedBy } from "@/components/core/findings/waived-by"
 import { SeverityBadge } from "@/components/core/severity/severity-badge"
+import { PersonFix } from "@/components/schedule/person-fix"
 import { Badge } from "@/components/ui/badge"
 import { Button, LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
@@ -14,34 +15,15 @@ import { useAction } from "@/components/ui/use-action"
 import { countChecked } from "@/lib/core/meetings/rules/checked"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
-import { type Alternative, alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
 import { causeOf } from "@/lib/schedule/conflicts/rules/cause"
+import { personFixes } from "@/lib/schedule/conflicts/rules/person-fixes"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Placement } from "./board-geometry"
+import { placementOf } from "./placement-of"
 import type { Approval, WaivedFinding } from "./types"
 import type { ConflictWords } from "./use-conflict-words"
-
-/** The new place of the meeting with this alternative; null when it has no time. */
-function placementOf(alternative: Alternative, words: ConflictWords): Placement | null {
-  const meeting = words.prepared.meetings.get(alternative.meetingId)
-  if (!meeting || meeting.from === null || meeting.to === null) return null
-  if (alternative.kind === "time")
-    return {
-      meetingId: meeting.id,
-      roomId: meeting.roomId,
-      from: alternative.from,
-      to: alternative.to,
-      alone: !alternative.slot,
-    }
-  return {
-    meetingId: meeting.id,
-    roomId: alternative.roomId,
-    from: meeting.from + alternative.wait,
-    to: meeting.to + alternative.wait,
-    alone: true,
-  }
-}
 
 const offerLink = "min-h-7 border-0 bg-transparent p-0 text-left text-blue underline"
 
@@ -90,7 +72,9 @@ function FindingLine({
       </div>
       {open ? (
         <div className="mt-2 rounded-md bg-paper-2 px-3 py-2 text-[14px]">
-          {offers.length === 0 && !asks ? (
+          {personFixes(finding, words.prepared).length > 0 ? (
+            <PersonFix finding={finding} prepared={words.prepared} />
+          ) : offers.length === 0 && !asks ? (
             t("findings.noAlternatives")
           ) : (
             <>
@@ -104,7 +88,7 @@ function FindingLine({
                   </li>
                 ) : null}
                 {offers.map((offer) => {
-                  const placement = placementOf(offer, words)
+                  const placement = placementOf(offer, words.prepared)
                   return (
                     <li key={`${offer.kind}${offer.meetingId}${offer.kind === "room" ? offer.roomId : offer.from}`}>
                       <button

@@ -2,13 +2,13 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { useAssembly } from "@/components/core/events/assembly"
 import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
+import { BILLINGS } from "@/lib/core/meetings/rules/session-people"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
@@ -17,6 +17,7 @@ import { defaultPlacement } from "./board-geometry"
 import { needsApproval, RoomApproval } from "./room-approval"
 import type { Scene } from "./scene"
 import type { Approval, ScheduleActions } from "./types"
+import { useSessionWords } from "./use-session-words"
 
 type Part = { scene: Scene; meeting: MeetingPlan; actions: ScheduleActions; onClose: () => void }
 
@@ -57,19 +58,31 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
 
 function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const t = useTranslations("schedule.meeting")
-  const assembly = useAssembly()
+  const board = useTranslations("board")
+  const billing = useTranslations("meetings.billing")
+  const words = useSessionWords(scene)
+  const billed = words.peopleOf(meeting)
   const people = resolveNumbers(meeting.scopes, scene.words.prepared.roster).length
   const isHeading = scene.plan.meetings.some((other) => other.parentId === meeting.id)
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],
-    [t("room"), scene.roomName(meeting.roomId)],
+    [t("room"), words.rooms(meeting)],
+    [t("track"), meeting.track ?? ""],
     [
       t("scope"),
       isOpenSession(meeting, scene)
         ? t("openToAll")
         : [meeting.scopeText, people > 0 ? t("people", { count: people }) : ""].filter(Boolean).join(" · "),
     ],
-    [t("chair", { assembly }), meeting.chairText],
+    [t("places"), words.places(meeting)],
+    ...BILLINGS.map((role): [string, string] => [
+      billing(role),
+      billed
+        .filter((person) => person.billing === role)
+        .map(({ name }) => name)
+        .join(board("touches.comma")),
+    ]),
+    [t("description"), meeting.description ?? ""],
     [t("dress"), meeting.dress],
     [t("note"), meeting.note],
     ...(meeting.keptColumns ?? []).map(({ heading, text }): [string, string] => [heading, text]),
@@ -81,7 +94,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
         .map(([name, value]) => (
           <div key={name} className="contents">
             <dt className="text-ink-2">{name}</dt>
-            <dd className="m-0">{value}</dd>
+            <dd className="m-0 whitespace-pre-line break-words">{value}</dd>
           </div>
         ))}
     </dl>

@@ -3,19 +3,13 @@
 import { useTranslations } from "next-intl"
 import { memo } from "react"
 import { classNames } from "@/components/ui/class-names"
+import type { TrackColour } from "@/lib/core/meetings/rules/tracks"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Laned } from "./board-geometry"
-
-export type Marks = {
-  /** Open conflicts of the meeting. */
-  findings: readonly Finding[]
-  /** Null for a session that is open to all. */
-  people: number | null
-  /** Somebody else has just changed it. */
-  fresh: boolean
-}
+import { cardColours } from "./calendar/card-face"
+import type { Marks } from "./use-marks"
 
 /** A meeting on the board. The board handles all interaction (hand/); the tile only identifies the meeting. */
 export const MeetingTile = memo(
@@ -26,6 +20,7 @@ export const MeetingTile = memo(
     left,
     width,
     laneHeight,
+    colour,
     beside,
     time,
     editable,
@@ -37,6 +32,7 @@ export const MeetingTile = memo(
     left: number
     width: number
     laneHeight: number
+    colour: TrackColour | undefined
     /** Width for text beside the tile in pixels; 0 = text inside. */
     beside: number
     time: string
@@ -68,7 +64,13 @@ export const MeetingTile = memo(
               : "border-line bg-blue-soft text-ink",
           editable && "cursor-grab",
         )}
-        style={{ left, width, top: lane * laneHeight + 4, height: laneHeight - 8 }}
+        style={{
+          left,
+          width,
+          top: lane * laneHeight + 4,
+          height: laneHeight - 8,
+          ...(colour && !blocked ? cardColours(colour) : {}),
+        }}
       >
         <span className="block truncate font-medium" style={wordsBeside}>
           {blocked ? <span aria-hidden="true">● </span> : null}
@@ -99,6 +101,7 @@ export const MeetingTile = memo(
   (a, b) =>
     a.laned.meeting === b.laned.meeting &&
     a.laned.lane === b.laned.lane &&
+    a.colour === b.colour &&
     a.left === b.left &&
     a.width === b.width &&
     a.beside === b.beside &&

@@ -1,3 +1,6 @@
+import type { AddRoomAction } from "@/components/core/venues/new-room-dialog"
+import type { SessionPlaces } from "@/lib/core/guest-list/schema"
+import type { TrackColour } from "@/lib/core/meetings/rules/tracks"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
 import type { VenueDto } from "@/lib/core/venues/schema"
@@ -11,6 +14,9 @@ import type { ConflictWords } from "./use-conflict-words"
 /** The views of a schedule, in the order of the switch. */
 export const VIEWS = ["day", "week", "people", "list"] as const
 export type View = (typeof VIEWS)[number]
+
+/** How a day is drawn: with rooms as columns, or as rows. */
+export type Layout = "calendar" | "timeline"
 
 /**
  * The open dialog: a meeting; its form (null = a new meeting, `place`: its initial time and room); the finder of rooms
@@ -38,6 +44,12 @@ export type Scene = {
   editable: boolean
   /** The window is too narrow for a board, so days are shown as lists. */
   narrow: boolean
+  layout: Layout
+  trackColours: ReadonlyMap<string, TrackColour>
+  /** By meeting id, for sessions whose places are limited. */
+  places: Readonly<Record<string, SessionPlaces>>
+  /** Null when the user may not add rooms. */
+  addRoom: AddRoomAction | null
   words: ConflictWords
   /** "08:30" in the event's zone. */
   timeAt: (minutes: number) => string
@@ -55,7 +67,7 @@ export type Scene = {
   fresh: ReadonlySet<string>
   hand: HandStore
   judgement: Judgement
-  show: (day: string, view: View) => void
+  show: (day: string, view: View, layout?: Layout) => void
   open: (what: OpenedDialog) => void
   /**
    * Drops a meeting at a new place. Saved at once if it fits and affects nobody, otherwise after confirmation. `seen`:

@@ -3,7 +3,9 @@
 import { useSearchParams } from "next/navigation"
 import { useCallback, useEffect, useMemo, useState } from "react"
 import type { WaiverActions } from "@/components/core/findings/waive-button"
+import type { AddRoomAction } from "@/components/core/venues/new-room-dialog"
 import { useAddressChoice } from "@/components/ui/use-address-choice"
+import { trackColours } from "@/lib/core/meetings/rules/tracks"
 import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { VenueDto } from "@/lib/core/venues/schema"
@@ -12,9 +14,10 @@ import type { BoundByMeeting } from "@/lib/schedule/conflicts/rules/move-impact"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import type { BoardDay, Placement } from "./board-geometry"
+import { usualLayout } from "./calendar/use-columns"
 import { DeskDialogs } from "./desk-dialogs"
+import { DeskFooter } from "./desk-footer"
 import { DeskHead } from "./desk-head"
-import { DeskFooter, DeskToolbar } from "./desk-toolbar"
 import { DeskView } from "./desk-view"
 import { FindingsPanel } from "./findings-panel"
 import { makeHand } from "./hand/hand"
@@ -23,7 +26,7 @@ import { HandWords } from "./hand/hand-words"
 import { judgementOf } from "./hand/judgement"
 import { whenIdle } from "./hand/when-idle"
 import { unpackPeople } from "./packed-people"
-import { type OpenedDialog, type Scene, VIEWS, type View } from "./scene"
+import { type Layout, type OpenedDialog, type Scene, VIEWS, type View } from "./scene"
 import { Tray } from "./tray"
 import type { Approval, PreviewMove, ScheduleActions, WaivedFinding } from "./types"
 import { useDeskActs } from "./use-desk-acts"
@@ -43,6 +46,7 @@ type BoardState = {
   cursor: string
   kindLabels: KindLabels
   hasOpenSessions: boolean
+  places: Scene["places"]
   /** Null when the user may not edit. */
   undoable: Undoable | null
 }
@@ -75,6 +79,7 @@ type Props = {
   actions: ScheduleActions
   preview: PreviewMove
   approval: Approval
+  addRoom: AddRoomAction | null
 }
 
 function useLoadedPlan(planText: string, people: string): ConflictPlan {
@@ -101,9 +106,11 @@ export function ScheduleDesk({
   actions,
   preview,
   approval,
+  addRoom,
 }: Props) {
   const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
   const [day, setDay] = useAddressChoice("day", initialDay)
+  const [layout, setLayout] = useAddressChoice<Layout | "">("layout", "", ["calendar", "timeline"])
   const meetingId = useSearchParams().get("meeting")
   const [opened, open] = useState<OpenedDialog>(
     initialMove && editable
@@ -141,12 +148,14 @@ export function ScheduleDesk({
     [days, day],
   )
   const show = useCallback(
-    (iso: string, next: View) => {
+    (iso: string, next: View, chosen?: Layout) => {
       setDay(iso)
       setView(next)
+      if (chosen) setLayout(chosen)
     },
-    [setDay, setView],
+    [setDay, setView, setLayout],
   )
+  const colours = useMemo(() => trackColours(loaded.meetings), [loaded.meetings])
   const shown = {
     eventId,
     plan,
@@ -156,6 +165,10 @@ export function ScheduleDesk({
     findings,
     editable,
     narrow,
+    layout: useMemo(() => layout || usualLayout(plan, today), [layout, plan, today]),
+    trackColours: colours,
+    places: state.places,
+    addRoom,
     hand,
     judgement,
     show,
@@ -174,9 +187,8 @@ export function ScheduleDesk({
 
   return (
     <>
-      <DeskHead {...scene} mayExport={mayExport} />
       <div ref={root} data-hand-root>
-        <DeskToolbar scene={scene} view={view} steps={steps} live={live} />
+        <DeskHead scene={scene} view={view} mayExport={mayExport} isSaving={steps.busy} live={live} />
         <DeskView {...scene} view={view} />
         <Tray scene={scene} />
         <DeskFooter scene={scene} view={view} steps={steps} />

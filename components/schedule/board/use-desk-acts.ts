@@ -48,7 +48,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     tell(t(spot.from === null ? "shelved" : "moved", { title }), "done", undo)
     return true
   }
-  const putDown = (inHand: Hand): void => {
+  const putDown = (inHand: Hand, alone?: boolean): void => {
     const { meeting, spot } = inHand
     const above = plan.meetings.some(
       (other) => other.parentId === meeting.id && other.from !== null && !other.cancelled,
@@ -63,7 +63,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     const { from, to, roomId } = spot
     if (quiet) void save(meeting, spot, false, meeting.revision)
     else if (from === null || to === null) open({ what: "shelve", meetingId: meeting.id })
-    else open({ what: "move", placement: { meetingId: meeting.id, roomId, from, to } })
+    else open({ what: "move", placement: { meetingId: meeting.id, roomId, from, to, alone } })
   }
   const acts: HandActs = {
     pick: (id) => {
@@ -86,13 +86,20 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     say: (key, title) => say(t(key, { title })),
   }
   const roomIds = scene.venues.flatMap((venue) => venue.rooms.map((room) => room.id))
-  const latest = useRef({ acts, find, steps, ground: { roomIds, days, today, zone: plan.zone } })
-  latest.current = { acts, find, steps, ground: { roomIds, days, today, zone: plan.zone } }
-  const place = useCallback<Scene["place"]>(({ meetingId, ...spot }, seen) => {
+  const current = {
+    acts,
+    find,
+    steps,
+    putDown,
+    ground: { roomIds, days, today, zone: plan.zone, isEditable: editable },
+  }
+  const latest = useRef(current)
+  latest.current = current
+  const place = useCallback<Scene["place"]>(({ meetingId, alone, ...spot }, seen) => {
     const found = latest.current.find(meetingId)
     if (!found) return
     const meeting = { ...found, revision: seen ?? found.revision }
-    latest.current.acts.putDown({ meeting, grip: "move", by: "keys", spot })
+    latest.current.putDown({ meeting, grip: "move", by: "keys", spot }, alone)
   }, [])
 
   const root = useRef<HTMLDivElement>(null)

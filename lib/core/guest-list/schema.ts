@@ -182,3 +182,6 @@ export const ownReplyInput = z.object({
   accessNeeds: FIELDS.accessNeeds.input,
 })
 export type OwnReply = z.output<typeof ownReplyInput>
+
+/** How many places a session has, how many are taken, and how many people wait for one. */
+export type SessionPlaces = Readonly<Record<"places" | "taken" | "waiting", number>>

@@ -110,5 +110,5 @@ export const previewInput = whoFields.extend({
 })
 export type PreviewInput = z.output<typeof previewInput>
 
-export const addRoomInput = roomLayout.extend({ name: roomInput.shape.name, venue: z.string().trim().min(1).max(60) })
+export const addRoomInput = roomLayout.extend({ name: roomInput.shape.name, venue: z.string().trim().max(60) })
 export type AddRoomInput = z.output<typeof addRoomInput>

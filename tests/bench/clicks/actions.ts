@@ -33,7 +33,7 @@ export const openNotices: ClickAction = (page, { base }) => followTab(page, `${b
 export const moveOnBoard: ClickAction = async (page, { base, draftId }) => {
   const time = makeStopwatch(page, QUIET)
   const tile = `[data-board] [data-meeting="${draftId}"]`
-  const heard = { selector: "[data-hand-root] > div > span", text: "正在保存" }
+  const heard = { selector: "[data-saving]", text: "正在保存" }
   await openHydrated(page, `${base}/schedule?day=2027-01-12`, tile)
   return async (round) => {
     await page.locator(tile).focus()

@@ -1,12 +1,11 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { NewRoomDialog } from "@/components/core/venues/new-room-dialog"
 import { useRoomWords } from "@/components/schedule/bookings/use-room-words"
-import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
-import { SelectField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
@@ -107,29 +106,12 @@ export function RoomField(props: Props) {
       <GroupError error={error} />
       <Offers {...props} />
       <div>
-        <FormDialog
-          label={t("add")}
-          size="sm"
+        <NewRoomDialog
           action={addRoomAction}
-          fixed={{}}
-          submit={t("addSubmit")}
-          onDone={({ id }) => change({ roomId: id })}
-        >
-          <TextField name="name" label={t("name")} required maxLength={60} />
-          <TextField
-            name="venue"
-            label={t("venue")}
-            required
-            maxLength={60}
-            defaultValue={choices.rooms[0]?.venueName ?? t("ownVenue")}
-          />
-          <SelectField name="layout" label={t("layout")} defaultValue={defaultHallNames().layouts[2]}>
-            {defaultHallNames().layouts.map((layout) => (
-              <option key={layout}>{layout}</option>
-            ))}
-          </SelectField>
-          <TextField name="capacity" type="number" label={t("capacity")} required min={1} max={100_000} />
-        </FormDialog>
+          venue={choices.rooms[0]?.venueName}
+          layout={defaultHallNames().layouts[2]}
+          onDone={(id) => change({ roomId: id })}
+        />
       </div>
     </div>
   )

@@ -12,7 +12,7 @@ import { NO_ROOM } from "../board-geometry"
 /** The least height of a minute, and the least widths of the hours, a column and a lane, in pixels. */
 const MINUTE = 4 / 3
 const GUTTER = 60
-const COLUMN = 120
+const COLUMN = 116
 const LANE = 104
 
 type Props<Session> = {
@@ -40,10 +40,14 @@ export function CalendarGrid<Session extends CalendarSession>(props: Props<Sessi
   const lineAt = (minute: number): number => lines.get(minute) ?? ticks.filter((tick) => tick < minute).length + 1
   const rowsOf = ({ from, to }: Interval): string =>
     `${lineAt(Math.max(from, hours.from))} / ${lineAt(Math.min(to, hours.to))}`
-  const widths = columns.map((_, at) =>
-    Math.max(COLUMN, ...cards.filter(({ column }) => column === at).map(({ lanes }) => lanes * LANE)),
+  const mostLanes = columns.map((_, at) =>
+    Math.max(1, ...cards.filter(({ column }) => column === at).map(({ lanes }) => lanes)),
   )
-  const gridTemplateColumns = `${GUTTER}px ${widths.map((width) => `minmax(${width}px, 1fr)`).join(" ")}`
+  const widths = mostLanes.map((lanes) => Math.max(COLUMN, lanes * LANE))
+  const gridTemplateColumns = [
+    `${GUTTER}px`,
+    ...mostLanes.map((lanes, at) => `minmax(${widths[at]}px, ${(lanes + 1) / 2}fr)`),
+  ].join(" ")
   const gridTemplateRows = ticks
     .slice(1)
     .map((minute, at) => `minmax(${((minute - (ticks[at] ?? minute)) * MINUTE).toFixed(2)}px, auto)`)

@@ -12,10 +12,10 @@ export const cardColours = ({ fill, edge }: TrackColour = NO_TRACK): CSSProperti
 /** Up to this length, in minutes, a card's details follow its title on the same line. */
 const SHORT = 30
 
-type Props = { title: ReactNode; minutes: number; details: readonly string[]; children?: ReactNode }
+type Props = { title: ReactNode; minutes: number; details: readonly string[]; places?: string }
 
 /** The text of a card. The title is never shortened. */
-export function CardFace({ title, minutes, details, children }: Props): ReactNode {
+export function CardFace({ title, minutes, details, places }: Props): ReactNode {
   const isShort = minutes <= SHORT
   return (
     <span className="block break-words">
@@ -23,7 +23,7 @@ export function CardFace({ title, minutes, details, children }: Props): ReactNod
         {title}
       </span>{" "}
       <span className={`text-ink-2 ${isShort ? "" : "line-clamp-4"}`}>{details.filter(Boolean).join(" · ")}</span>{" "}
-      {children}
+      {places ? <span className="text-ink-2">{isShort ? `· ${places}` : places}</span> : null}
     </span>
   )
 }

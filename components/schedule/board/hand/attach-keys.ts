@@ -1,4 +1,5 @@
 import { isSamePlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
+import { measureAxis, shownRoomIds } from "./axis"
 import { lengthOf, meetingUnder } from "./board-place"
 import type { BoardContext, HandActs } from "./context"
 import type { HandStore } from "./hand"
@@ -6,6 +7,13 @@ import { neighbour } from "./neighbour"
 import { keyed } from "./spots"
 
 const ARROWS = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown"]
+/** For each arrow in the calendar, the arrow that does the same in the timeline. */
+const TURNED: Readonly<Record<string, string>> = {
+  ArrowUp: "ArrowLeft",
+  ArrowDown: "ArrowRight",
+  ArrowLeft: "ArrowUp",
+  ArrowRight: "ArrowDown",
+}
 
 /** True when the focus is in a field or dialog, which handles its own keys. */
 const elsewhere = (target: EventTarget | null): boolean =>
@@ -13,7 +21,7 @@ const elsewhere = (target: EventTarget | null): boolean =>
 
 /**
  * Keyboard control of the board: arrows move between meetings, Enter picks one up, arrows move it (5 minutes, Shift 15;
- * Ctrl the end, Ctrl+Alt the beginning; up and down the room; Page keys the day), Enter drops it, Escape cancels,
+ * Ctrl the end, Ctrl+Alt the beginning; across the time the room; Page keys the day), Enter drops it, Escape cancels,
  * Delete unschedules it; M asks for a place. Ctrl+Z and Ctrl+Y undo and redo. Returns a function that removes the
  * listeners.
  */
@@ -40,8 +48,11 @@ export function attachKeys(
     if (event.key === "Enter") putDown()
     else if (event.key === "Escape") back()
     else {
-      const { roomIds, days, zone, today } = ground()
-      const { key, shiftKey: shift, ctrlKey, metaKey, altKey: alt } = event
+      const { days, zone, today } = ground()
+      const axis = measureAxis(root)
+      const roomIds = axis ? shownRoomIds(root) : ground().roomIds
+      const key = (axis?.isVertical && TURNED[event.key]) || event.key
+      const { shiftKey: shift, ctrlKey, metaKey, altKey: alt } = event
       const length = lengthOf(inHand.meeting)
       const spot = keyed(
         inHand.spot,

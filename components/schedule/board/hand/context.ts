@@ -1,12 +1,13 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { BoardDay } from "../board-geometry"
-import type { Hand } from "./hand"
+import type { Hand, Sketch } from "./hand"
 
 /** What the board shows during dragging. */
 export type BoardContext = {
-  /** Rooms from top to bottom. */
+  /** All rooms, for a view that shows none. */
   roomIds: readonly string[]
+  isEditable: boolean
   days: readonly BoardDay[]
   today: BoardDay
   zone: Zone
@@ -20,7 +21,7 @@ export type HandActs = {
   /** The meeting has been grabbed. Prepares the answers that will be needed first. */
   ready: (meeting: MeetingPlan) => void
   /** Creates a meeting in an empty space. */
-  make: (place: { roomId: string | null; from: number; to: number }) => void
+  make: (place: Sketch) => void
   /** Switches to another day while dragging. */
   visit: (iso: string) => void
   /** A click: opens the meeting, or asks for a place if it is unscheduled. */

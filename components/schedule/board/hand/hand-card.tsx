@@ -34,7 +34,11 @@ export function HandCard({ scene }: { scene: Scene }) {
     if (!element || !byPointer || spotKey === "") return
     return scene.hand.follow(({ x, y }) => {
       // Beside the pointer, on the side with enough space; below the row, or above it.
-      const left = x + 18 + WIDTH > window.innerWidth ? x - 18 - WIDTH : x + 18
+      // In the calendar it stands clear of the column, down which the preview runs.
+      const ghost = document.querySelector("[data-board=calendar] [data-ghost]")?.getBoundingClientRect()
+      const clear =
+        ghost && x >= ghost.left && x <= ghost.right && ghost.width < 2 * WIDTH ? ghost : { left: x, right: x }
+      const left = clear.right + 18 + WIDTH > window.innerWidth ? clear.left - 18 - WIDTH : clear.right + 18
       const height = element.offsetHeight
       const below = y + ROW + height <= window.innerHeight - 8
       const top = Math.max(8, below ? y + ROW : y - ROW - height)

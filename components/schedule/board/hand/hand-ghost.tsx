@@ -1,102 +1,116 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useLayoutEffect, useRef } from "react"
+import { type ReactNode, useLayoutEffect, useRef, useSyncExternalStore } from "react"
+import { roomIdsOf, withMainRoom } from "@/lib/core/meetings/rules/rooms"
+import type { Interval } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import { NO_ROOM } from "../board-geometry"
 import type { Scene } from "../scene"
+import { ALL_ROOMS, measureAxis } from "./axis"
+import type { Hand } from "./hand"
 import { isTimed } from "./spots"
 import { useHand } from "./use-held"
 
-/**
- * The preview of a dragged meeting at its new place: a dashed box moved by CSS transform, green if it fits, red and
- * hatched if not. Meetings in conflict are outlined.
- */
-export function HandGhost({
-  scene,
-  from,
-  scale,
-  names,
-  height,
-}: {
-  scene: Scene
-  from: number
-  scale: number
-  names: number
-  height: number
-}) {
+/** The least size of a preview, in pixels. */
+const SMALLEST = 24
+const nothing = (): null => null
+
+/** The preview of what is being dragged in the calendar or the timeline: a meeting at its new place, or a new meeting. */
+export function HandGhost({ scene }: { scene: Scene }): ReactNode {
   const t = useTranslations("board")
   const inHand = useHand(scene.hand)
-  const ghost = useRef<HTMLDivElement>(null)
-  const findings = inHand ? scene.judgement.findings(inHand) : []
-  const meetingId = inHand?.meeting.id ?? ""
-  const against = inHand
-    ? findings
-        .filter(blocksPublishing)
-        .flatMap((finding) => [...meetingsIn(finding)])
-        .filter((id) => id !== meetingId)
-        .sort()
-        .join(" ")
-    : ""
-  const spot = inHand?.spot
+  const sketch = useSyncExternalStore(scene.hand.subscribe, scene.hand.getSketch, nothing)
+  if (inHand) return <MovedGhost scene={scene} inHand={inHand} />
+  return sketch && <Ghost scene={scene} period={sketch} roomId={sketch.roomId} title={t("sketch")} />
+}
 
+/** Fades the dragged meeting, and outlines the meetings with which it would conflict. */
+function MovedGhost({ scene, inHand }: { scene: Scene; inHand: Hand }): ReactNode {
+  const t = useTranslations("board")
+  const { meeting, spot } = inHand
+  const blocking = scene.judgement.findings(inHand).filter(blocksPublishing)
+  const against = blocking
+    .flatMap((finding) => [...meetingsIn(finding)])
+    .filter((id) => id !== meeting.id)
+    .sort()
+    .join(" ")
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another day has other cards to mark
   useLayoutEffect(() => {
-    const sheet = ghost.current?.parentElement
-    if (!sheet || meetingId === "") return
-    const marked: HTMLElement[] = []
-    const mark = (id: string, name: "lifted" | "hit") => {
-      const element = sheet.querySelector<HTMLElement>(`[data-meeting="${id}"]`)
-      if (element) {
-        element.dataset[name] = ""
-        marked.push(element)
-      }
-    }
-    mark(meetingId, "lifted")
-    for (const id of against === "" ? [] : against.split(" ")) mark(id, "hit")
+    const cardsOf = (id: string) => [...document.querySelectorAll<HTMLElement>(`[data-sheet] [data-meeting="${id}"]`)]
+    const lifted = cardsOf(meeting.id)
+    const hit = against.split(" ").flatMap(cardsOf)
+    for (const card of lifted) card.dataset.lifted = ""
+    for (const card of hit) card.dataset.hit = ""
     return () => {
-      for (const element of marked) {
-        delete element.dataset.lifted
-        delete element.dataset.hit
-      }
+      for (const card of lifted) delete card.dataset.lifted
+      for (const card of hit) delete card.dataset.hit
     }
-  }, [meetingId, against])
+  }, [meeting.id, against, scene.today])
 
+  if (!isTimed(spot)) return null
+  const isBad = blocking.length > 0
+  const note = inHand.by === "pointer" ? t(isBad ? "dropBad" : "dropGood") : ""
+  const [main = null, ...others] = roomIdsOf(withMainRoom(meeting, spot.roomId))
+  const ghost = { scene, period: spot, title: meeting.title, isBad }
+  return (
+    <>
+      <Ghost {...ghost} roomId={main} note={note} isMain />
+      {others.map((roomId) => (
+        <Ghost key={roomId} {...ghost} roomId={roomId} />
+      ))}
+    </>
+  )
+}
+
+type GhostProps = {
+  scene: Scene
+  period: Interval
+  roomId: string | null
+  title: string
+  note?: string
+  isBad?: boolean
+  /** It stands for the meeting's main room. If that has no column, it lies across all columns. */
+  isMain?: boolean
+}
+
+/** A dashed box moved by CSS transform: green if the meeting fits, red and hatched if not. */
+function Ghost({ scene, period: { from, to }, roomId, title, note, isBad, isMain }: GhostProps): ReactNode {
+  const ghost = useRef<HTMLDivElement>(null)
+  const room = scene.words.prepared.rooms.get(roomId ?? "")
   useLayoutEffect(() => {
     const element = ghost.current
-    const sheet = element?.parentElement
-    if (!element || !sheet || !spot) return
-    const row = sheet.querySelector<HTMLElement>(`[data-room="${spot.roomId ?? NO_ROOM}"]`)
-    const shown = row !== null && isTimed(spot)
-    element.style.visibility = shown ? "visible" : "hidden"
-    if (!shown) return
-    element.style.width = `${Math.max(24, (spot.to - spot.from) * scale - 1)}px`
-    element.style.transform = `translate(${names + (spot.from - from) * scale}px, ${row.offsetTop + 4}px)`
-    if (scene.hand.get()?.by === "keys") element.scrollIntoView({ block: "nearest", inline: "nearest" })
-  }, [spot, from, scale, names, scene.hand])
-
-  if (!inHand || !spot) return null
-  const bad = findings.some(blocksPublishing)
-  const room = spot.roomId === null ? undefined : scene.words.prepared.rooms.get(spot.roomId)
-  const before = (room?.setUpMinutes ?? 0) * scale
-  const after = (room?.clearAwayMinutes ?? 0) * scale
+    const axis = element && measureAxis(element)
+    if (!element || !axis) return
+    const box = axis.boxOf({ from, to }, roomId) ?? (isMain ? axis.boxOf({ from, to }, ALL_ROOMS) : null)
+    element.style.visibility = box ? "visible" : "hidden"
+    if (!box) return
+    element.style.width = `${Math.max(SMALLEST, box.width)}px`
+    element.style.height = `${Math.max(SMALLEST, box.height)}px`
+    element.style.transform = `translate(${box.left}px, ${box.top}px)`
+    const held =
+      axis.boxOf({ from: from - (room?.setUpMinutes ?? 0), to: to + (room?.clearAwayMinutes ?? 0) }, roomId) ?? box
+    const { width, height } = held
+    const margins = { left: held.left - box.left, top: held.top - box.top, width, height }
+    for (const [name, pixels] of Object.entries(margins))
+      element.querySelector<HTMLElement>(".board-margin")?.style.setProperty(name, `${pixels}px`)
+    if (isMain && scene.hand.get()?.by === "keys") element.scrollIntoView({ block: "nearest", inline: "nearest" })
+  }, [from, to, roomId, room, isMain, scene.hand])
   return (
     <div
       ref={ghost}
       aria-hidden="true"
-      data-ghost={bad ? "bad" : "good"}
+      data-ghost={isBad ? "bad" : "good"}
       className="absolute top-0 left-0 z-10"
-      style={{ height, pointerEvents: "none", visibility: "hidden", scrollMargin: "60px 24px 24px 220px" }}
+      style={{ pointerEvents: "none", visibility: "hidden", scrollMargin: "60px 24px 24px 220px" }}
     >
-      <span className="board-margin absolute top-1 bottom-1" style={{ left: -before, width: before }} />
-      <span className="board-margin absolute top-1 bottom-1" style={{ right: -after, width: after }} />
+      <span className="board-margin absolute" />
       <div
-        className={`absolute inset-0 overflow-hidden rounded-md border-2 border-dashed px-2 py-1 text-[13px] leading-snug ${bad ? "board-hatch border-seal bg-seal-soft text-seal" : "border-pine bg-pine-soft text-pine"}`}
+        className={`absolute inset-0 overflow-hidden rounded-md border-2 border-dashed px-2 py-1 text-sm leading-snug ${isBad ? "board-hatch border-seal bg-seal-soft text-seal" : "border-pine bg-pine-soft text-pine"}`}
       >
-        <span className="block truncate font-medium">{inHand.meeting.title}</span>
+        <span className="block truncate font-medium">{title}</span>
         <span className="block truncate">
-          {isTimed(spot) ? `${scene.timeAt(spot.from)}–${scene.timeAt(spot.to)}` : ""}{" "}
-          {inHand.by === "pointer" ? t(bad ? "dropBad" : "dropGood") : ""}
+          {scene.timeAt(from)}–{scene.timeAt(to)} {note}
         </span>
       </div>
     </div>

@@ -12,6 +12,9 @@ export type Hand = {
   spot: MeetingPlace
 }
 
+/** The place of a new meeting, while it is being drawn on free time. */
+export type Sketch = { roomId: string | null; from: number; to: number }
+
 /**
  * The state of dragging, kept outside React, so that pointer movements only re-render what shows it. `point`: the
  * pointer's position in the window; subscribers move themselves without rendering.
@@ -19,6 +22,8 @@ export type Hand = {
 export type HandStore = {
   get: () => Hand | null
   set: (hand: Hand | null) => void
+  getSketch: () => Sketch | null
+  setSketch: (sketch: Sketch | null) => void
   subscribe: (listener: () => void) => () => void
   point: (at: Point) => void
   follow: (listener: (at: Point) => void) => () => void
@@ -26,6 +31,7 @@ export type HandStore = {
 
 export function makeHand(): HandStore {
   let hand: Hand | null = null
+  let sketch: Sketch | null = null
   let pointer: Point = { x: 0, y: 0 }
   const listeners = new Set<() => void>()
   const followers = new Set<(at: Point) => void>()
@@ -34,6 +40,11 @@ export function makeHand(): HandStore {
     set: (next) => {
       if (next === hand) return
       hand = next
+      for (const listener of listeners) listener()
+    },
+    getSketch: () => sketch,
+    setSketch: (next) => {
+      sketch = next
       for (const listener of listeners) listener()
     },
     subscribe: (listener) => {

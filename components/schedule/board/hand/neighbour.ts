@@ -1,24 +1,21 @@
-/**
- * The meeting reached by an arrow key: the previous or next in the row, or the nearest in time in the rows above and
- * below.
- */
+/** How much a step off the arrow's line counts against a meeting, compared with a step along it. */
+const ASIDE = 20
+
+/** The meeting reached by an arrow key: the nearest on screen in that direction, and preferably in line with this one. */
 export function neighbour(root: HTMLElement, from: HTMLElement, key: string): HTMLElement | null {
-  const all = Array.from(root.querySelectorAll<HTMLElement>("[data-meeting]"))
-  const origin = from.getBoundingClientRect()
-  const rowOf = (element: HTMLElement) => element.closest("[data-room]") ?? element.closest("[data-tray]")
-  const row = rowOf(from)
   const sideways = key === "ArrowLeft" || key === "ArrowRight"
-  const back = key === "ArrowLeft" || key === "ArrowUp"
+  const sign = key === "ArrowLeft" || key === "ArrowUp" ? -1 : 1
+  const [along, end, low, high] = sideways
+    ? (["left", "right", "top", "bottom"] as const)
+    : (["top", "bottom", "left", "right"] as const)
+  const origin = from.getBoundingClientRect()
   let best: { element: HTMLElement; far: number } | null = null
-  for (const element of all) {
-    if (element === from || (rowOf(element) === row) !== sideways) continue
+  for (const element of root.querySelectorAll<HTMLElement>("[data-meeting]")) {
     const there = element.getBoundingClientRect()
-    if (there.width === 0) continue
-    const across = there.left - origin.left
-    const down = there.top - origin.top
-    const ahead = sideways ? across || down : down
-    if (back ? ahead >= 0 : ahead <= 0) continue
-    const far = sideways ? Math.abs(across) + Math.abs(down) / 10 : Math.abs(down) * 1000 + Math.abs(across)
+    const ahead = sign * (there[along] - origin[along])
+    if (element.dataset.meeting === from.dataset.meeting || there[end] === there[along] || ahead < 1) continue
+    const gap = Math.max(0, there[low] - origin[high] + 1, origin[low] - there[high] + 1)
+    const far = ahead + (gap > 0 ? (gap + 100) * ASIDE : 0) + Math.abs(there[low] - origin[low]) / ASIDE
     if (!best || far < best.far) best = { element, far }
   }
   return best?.element ?? null

@@ -1,5 +1,5 @@
 import type { MeetingPlace } from "@/lib/core/meetings/rules/steps"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { instantOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { type BoardDay, snap } from "../board-geometry"
@@ -39,6 +39,16 @@ export function onDay(spot: Timed, day: BoardDay, old: BoardDay | undefined, zon
   const start = instantOf(day.iso, timeOf(fromMinutes(spot.from), zone), zone)
   const from = start ? toMinutes(start) : day.from + spot.from - (old?.from ?? spot.from)
   return { ...spot, from, to: from + spot.to - spot.from }
+}
+
+/** New meetings are drawn in quarters of an hour. */
+const QUARTER = 15
+
+/** The period drawn between two minutes, in either direction: from the quarter that was pressed to the nearest other. */
+export function sketched(pressed: number, minute: number): Interval {
+  const start = Math.floor(pressed / QUARTER) * QUARTER
+  const end = Math.round(minute / QUARTER) * QUARTER
+  return { from: Math.min(start, end), to: Math.max(start + QUARTER, end) }
 }
 
 export type Key = { key: string; shift: boolean; ctrl: boolean; alt: boolean }

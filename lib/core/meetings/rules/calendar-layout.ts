@@ -83,3 +83,22 @@ export function rowTicks(hours: Interval, sessions: readonly Interval[]): number
   for (let minute = hours.from; minute < hours.to; minute += TICK_MINUTES) ticks.add(minute)
   return [...ticks].filter((minute) => minute >= hours.from && minute <= hours.to).sort((a, b) => a - b)
 }
+
+/** A calendar that can be edited has at least this many columns, and keeps up to this many rooms of the event on every day. */
+const FEWEST_COLUMNS = 4
+const FEW_ROOMS = 6
+
+/**
+ * The columns in which to plan a day: those that it `needs`, and rooms to drag in. These are first the rooms of the event's other
+ * days, then any. Without any room there is the column of sessions without one.
+ */
+export function offeredColumns(
+  needs: readonly CalendarColumn[],
+  ofEvent: readonly CalendarColumn[],
+  roomIds: readonly string[],
+): CalendarColumn[] {
+  const eventRooms = roomIds.filter((id) => ofEvent.includes(id))
+  const columns = new Set([...needs, ...(eventRooms.length <= FEW_ROOMS ? eventRooms : [])])
+  for (const id of [...eventRooms, ...roomIds]) if (columns.size < FEWEST_COLUMNS) columns.add(id)
+  return [...roomIds, null].filter((column) => columns.has(column) || roomIds.length === 0)
+}

@@ -102,8 +102,8 @@ const BY_WORD = new Map(
   MEETING_KINDS.flatMap((kind) => KINDS[kind].words.map((word): [string, MeetingKind] => [word.toLowerCase(), kind])),
 )
 
-/** What kinds are called besides the usual words: name in lower case → kind (lib/core/meetings/queries/kind-names.ts). */
-export type KindNames = Readonly<Record<string, string>>
+/** What kinds are called besides the usual words: name in lower case → kind (lib/core/meetings/queries/kind-names.ts). With null, the name stays free text. */
+export type KindNames = Readonly<Record<string, string | null>>
 
 /**
  * The kind named by a text ("全体会议" → PLENARY). `names` take precedence over the usual words. Unknown text is returned

@@ -4,11 +4,13 @@ import { getLocale, getTranslations } from "next-intl/server"
 import type { BoardDay, Placement } from "@/components/schedule/board/board-geometry"
 import { packPeople } from "@/components/schedule/board/packed-people"
 import { ScheduleDesk } from "@/components/schedule/board/schedule-desk"
+import { PersonFixActions } from "@/components/schedule/person-fix"
 import { Provisional } from "@/components/ui/provisional"
 import { mayReadFindings, mayTakeFiles } from "@/lib/core/events/policy"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import { loadSessionPlaces } from "@/lib/core/guest-list/queries/session-places"
 import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
 import { scheduleCursor } from "@/lib/core/meetings/queries/revision"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -26,6 +28,8 @@ import { dependentsOf } from "@/lib/schedule/conflicts/queries/dependents"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { offersChangePreview } from "@/lib/workflows/late-change/queries/offered"
+import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
+import { addRoomAction } from "../../../meetings/actions"
 import { askForRoomAction, confirmRoomAction } from "../../../rooms/actions"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { BackgroundFindings } from "../background-findings"
@@ -41,6 +45,7 @@ import {
   setAgendaAction,
   updateMeetingAction,
 } from "./actions"
+import { changeSignUpAction, signUpChoicesAction, takeOffSessionAction } from "./person-fix/actions"
 import { UnmatchedWarning } from "./unmatched-warning"
 
 export async function generateMetadata() {
@@ -79,12 +84,13 @@ export default async function SchedulePage({
     searchParams,
   ])
   if (!found) notFound()
-  const [{ bound, publishedVersion }, undoable, labels, roomYes, offersPreview] = await Promise.all([
+  const [{ bound, publishedVersion }, undoable, labels, roomYes, offersPreview, places] = await Promise.all([
     dependentsOf(eventId),
     found.mayEdit ? undoableFor(actor, { eventId, area: "meetings" }) : null,
     kindLabels(locale as Locale),
     approvalsOf(actor, eventId, found.plan.rooms),
     offersChangePreview(actor, eventId),
+    loadSessionPlaces(found.event),
   ])
   const days = daysOf(found.event, found.plan.meetings, locale as Locale)
   const today = dayOf(clock.now(), found.event.zone)
@@ -104,44 +110,48 @@ export default async function SchedulePage({
   return (
     <>
       <UnmatchedWarning eventId={eventId} />
-      <ScheduleDesk
-        eventId={eventId}
-        plan={JSON.stringify({ ...found.plan, participants: [] })}
-        people={packPeople(participants)}
-        venues={venues}
-        narrow={narrow}
-        days={days}
-        state={{
-          bound: mayReadTasks(actor) ? bound : {},
-          publishedVersion,
-          offersPreview,
-          revision: found.event.draftRevision,
-          cursor,
-          kindLabels: labels,
-          hasOpenSessions: eventTraits(found.event).hasOpenSessions,
-          undoable,
-        }}
-        initialDay={initialDay}
-        initialMove={moveOf(asked)}
-        findings={JSON.stringify(findings.flatMap((finding) => (finding.waived ? [] : [finding.finding])))}
-        waived={findings.flatMap(({ finding, waived: waiver }) => (waiver ? [{ finding, waiver }] : []))}
-        editable={found.mayEdit}
-        mayExport={mayTakeFiles(actor)}
-        actions={{
-          create: createMeetingAction,
-          update: updateMeetingAction,
-          moves: moveMeetingsAction,
-          copy: copyMeetingAction,
-          cancel: cancelMeetingAction,
-          restore: restoreMeetingAction,
-          remove: deleteMeetingAction,
-          setAgenda: setAgendaAction,
-          turn: undoOrRedoAction,
-        }}
-        preview={previewMoveAction}
-        approval={{ ...roomYes, actions: { ask: askForRoomAction, confirm: confirmRoomAction } }}
-        waiving={waiving}
-      />
+      <PersonFixActions takeOff={takeOffSessionAction} changeSignUp={changeSignUpAction} choices={signUpChoicesAction}>
+        <ScheduleDesk
+          eventId={eventId}
+          plan={JSON.stringify({ ...found.plan, participants: [] })}
+          people={packPeople(participants)}
+          venues={venues}
+          narrow={narrow}
+          days={days}
+          state={{
+            bound: mayReadTasks(actor) ? bound : {},
+            publishedVersion,
+            offersPreview,
+            revision: found.event.draftRevision,
+            cursor,
+            kindLabels: labels,
+            hasOpenSessions: eventTraits(found.event).hasOpenSessions,
+            undoable,
+            places,
+          }}
+          initialDay={initialDay}
+          initialMove={moveOf(asked)}
+          findings={JSON.stringify(findings.flatMap((finding) => (finding.waived ? [] : [finding.finding])))}
+          waived={findings.flatMap(({ finding, waived: waiver }) => (waiver ? [{ finding, waiver }] : []))}
+          editable={found.mayEdit}
+          mayExport={mayTakeFiles(actor)}
+          actions={{
+            create: createMeetingAction,
+            update: updateMeetingAction,
+            moves: moveMeetingsAction,
+            copy: copyMeetingAction,
+            cancel: cancelMeetingAction,
+            restore: restoreMeetingAction,
+            remove: deleteMeetingAction,
+            setAgenda: setAgendaAction,
+            turn: undoOrRedoAction,
+          }}
+          preview={previewMoveAction}
+          addRoom={mayHoldMeetings(actor) ? addRoomAction : null}
+          approval={{ ...roomYes, actions: { ask: askForRoomAction, confirm: confirmRoomAction } }}
+          waiving={waiving}
+        />
+      </PersonFixActions>
       <Provisional
         years={provisionalYears(found.event.startsOn, found.event.endsOn, found.plan.settings?.ownDays)}
         className="my-2 text-sm"
