@@ -3,7 +3,7 @@
 
 import { z } from "zod"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
-import { usualWord } from "@/lib/core/meetings/schema/kinds"
+import { type KindNames, kindRules, usualWord } from "@/lib/core/meetings/schema/kinds"
 import { SEVERITY_CHOICES, type SeverityChoice } from "@/lib/kernel/severity"
 import { wantsFirstOutput } from "@/lib/platform/first-output"
 
@@ -16,6 +16,15 @@ export const severityInJson = (severity: SeverityChoice): string =>
 
 /** A kind of meeting as the JSON of a command names it. */
 export const kindInJson = (kind: string): string => (wantsFirstOutput() ? usualWord(kind) : kind)
+
+const LATER_KINDS = ["TALK", "PANEL", "WORKSHOP", "BREAK", "RECEPTION"]
+
+/** The names of kinds without those that were added later. A command's JSON gives "Workshop" as the file wrote it, and as it always has. */
+export function withoutLaterKinds(names: KindNames): KindNames {
+  const usual = LATER_KINDS.flatMap((kind) => kindRules(kind).words)
+  const labels = Object.keys(names).filter((name) => LATER_KINDS.includes(names[name] ?? ""))
+  return { ...names, ...Object.fromEntries([...usual, ...labels].map((name) => [name.toLowerCase(), null])) }
+}
 
 /** An event's customs as a file holds them. */
 export const customsInFile = eventSettings.extend({

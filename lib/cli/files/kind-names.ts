@@ -1,5 +1,6 @@
 import { kindNamesWith } from "@/lib/core/meetings/queries/kind-names"
 import { isMeetingKind, type KindNames, kindFromWords } from "@/lib/core/meetings/schema/kinds"
+import { withoutLaterKinds } from "../earlier-values"
 import { InputError } from "../input-error"
 
 /**
@@ -14,5 +15,6 @@ export function kindNamesOf(pairs: string | undefined): KindNames {
     if (name.trim() === "" || !isMeetingKind(kind)) throw new InputError("option", { problem: `--kinds ${pair}` })
     names[kind] = name.trim()
   }
-  return kindNamesWith(names)
+  const own = Object.entries(names).map(([kind, name]) => [name.toLowerCase(), kind])
+  return { ...withoutLaterKinds(kindNamesWith({})), ...Object.fromEntries(own) }
 }

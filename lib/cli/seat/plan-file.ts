@@ -7,7 +7,7 @@ import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
 import type { Locale } from "@/lib/kernel/locale"
 import { seatingSettings } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
-import { customsInFile, customsInJson, kindInJson } from "../earlier-values"
+import { customsInFile, customsInJson, kindInJson, withoutLaterKinds } from "../earlier-values"
 import { openJson } from "../files/json"
 import { InputError } from "../input-error"
 
@@ -40,7 +40,7 @@ const participant: z.ZodType<Participant> = z.object({
 const seatedMeeting = z.object({
   id: text,
   title: text,
-  kind: text.transform((words) => kindFromWords(words)),
+  kind: text.transform((words) => kindFromWords(words, withoutLaterKinds({}))),
   /** ISO instants (UTC), null without a time. */
   startsAt: text.nullable().default(null),
   endsAt: text.nullable().default(null),
