@@ -6,6 +6,7 @@ import type {
   ProgrammePerson,
   Window,
 } from "@/lib/core/meetings/rules/exchange/programme"
+import { roomNamesOf } from "@/lib/core/meetings/rules/exchange/programme"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { askUnreadKeys } from "@/lib/core/meetings/rules/exchange/unread-keys"
 import { findRoom, roomKey } from "@/lib/core/meetings/rules/import/find-room"
@@ -84,8 +85,10 @@ function roomsOf(file: string, meetings: readonly ProgrammeMeeting[], given: Roo
   const rooms = new Map<string, RoomDto>()
   const ids = new Map<string, string>()
   const unknown: { line: number; room: string; nearest: readonly string[] }[] = []
-  for (const { room, line } of meetings) {
-    if (room === "" || ids.has(room)) continue
+  for (const { room, line } of meetings.flatMap((meeting) =>
+    roomNamesOf(meeting).map((room) => ({ room, line: meeting.line })),
+  )) {
+    if (ids.has(room)) continue
     const found = given ? findRoom(room, given.rooms) : { roomId: null, nearest: [] }
     if (found.roomId === null) {
       const key = roomKey(room) || room
@@ -119,7 +122,12 @@ export type ProgrammePlan = {
 export function programmePlan(file: string, bytes: Uint8Array, given: Given): ProgrammePlan {
   const { rooms: house, window = null } = given
   const isRoom = (name: string): boolean => house !== null && findRoom(name, house.rooms).roomId !== null
-  const { programme, faults } = readProgramme(bytes, { zone: given.zone ?? DEFAULT_ZONE, window, isRoom })
+  const { programme, faults } = readProgramme(bytes, {
+    zone: given.zone ?? DEFAULT_ZONE,
+    window,
+    isRoom,
+    kindNames: given.kindNames,
+  })
   const [fault] = faults
   if (fault) {
     const values = { file, line: fault.line, more: faults.length - 1 }
@@ -144,6 +152,9 @@ export function programmePlan(file: string, bytes: Uint8Array, given: Given): Pr
       from: meeting.from,
       to: meeting.to,
       roomId: ids.get(meeting.room) ?? null,
+      otherRoomIds: (meeting.otherRooms ?? []).flatMap((name) => ids.get(name) ?? []),
+      track: meeting.track,
+      description: meeting.description,
       layout: "",
       position,
       scopes: scopes.get(meeting.id) ?? [],

@@ -1,3 +1,4 @@
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -14,14 +15,18 @@ export type ReadAs = {
   from: string | null
   to: string | null
   room: string
+  /** The rooms that it takes besides, if there are any. */
+  otherRooms?: readonly string[]
   people: readonly string[]
   cancelled: boolean
 }
 
 /** The entry as it was read, for people and programs that want to check it. */
 export function readAs(meeting: MeetingPlan, { plan, rooms, roster }: Prepared, line: number | null): ReadAs {
-  const { title, from, to, roomId, scopes, cancelled } = meeting
-  const room = roomId === null ? undefined : rooms.get(roomId)
+  const { title, from, to, scopes, cancelled } = meeting
+  const [room = "", ...otherRooms] = roomIdsOf(meeting)
+    .flatMap((id) => rooms.get(id) ?? [])
+    .map(roomTitle)
   const at = (minutes: number | null): string | null =>
     minutes === null ? null : stampOf(fromMinutes(minutes), plan.zone)
   const people = scopes.map(({ ref, participationId }) =>
@@ -32,7 +37,8 @@ export function readAs(meeting: MeetingPlan, { plan, rooms, roster }: Prepared, 
     title,
     from: at(from),
     to: at(to),
-    room: room ? roomTitle(room) : "",
+    room,
+    ...(otherRooms.length > 0 && { otherRooms }),
     cancelled,
     people: [...new Set(people.filter((name) => name !== ""))],
   }
@@ -40,7 +46,8 @@ export function readAs(meeting: MeetingPlan, { plan, rooms, roster }: Prepared, 
 
 /** The same as one line of text: day, weekday, time, room, people. */
 export function readAsText(meeting: MeetingPlan, prepared: Prepared, locale: Locale): string {
-  const { room, people } = readAs(meeting, prepared, null)
+  const { room: main, otherRooms = [], people } = readAs(meeting, prepared, null)
+  const room = listed([main, ...otherRooms], locale)
   const { zone } = prepared.plan
   const { from, to } = meeting
   if (from === null || to === null) return [room, listed(people, locale)].filter((part) => part !== "").join("  ")

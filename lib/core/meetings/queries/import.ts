@@ -56,7 +56,7 @@ export async function plannedSchedule(
   if (isProgramme(file)) {
     const days = eventDays(event)
     const window = { from: days[0]?.from ?? 0, to: (days.at(-1)?.to ?? 1) - 1 }
-    const read = readProgramme(file.bytes, { zone, window, isRoom: sheets.isRoom })
+    const read = readProgramme(file.bytes, { zone, window, isRoom: sheets.isRoom, kindNames })
     const importer = programmeImporter(read, sheets, {
       ...situation,
       participants: roster.participants,

@@ -1,9 +1,16 @@
 import type { Tx } from "@/lib/platform/db"
+import { matchedRoomId } from "../rules/exchange/match-rooms"
 import type { ProgrammeItem, ProgrammePlan, ProgrammeValues } from "../rules/exchange/plan-programme"
+import { withMadeRooms } from "../rules/import/by-hand"
+import { proposeFreeSeating } from "../rules/propose"
 import { asDate, scopeRows } from "./write"
 
-const roomIdOf = ({ room }: ProgrammeValues, made: ReadonlyMap<string, string>): string | null =>
-  room.kind === "room" ? room.roomId : room.kind === "new" ? (made.get(room.key) ?? null) : null
+/** The main room and the others, with the ids of those that were just made. */
+function roomColumns({ room, otherRooms }: ProgrammeValues, made: ReadonlyMap<string, string>) {
+  const ids = [room, ...otherRooms].map(matchedRoomId).filter((id) => id !== null)
+  const [roomId = null, ...otherRoomIds] = new Set(ids.map((id) => made.get(id) ?? id))
+  return { roomId, otherRoomIds }
+}
 
 /** The columns an import writes. A meeting that changes its room loses the old room's layout. */
 const columns = (values: ProgrammeValues, made: ReadonlyMap<string, string>, now: Date) => ({
@@ -11,7 +18,9 @@ const columns = (values: ProgrammeValues, made: ReadonlyMap<string, string>, now
   kind: values.kind,
   startsAt: asDate(values.from),
   endsAt: asDate(values.to),
-  roomId: roomIdOf(values, made),
+  ...roomColumns(values, made),
+  track: values.track,
+  description: values.description,
   scopeText: values.scopeText,
   chairText: values.chairText,
   note: values.note,
@@ -30,12 +39,13 @@ export async function writeProgramme(
   const first = (last._max.position ?? -1) + 1
   const creating = plan.items.filter(({ action }) => action === "create").map((item) => ({ ...item, id: newId() }))
   await tx.meeting.createMany({
-    data: creating.map(({ id, said, values, told: imported }, index) => ({
+    data: creating.map(({ id, said, values, told }, index) => ({
       id,
       eventId,
       externalId: said.id,
       position: first + index,
-      imported,
+      imported: withMadeRooms(told, made),
+      freeSeating: proposeFreeSeating(values),
       ...columns(values, made, now),
     })),
   })
@@ -43,13 +53,13 @@ export async function writeProgramme(
     scopeRows(values.scopes).map((item) => ({ ...item, meetingId: id }))
   await tx.meetingScope.createMany({ data: creating.flatMap((item) => scopesOf(item.id, item)) })
   for (const item of plan.items) {
-    const { action, meetingId, values, changes, told: imported } = item
+    const { action, meetingId, values, changes, told } = item
     if (action !== "update" || meetingId === null) continue
     await tx.meeting.update({
       where: { id: meetingId },
-      data: { ...columns(values, made, now), imported, revision: { increment: 1 } },
+      data: { ...columns(values, made, now), imported: withMadeRooms(told, made), revision: { increment: 1 } },
     })
-    if (!changes.some(({ field }) => field === "people")) continue
+    if (!changes.some(({ field }) => field === "people" || field === "speaker")) continue
     await tx.meetingScope.deleteMany({ where: { meetingId } })
     await tx.meetingScope.createMany({ data: scopesOf(meetingId, item) })
   }

@@ -1,6 +1,9 @@
 import { randomUUID } from "node:crypto"
 import type { Tx } from "@/lib/platform/db"
+import { withMadeRooms } from "../rules/import/by-hand"
 import type { ScheduleWrites } from "../rules/import/judge"
+import { proposeFreeSeating } from "../rules/propose"
+import { roomIdsOf } from "../rules/rooms"
 import { asDate, scopeRows } from "./write"
 
 /** Writes the meetings of a schedule in the order of its rows. `newRooms`: the ids of the rooms that were just made, by their keys. */
@@ -16,10 +19,10 @@ export async function writeSchedule(
   const made = items.map((item) => ({ ...item, id: item.meetingId ?? randomUUID() }))
   for (const { entry, id } of made) if (entry.code !== "") ids.set(entry.code, id)
   const create = made.filter((item) => item.action === "create")
-  const rows = made.map(({ entry, id, said, keeps }, position) => {
-    const roomId = newRooms.get(entry.roomId ?? "") ?? entry.roomId
-    const imported = said.room ? { ...said, room: newRooms.get(said.room) ?? said.room } : said
-    const { code, title, kind, layout, scopeText, chairText, note, dress } = entry
+  const rows = made.map(({ entry, id, action, said, keeps }, position) => {
+    const [roomId = null, ...otherRoomIds] = roomIdsOf(entry).map((key) => newRooms.get(key) ?? key)
+    const imported = withMadeRooms(said, newRooms)
+    const { code, title, kind, track, description, layout, scopeText, chairText, note, dress } = entry
     const when = { startsAt: asDate(entry.from), endsAt: asDate(entry.to) }
     return {
       id,
@@ -29,6 +32,10 @@ export async function writeSchedule(
       kind,
       ...when,
       roomId,
+      otherRoomIds,
+      track,
+      description,
+      ...(action === "create" && { freeSeating: proposeFreeSeating(entry) }),
       layout,
       scopeText,
       chairText,

@@ -164,6 +164,7 @@ test.each([
   expect([...outcomes].sort()).toEqual(["asked", "same"])
 })
 
-test("a track whose values are room numbers is asked about", async () => {
-  expect((await onPage(withColumn("Track", "RB105"))).open).toHaveLength(1)
+test("a track whose values are room numbers is the room", async () => {
+  const { writes } = await onPage(withColumn("Track", "RB105"))
+  expect(writes.items[0].entry).toMatchObject({ roomId: "new:rb105", track: "" })
 })

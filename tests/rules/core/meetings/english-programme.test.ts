@@ -49,7 +49,8 @@ test.each([
     profile === LONDON ? "04-03T08:30" : "04-03T13:30",
     150,
   ])
-  expect(entry.scopes).toContainEqual({ role: "CHAIR", kind: "PERSON", ref: "", participationId: "Jan de Wit" })
+  const role = text.includes("|Host|") ? { role: "CHAIR", moderator: true } : { role: "SPEAK" }
+  expect(entry.scopes).toContainEqual({ ...role, kind: "PERSON", ref: "", participationId: "Jan de Wit" })
   expect(entry.scopes.filter(({ kind }) => kind === "TEXT")).toEqual([])
 })
 

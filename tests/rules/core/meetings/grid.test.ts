@@ -21,11 +21,11 @@ const context = {
 /** Each meeting as "甲 03-05 08:30-10:00 r1 张伟", each refused cell as "B3 day_unreadable", and the notes. */
 function read(table: Table): { meetings: string[]; notes: string[] } {
   const found = readScheduleTables([table], context)
-  const meetings = found.entries.map(({ title, from, to, roomId, scopeText }) => {
+  const meetings = found.entries.map(({ title, from, to, roomId, otherRoomIds, scopeText }) => {
     const start = from === null ? null : fromMinutes(from)
     const time =
       start && to ? `${dayOf(start, ZONE).slice(5)} ${timeOf(start, ZONE)}-${timeOf(fromMinutes(to), ZONE)}` : ""
-    return [title, time, roomId ?? "", scopeText].filter((part) => part !== "").join(" ")
+    return [title, time, roomId ?? "", ...otherRoomIds, scopeText].filter((part) => part !== "").join(" ")
   })
   const told = found.problems.filter(({ code, severity }) => !code.startsWith("scope") && severity !== "note")
   return {
@@ -269,11 +269,7 @@ describe("schedules drawn as a grid", () => {
         { row: 4, column: 1, rows: 1, columns: 2 },
       ],
     )
-    expect(read(longer).meetings).toEqual([
-      "甲 03-01 09:00-11:00 r1",
-      "乙 03-01 11:00-12:00 r1",
-      "乙（第二会议室） 03-01 11:00-12:00 r2",
-    ])
+    expect(read(longer).meetings).toEqual(["甲 03-01 09:00-11:00 r1", "乙 03-01 11:00-12:00 r1 r2"])
   })
 
   test("with headings that the user chooses it is a list", () => {

@@ -24,13 +24,13 @@ function read(
   more: { startsOn?: string; endsOn?: string; year?: number; fileName?: string; minutes?: number } = {},
 ): string[] {
   const found = readScheduleTables(tables, { ...context, ...more })
-  const entries = found.entries.map(({ title, from, to, roomId }) => {
+  const entries = found.entries.map(({ title, from, to, roomId, otherRoomIds }) => {
     if (from === null || to === null) return title
     const start = fromMinutes(from)
     const end = fromMinutes(to)
     const next = dayOf(start, ZONE) === dayOf(end, ZONE) ? "" : `${dayOf(end, ZONE).slice(5)} `
     const time = `${dayOf(start, ZONE).slice(5)} ${timeOf(start, ZONE)}-${next}${timeOf(end, ZONE)}`
-    return [title, time, roomId ?? ""].join(" ").trim()
+    return [title, time, roomId ?? "", ...otherRoomIds].join(" ").trim()
   })
   return [
     ...entries,
@@ -140,7 +140,7 @@ describe("one meeting, as different offices write it", () => {
       "two rooms",
       ["日期", "时间", "会议", "地点"],
       ["3月5日", "9:00-10:00", "甲", "第一会议室、第二会议室"],
-      ["甲 03-05 09:00-10:00 r1", "甲（第二会议室） 03-05 09:00-10:00 r2"],
+      ["甲 03-05 09:00-10:00 r1 r2"],
     ],
     ["no room yet", ["日期", "时间", "会议", "地点"], ["3月5日", "9:00-10:00", "甲", "待定"], ["甲 03-05 09:00-10:00"]],
     [

@@ -34,6 +34,7 @@ test.each([
   expect(rows).toMatchObject([{ status: "waiting" }])
   const { key } = questions.find(({ code }) => code === "namesake")
   accepted(await takeSchedule(actor, eventId, file, { [key]: people[1].id }))
-  expect(await meetingPlansOf(eventId)).toMatchObject([{ scopes: [{ role: "CHAIR", participationId: people[1].id }] }])
+  const role = name.endsWith(".csv") ? "SPEAK" : "CHAIR"
+  expect(await meetingPlansOf(eventId)).toMatchObject([{ scopes: [{ role, participationId: people[1].id }] }])
   expect((await seenSchedule(actor, eventId, file)).rows).toMatchObject([{ status: "unchanged" }])
 })

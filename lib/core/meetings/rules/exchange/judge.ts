@@ -16,11 +16,11 @@ import { changeOf, showTimes, takesChange, titlesNote } from "../import/verdicts
 import { isZone } from "./local-time"
 import { matchedRoomTitle } from "./match-rooms"
 import { type ProgrammeContext, type ProgrammePlan, planProgramme } from "./plan-programme"
-import { MAX_MEETINGS, type ProgrammeMeeting, type ProgrammeRead } from "./programme"
+import { MAX_MEETINGS, type ProgrammeMeeting, type ProgrammeRead, roomNamesOf } from "./programme"
 import { askUnreadKeys } from "./unread-keys"
 
 /** What can be mended in the preview. Times and people are shown beside it. */
-const FIELDS = ["title", "kind", "room", "note"] as const
+const FIELDS = ["title", "kind", "track", "room", "description", "note"] as const
 /** So many notes of a programme are shown. */
 const NOTES = 50
 
@@ -31,6 +31,8 @@ const mended = (meeting: ProgrammeMeeting, { values }: ScheduleRow): ProgrammeMe
   title: textOf(values.title) || meeting.title,
   kind: textOf(values.kind),
   room: textOf(values.room),
+  track: textOf(values.track),
+  description: textOf(values.description),
   note: textOf(values.note),
 })
 
@@ -62,11 +64,12 @@ function roomChoices(
   const unknown = new Map(unknownRooms.map((room) => [room.name, room]))
   const waiting = unknownRooms.filter((room) => room.waiting > 0).map(({ name }) => name)
   const house = withRoomsTogether(context, waiting, rows[0]?.source.doubts)
-  for (const [at, { said }] of items.entries()) {
-    const room = unknown.get(said.room)
-    const answer = room && askRoom((doubt) => rows[at]?.ask("room", doubt), room, house, room.waiting === 0)
-    if (room && answer) choices[room.key] = answer
-  }
+  for (const [at, { said }] of items.entries())
+    for (const name of roomNamesOf(said)) {
+      const room = unknown.get(name)
+      const answer = room && askRoom((doubt) => rows[at]?.ask("room", doubt), room, house, room.waiting === 0)
+      if (room && answer) choices[room.key] = answer
+    }
   return choices
 }
 
@@ -115,8 +118,15 @@ export function programmeImporter(
       const row = rows[at] as ScheduleRow
       row.problems.push(...problems)
       showTimes(row, [values], context.event.zone)
-      if (values.room.kind !== "undecided") row.show("room", [matchedRoomTitle(values.room, context.rooms)])
-      if (said.people?.length) row.show("scope", [enumerated(said.people.map(({ name }) => name))])
+      if (values.room.kind !== "undecided")
+        row.show(
+          "room",
+          [values.room, ...values.otherRooms].map((room) => matchedRoomTitle(room, context.rooms)),
+        )
+      if (said.people?.length)
+        row.show(programme.format.startsWith("frab") ? "speaker" : "scope", [
+          enumerated(said.people.map(({ name }) => name)),
+        ])
       if (action === "skip") row.note(null, "cancelled_line", "note", { value: said.title.slice(0, 60) })
       row.settle(action === "skip" ? "skipped" : action === "error" ? "waiting" : action, changes.map(changeOf))
     }

@@ -71,6 +71,10 @@ export function matchRooms(
   return { meant, unknown: [...unknown.values()] }
 }
 
+/** The id of a room, or the key of one that is still to be made. Null for none and for an open question. */
+export const matchedRoomId = (meant: RoomMatch): string | null =>
+  meant.kind === "room" ? meant.roomId : meant.kind === "new" ? meant.key : null
+
 /** The name of the chosen room, or of the new one; "" for none. */
 export function matchedRoomTitle(meant: RoomMatch, rooms: readonly RoomDto[]): string {
   if (meant.kind === "none") return ""

@@ -19,7 +19,7 @@ function roomNamed(place: string, rooms: readonly RoomDto[]): string {
 /**
  * Prepares a calendar exported by this product for import into its own event. Entries that stand for our meetings are
  * matched to them instead of being duplicated. Their description was composed for readers (chair, dress, note), so the
- * meeting keeps its note, and the room is read from the beginning of the place. Other entries stay as they are.
+ * meeting keeps its own texts and further rooms, and the main room is read from the beginning of the place. Other entries stay as they are.
  */
 export function ownFeed(
   programme: Programme,
@@ -32,6 +32,7 @@ export function ownFeed(
     if (!found) return incoming
     // Feeds say in the title of a cancelled meeting that it is cancelled.
     const title = incoming.cancelled && incoming.title.includes(found.title) ? found.title : incoming.title
-    return { ...incoming, title, id: found.id, note: found.note, room: roomNamed(incoming.room, rooms) }
+    const { id, note, description = "" } = found
+    return { ...incoming, title, id, note, description, room: roomNamed(incoming.room, rooms), otherRooms: undefined }
   })
 }

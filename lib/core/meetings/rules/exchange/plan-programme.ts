@@ -4,16 +4,19 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { MeetingPlan, ScopeItem } from "../../schema"
+import { LONGEST_DESCRIPTION, LONGEST_TRACK, type MeetingPlan, type ScopeItem } from "../../schema"
 import { type KindNames, kindFromWords, usualWord } from "../../schema/kinds"
+import { itemsIn, namesText } from "../import/billed"
 import { type ImportedMeeting, partsByHand, partsOf, type Told } from "../import/by-hand"
+import { isFromEarlierRelease, keepStoredKind, withoutRoomsOfCopies } from "../import/earlier-release"
 import type { FieldChange } from "../import/schema"
+import { roomIdsOf } from "../rooms"
 import { indexRoster, type RosterIndex } from "../roster-index"
 import { timeWords } from "../summary"
-import { matchPeople, type NameIndex, nameIndex, ROLES_OF, singleNames } from "./match-people"
-import { type AskedRoom, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
+import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, singleNames } from "./match-people"
+import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
-import type { Programme, ProgrammeMeeting } from "./programme"
+import { type Programme, type ProgrammeMeeting, roomNamesOf } from "./programme"
 
 export type ProgrammeContext = {
   existing: readonly MeetingPlan[]
@@ -38,6 +41,9 @@ export type ProgrammeValues = {
   from: number
   to: number
   room: RoomMatch
+  otherRooms: readonly RoomMatch[]
+  track: string
+  description: string
   scopes: readonly ScopeItem[]
   scopeText: string
   chairText: string
@@ -65,7 +71,14 @@ export type ProgrammePlan = {
   notInFile: string[]
 }
 
-const LIMITS = { title: 200, kind: 40, note: 2000, words: 500 } as const
+const LIMITS = {
+  title: 200,
+  kind: 40,
+  note: 2000,
+  words: 500,
+  track: LONGEST_TRACK,
+  description: LONGEST_DESCRIPTION,
+} as const
 
 type Input = ProgrammeContext & {
   programme: Programme
@@ -88,26 +101,39 @@ function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, mean
   return found.roomId === null ? { kind: "none" } : { kind: "room", roomId: found.roomId }
 }
 
+function otherRoomsOf({ otherRooms }: ProgrammeMeeting, found: MeetingPlan | undefined, input: Input): RoomMatch[] {
+  const read = otherRooms?.map((name): RoomMatch => input.meant.get(name) ?? { kind: "none" })
+  if (!read || (found && read.some(({ kind }) => kind === "undecided"))) return (found?.otherRoomIds ?? []).map(roomAt)
+  const isFree = (roomId: string): boolean => !found || withoutRoomsOfCopies([roomId], found, input.existing).length > 0
+  return read.filter((room) => room.kind !== "none" && (room.kind !== "room" || isFree(room.roomId)))
+}
+
 function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, index: number, input: Input) {
   const { programme, names, roster, meant } = input
   const { format } = programme
-  const people = matchPeople(incoming.people, format, found?.scopes ?? [], names, roster, (ids) =>
-    input.choosePerson?.(index, ids),
-  )
+  const people = matchPeople(incoming.people, format, found, names, roster, (ids) => input.choosePerson?.(index, ids))
   const words = (role: "ATTEND" | "CHAIR", before: string): string =>
     ROLES_OF[format].includes(role) && incoming.people !== null
       ? wordsAfter(before, singleNames(found?.scopes ?? [], [role], roster), singleNames(people.scopes, [role], roster))
       : before
+  const kind = kindFromWords(incoming.kind.slice(0, LIMITS.kind), input.kindNames)
+  const wasNoteImported = Boolean(found && input.imported?.get(found.id)?.note)
+  // Our own exports give the note where a session has no description.
+  const isOwnNote = found !== undefined && found.note !== "" && !wasNoteImported && incoming.description === found.note
   const values: ProgrammeValues = {
     title: incoming.title.slice(0, LIMITS.title),
-    kind: kindFromWords(incoming.kind.slice(0, LIMITS.kind), input.kindNames) || found?.kind || "OTHER",
+    kind: keepStoredKind(kind, found?.kind ?? "") || found?.kind || "OTHER",
+    // A calendar gives a kind of the office's own as a category, like a track.
+    track: (incoming.track === found?.kind ? "" : incoming.track.slice(0, LIMITS.track)) || (found?.track ?? ""),
+    description: isOwnNote ? (found.description ?? "") : incoming.description.slice(0, LIMITS.description),
+    otherRooms: otherRoomsOf(incoming, found, input),
     from: incoming.from,
     to: incoming.to,
     room: roomOf(incoming, found, meant),
     scopes: people.scopes,
     scopeText: words("ATTEND", found?.scopeText ?? ""),
     chairText: words("CHAIR", found?.chairText ?? ""),
-    note: incoming.note.slice(0, LIMITS.note),
+    note: incoming.note.slice(0, LIMITS.note) || (wasNoteImported ? "" : (found?.note ?? "")),
     // Conference programmes leave out cancelled events; only calendars mark them.
     cancelled: format.startsWith("frab") ? (found?.cancelled ?? false) : incoming.cancelled,
   }
@@ -119,7 +145,10 @@ const scopeWords = (scopes: readonly ScopeItem[], roster: RosterIndex): string =
 
 function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): FieldChange[] {
   const { rooms, roster, event } = input
-  const before = roomAt(found.roomId)
+  const titles = (all: readonly RoomMatch[]): string =>
+    enumerated(all.map((room) => matchedRoomTitle(room, rooms)).filter(Boolean))
+  const speakers = ({ scopes }: Pick<MeetingPlan, "scopes">): string =>
+    namesText(itemsIn(scopes, "speaker"), namesInRoster(roster))
   const scopeKey = (scopes: readonly ScopeItem[]): string =>
     scopes
       .map(({ role, kind, ref, participationId, optional }) =>
@@ -131,13 +160,17 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): F
     ["title", found.title, values.title],
     ["kind", usualWord(found.kind), usualWord(values.kind)],
     ["time", timeWords(found.from, found.to, event.zone), timeWords(values.from, values.to, event.zone)],
-    ["room", matchedRoomTitle(before, rooms), matchedRoomTitle(values.room, rooms)],
+    ["room", titles(roomIdsOf(found).map(roomAt)), titles([values.room, ...values.otherRooms])],
+    ["track", found.track ?? "", values.track],
+    ["description", found.description ?? "", values.description],
     ["note", found.note, values.note],
     ["cancelled", String(found.cancelled), String(values.cancelled)],
   ]
   const changes = pairs.filter(([, from, to]) => from !== to).map(([field, from, to]) => ({ field, from, to }))
-  if (scopeKey(found.scopes) !== scopeKey(values.scopes))
-    changes.push({ field: "people", from: scopeWords(found.scopes, roster), to: scopeWords(values.scopes, roster) })
+  if (scopeKey(found.scopes) === scopeKey(values.scopes)) return changes
+  if (speakers(found) !== speakers(values))
+    return [...changes, { field: "speaker", from: speakers(found), to: speakers(values) }]
+  changes.push({ field: "people", from: scopeWords(found.scopes, roster), to: scopeWords(values.scopes, roster) })
   return changes
 }
 
@@ -149,8 +182,8 @@ function problemsOf(incoming: ProgrammeMeeting, people: ReturnType<typeof values
   }
   const day = dayOf(fromMinutes(incoming.from), event.zone)
   if (day < event.startsOn || day > event.endsOn) warn("day", "outside_event", { day })
-  if (incoming.title.length > LIMITS.title) warn("title", "text_shortened", { limit: LIMITS.title })
-  if (incoming.note.length > LIMITS.note) warn("note", "text_shortened", { limit: LIMITS.note })
+  for (const field of ["title", "track", "description", "note"] as const)
+    if (incoming[field].length > LIMITS[field]) warn(field, "text_shortened", { limit: LIMITS[field] })
   if (people.unknown.length > 0) warn("scope", "people_as_words", { words: { list: people.unknown } })
   for (const { name, count } of people.ambiguous) warn("scope", "scope_ambiguous", { name, count })
   return problems
@@ -164,24 +197,31 @@ const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told =
   layout: found?.layout ?? "",
   agenda: found?.agenda ?? [],
   dress: found?.dress ?? "",
-  roomId: values.room.kind === "room" ? values.room.roomId : null,
+  roomId: matchedRoomId(values.room),
+  otherRoomIds: values.otherRooms.map(matchedRoomId).filter((id) => id !== null),
 })
 
 /** The values with what was entered by hand since the last import, but for what the file is chosen for. */
 function keepByHand(values: ProgrammeValues, found: MeetingPlan, index: number, input: Input): ProgrammeValues {
   const imported = input.imported?.get(found.id)
   // A meeting no file has named yet went out from here: whoever changed the file meant it.
-  const parts = imported?.title !== undefined ? partsByHand(toldOf(values, found), found, imported) : []
+  if (imported?.title === undefined) return values
+  const parts = partsByHand(toldOf(values, found), found, imported, namesInRoster(input.roster)).filter(
+    (part) => part !== "speaker" || !isFromEarlierRelease(imported),
+  )
   const all = changesOf(found, values, input)
   const byHand = all.filter(({ field }) => parts.some((part) => part === field))
   const stays = new Set(byHand.filter((change) => !input.takes?.(index, change)).map(({ field }) => field))
-  const { title, kind, from, to, roomId, note } = found
+  const { title, kind, from, to, roomId, otherRoomIds = [], track = "", description = "", note, scopes } = found
   return {
     ...values,
     ...(stays.has("title") ? { title } : {}),
     ...(stays.has("kind") ? { kind } : {}),
     ...(stays.has("time") && from !== null && to !== null ? { from, to } : {}),
-    ...(stays.has("room") ? { room: roomAt(roomId) } : {}),
+    ...(stays.has("room") ? { room: roomAt(roomId), otherRooms: otherRoomIds.map(roomAt) } : {}),
+    ...(stays.has("track") ? { track } : {}),
+    ...(stays.has("description") ? { description } : {}),
+    ...(stays.has("speaker") ? { scopes } : {}),
     ...(stays.has("note") ? { note } : {}),
   }
 }
@@ -195,11 +235,7 @@ function keepByHand(values: ProgrammeValues, found: MeetingPlan, index: number, 
 export function planProgramme(programme: Programme, context: ProgrammeContext): ProgrammePlan {
   const { existing, rooms, participants, choices } = context
   const meetings = ownFeed(programme, existing, rooms)
-  const { meant, unknown } = matchRooms(
-    meetings.map(({ room }) => room),
-    rooms,
-    choices,
-  )
+  const { meant, unknown } = matchRooms(meetings.flatMap(roomNamesOf), rooms, choices)
   const input: Input = {
     ...context,
     programme,
@@ -217,10 +253,13 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const { values: read, people } = valuesOf(incoming, found, index, input)
     const values = found ? keepByHand(read, found, index, input) : read
     // A programme has no agenda, so the one in the plan must not count as imported.
-    const { agenda: _, ...parts } = partsOf(toldOf(read, found))
+    const { agenda: _, ...parts } = partsOf(
+      toldOf({ ...read, note: incoming.note.slice(0, LIMITS.note) }, found),
+      namesInRoster(input.roster),
+    )
     const problems = problemsOf(incoming, people, input)
     const changes = found ? changesOf(found, values, input) : []
-    const undecided = values.room.kind === "undecided"
+    const undecided = [values.room, ...values.otherRooms].some(({ kind }) => kind === "undecided")
     const action = undecided
       ? "error"
       : found
@@ -240,7 +279,7 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
       ? []
       : existing.filter((meeting) => meeting.externalId && !used.has(meeting.id)).map(({ title }) => title)
   const waiting = (name: string): number =>
-    items.filter(({ said, action }) => action === "error" && said.room === name).length
+    items.filter(({ said, action }) => action === "error" && roomNamesOf(said).includes(name)).length
   const unknownRooms = unknown.map((room) => ({ ...room, waiting: waiting(room.name) }))
   return { items, unknownRooms, counts, notInFile }
 }

@@ -1,5 +1,6 @@
 import { decoded, type Encoding } from "@/lib/kernel/decoded"
 import type { Zone } from "@/lib/kernel/zoned"
+import type { KindNames } from "../../schema/kinds"
 
 const PROGRAMME_FORMATS = ["frab-xml", "frab-json", "events-json", "ics"] as const
 export type ProgrammeFormat = (typeof PROGRAMME_FORMATS)[number]
@@ -24,6 +25,10 @@ export type ProgrammeMeeting = {
   to: number
   /** "" when none is given. */
   room: string
+  /** The rooms that it takes besides. Undefined: the format has one room for an entry. */
+  otherRooms?: readonly string[]
+  track: string
+  description: string
   /** null: the file contains no people. */
   people: readonly ProgrammePerson[] | null
   note: string
@@ -35,6 +40,9 @@ export type ProgrammeMeeting = {
   /** Which times a calendar gave without a zone. With "start", the end follows from a length. */
   floating?: "start" | "both"
 }
+
+export const roomNamesOf = ({ room, otherRooms = [] }: ProgrammeMeeting): string[] =>
+  [room, ...otherRooms].filter((name) => name !== "")
 
 /** Something that was interpreted, or is no meeting. Shown before importing. `from`, `to`: days such as 2027-01-12. */
 export type ProgrammeNote =
@@ -48,7 +56,6 @@ export type ProgrammeNote =
   | { code: "occurrence_in_gap"; line: number; title: string; at: string; zone: string }
   | { code: "exception_unmatched"; line: number; title: string; day: string }
   | { code: "older_copy" | "id_shared"; line: number; title: string; other: number }
-  | { code: "several_rooms"; line: number; title: string; count: number }
   | { code: "room_unknown"; line: number; room: string }
   | { code: "cancelled_ignored"; line: number; count: number }
 
@@ -116,6 +123,8 @@ export type ReadInput = {
   window: Window | null
   /** True for the name of a known room, which is never taken apart (第一、二会议室 may be one room). */
   isRoom?: (name: string) => boolean
+  /** The office's names for kinds, by which a calendar's category is told from a track. */
+  kindNames?: KindNames
   /** It is somebody's own calendar: entries of whole days and of any length take their time. */
   ofOnePerson?: true
 }

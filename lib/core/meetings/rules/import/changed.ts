@@ -14,10 +14,10 @@ const CHANGE = /取消|改[至到期]|延期|延后|推迟|顺延|(?:提前|调�
 const SUBJECT = /关于|审议|听取|讨论|研究/
 
 /** True when the state, the title or the note of a row says that its meeting does not take place. */
-export const isCancelled = ({ state, title, note }: Cells): boolean =>
+export const isCancelled = ({ state, title, note, description }: Cells): boolean =>
   CANCELLED_STATE.test(textOf(state)) ||
   CANCELLED_TITLE.test(textOf(title).trim()) ||
-  CANCELLED_NOTE.test(textOf(note).trim())
+  CANCELLED_NOTE.test(textOf(note ?? description).trim())
 
 /** The words of a note, or behind a title, by which the meeting may not take place as written: 改至1月27日, 延期. */
 export function changeIn(title: string, note: string): { field: "title" | "note"; value: string } | null {

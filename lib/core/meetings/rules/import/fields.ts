@@ -51,6 +51,7 @@ export const SCHEDULE_COLUMNS = {
     fallback: "Type|Session type|Event type|Categories",
     kind: text,
   },
+  track: { headings: "分论坛|专题方向|板块|Track|Tracks|Strand|Stream", fallback: "专题|Theme", kind: text },
   day: {
     headings:
       "日期|会议日期|召开日期|开始日期|预定日期|起始日期|活动日期|日期及星期|日期星期|月日|年月日|Date|Start date|Session date|Event date",
@@ -111,7 +112,7 @@ export const SCHEDULE_COLUMNS = {
   layout: { headings: "布局|摆台|台型|Layout", kind: text },
   scope: {
     headings:
-      "参加范围|参加人员|参会人员|出席范围|参会范围|与会人员|出席人员|参加对象|范围|参会人|参加|出席|参会|必需的与会者|必需与会者|与会者|参与人|参与者|参加者|出席领导|参加领导|Scope|Attendees|People|Required attendees|Participants|Speaker names|Audience|Who|Who attends|Invitees|Attendance",
+      "参加范围|参加人员|参会人员|出席范围|参会范围|与会人员|出席人员|参加对象|范围|参会人|参加|出席|参会|必需的与会者|必需与会者|与会者|参与人|参与者|参加者|出席领导|参加领导|Scope|Attendees|People|Required attendees|Participants|Audience|Who|Who attends|Invitees|Attendance",
     kind: listedPeople,
     several: true,
     above: true,
@@ -123,18 +124,23 @@ export const SCHEDULE_COLUMNS = {
   },
   speaker: {
     headings:
-      "主讲人|主讲|演讲人|演讲嘉宾|授课人|讲师|Speaker|Speakers|Speaker name|Presenter|Presenters|Presented by|Host|Hosts|Moderator|Moderators|Facilitator|Lead|Led by|Trainer|Panellists|Panelists",
+      "主讲人|主讲|演讲人|演讲嘉宾|授课人|讲师|Speaker|Speakers|Speaker name|Speaker names|Presenter|Presenters|Presented by|Facilitator|Lead|Led by|Trainer|Panellists|Panelists",
     kind: listedPeople,
     wanted: (cell: string, { ignores }: SheetContext) => !ignores?.includes("people") && mayBePeople(cell),
-    unless: ["scope", "chair"],
+    unless: ["scope", "chair", "moderator"],
     several: true,
   },
+  moderator: { headings: "主持嘉宾|Moderator|Moderators|Moderated by|Host|Hosts", kind: people, several: true },
   agenda: { headings: "具体议程|Agenda items", fallback: "议程|会议议程|主要议程|Agenda", kind: text },
   note: {
     headings: "内容/备注|备注|Note|Notes|Remarks|Comments",
-    fallback:
-      "内容|主要内容|会议内容|议程|主要议程|说明|会议描述|日程描述|描述|Description|Full description|Abstract|Details",
+    fallback: "内容|主要内容|会议内容|议程|主要议程|说明|Details",
     kind: text,
+  },
+  description: {
+    headings: "简介|内容简介|摘要|会议描述|日程描述|描述|Description|Full description|Abstract",
+    kind: written("any text", { join: (...cells) => [...new Set(cells.map(textOf))].join("\n") }),
+    several: true,
   },
   dress: { headings: "着装|着装要求|Dress|Dress code", kind: text },
   state: { headings: "状态|会议状态|预定状态|日程状态|State|Status", kind: written("已取消 leaves the row out") },

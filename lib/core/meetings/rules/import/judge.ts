@@ -10,9 +10,11 @@ import { leadingDatePart } from "@/lib/kernel/when/date-order"
 import type { MeetingPlan } from "../../schema"
 import { assumedAttendees, everybodyText, withAttendees } from "../attendees"
 import { readRoomChoice, type UnknownRoom } from "../exchange/match-rooms"
-import { namedFor } from "../named-roles"
+import { NAMED_ROLES, namedFor } from "../named-roles"
+import { roomIdsOf } from "../rooms"
 import { askNamesake } from "./ask-namesake"
 import { askRoom, assumedRoomsNote, type House, withRoomsTogether } from "./ask-room"
+import { namesById } from "./billed"
 import type { ImportedMeeting } from "./by-hand"
 import type { ScheduleRow } from "./fields"
 import { roomKey } from "./find-room"
@@ -91,7 +93,7 @@ function asksOf(
     person(place, title, namesakes) {
       const chairs = existing
         .filter((meeting) => meeting.title === title)
-        .flatMap((meeting) => namedFor(meeting, "CHAIR"))
+        .flatMap((meeting) => NAMED_ROLES.flatMap((role) => namedFor(meeting, role)))
       const [earlier, other] = namesakes.filter(({ id }) => chairs.includes(id))
       return earlier && !other ? earlier.id : askNamesake(rowAt(place), title, namesakes)
     },
@@ -185,6 +187,7 @@ export function judgeSchedule(
   })
   const plan = planImport({ ...read, entries }, existing, rooms, context.zone, {
     imported,
+    nameOf: namesById(context.roster.participants),
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
     keptAt: (place) => rowAt(place)?.kept ?? [],
     isMoved: (entry) => rowAt(entry)?.ask("title", MOVED, entry.title) === "sameRecord",
@@ -213,7 +216,7 @@ export function judgeSchedule(
     if (!action) continue
     const remark = textOf(row.values.note)
     if (remark.length <= 40 && SAYS_CHANGED.test(remark)) row.note("note", "remark_changes", "warning", { remark })
-    const named = own.flatMap(({ entry }) => titles.get(entry.roomId ?? "") ?? [])
+    const named = own.flatMap(({ entry }) => roomIdsOf(entry)).flatMap((id) => titles.get(id) ?? [])
     if (named.length > 0) row.show("room", [...new Set(named)])
     row.show("title", [...new Set(own.map(({ entry }) => entry.title))])
     const changes = own.flatMap(({ action: done, changes: all, keeps }) =>
@@ -222,7 +225,7 @@ export function judgeSchedule(
     row.settle(action, changes)
   }
   const items = plan.items.filter(({ entry }) => !rowAt(entry)?.isStopped)
-  const used = new Set(items.map(({ entry }) => entry.roomId))
+  const used = new Set(items.flatMap(({ entry }) => roomIdsOf(entry)))
   const usedRooms = [...newRooms.values()].filter(({ key }) => used.has(key))
   const headings = items.filter(({ entry, action }) => entry.row === 0 && action === "create")
   return {

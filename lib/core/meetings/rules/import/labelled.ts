@@ -1,7 +1,7 @@
 import { normaliseHeader } from "@/lib/kernel/sheets/sheet"
 import { SCHEDULE_COLUMNS } from "./fields"
 
-const PARTS = ["time", "room", "scope", "chair", "title", "note"] as const
+const PARTS = ["time", "room", "scope", "chair", "speaker", "moderator", "title", "note", "description"] as const
 export type MeetingPart = (typeof PARTS)[number]
 
 const headingsOf = (column: { headings: string; fallback?: string }): string[] =>
@@ -12,7 +12,7 @@ const PART_OF = new Map(
   PARTS.flatMap((part) => headingsOf(SCHEDULE_COLUMNS[part]).map((word) => [normaliseHeader(word), part] as const)),
 ).set("时段", "time")
 
-const LABELLED = /^([^:：\d]{2,8}?)\s*[:：]\s*(\S.*)$/su
+const LABELLED = /^([^:：\d]{2,12}?)\s*[:：]\s*(\S.*)$/su
 
 /** 地点：礼堂, 时　间：9:00 → the part of a meeting that the label names, and its text. Null for any other line. */
 export function labelOf(line: string): { part: MeetingPart; text: string } | null {

@@ -34,7 +34,7 @@ function join(first: ScheduleRow, others: readonly ScheduleRow[]): void {
     first.values.agenda = items.join("\n")
     first.show("agenda", items)
   }
-  for (const field of ["scope", "chair", "speaker", "note"] as const)
+  for (const field of ["scope", "chair", "speaker", "moderator", "note", "description"] as const)
     if (distinct(field).length > 0) first.values[field] = clauses(distinct(field), officeLocale())
   for (const row of others) {
     first.kept = joinKept(first.kept, row.kept)

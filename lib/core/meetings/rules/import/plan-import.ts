@@ -4,28 +4,37 @@ import type { Change } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { officeLocale } from "@/lib/kernel/office-profile"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
+import { roomIdsOf } from "../rooms"
 import { sameItem } from "../scope-words"
 import { isSignedUp } from "../sign-ups"
 import { timeWords } from "../summary"
 import { agendaIn, agendaText, withKnownItems } from "./agenda"
-import { type ImportedMeeting, partsByHand, saidOf, withParts } from "./by-hand"
+import { itemsIn, linkAsBefore, type NameOf, namesText, PEOPLE_PARTS, peoplePartOf } from "./billed"
+import { type ImportedMeeting, partsByHand, saidOf, type Told, withParts } from "./by-hand"
 import { closedRows } from "./closed-rows"
+import { keepStoredKind, withFormerColumns, withoutNewFields, withoutRoomsOfCopies } from "./earlier-release"
 import { perhapsMoved } from "./moved"
 import type { FieldChange, Place, ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
 
 const COMPARED = [
   "title",
   "kind",
+  "track",
   "time",
   "room",
   "layout",
   "scope",
   "people",
   "chair",
+  "speaker",
+  "moderator",
   "agenda",
+  "description",
   "note",
   "dress",
   "parent",
@@ -48,6 +57,7 @@ type Before = {
   readonly imported: ReadonlyMap<string, ImportedMeeting>
   takes(entry: ScheduleEntry, change: FieldChange): boolean
   keptAt(place: Place): KeptColumns
+  nameOf?: NameOf
   isMoved?(entry: ScheduleEntry): boolean
 }
 const NOTHING: Before = { imported: new Map(), takes: () => false, keptAt: () => [] }
@@ -74,6 +84,7 @@ function completed(
   found: MeetingPlan,
   parentCode: string,
   columns: ReadonlySet<string> | undefined,
+  nameOf: NameOf,
 ): ScheduleEntry {
   if (!columns || entry.row === 0) return entry
   const has = (...fields: string[]): boolean => fields.some((field) => columns.has(field))
@@ -83,7 +94,10 @@ function completed(
     ...entry,
     code: has("code") ? entry.code : found.code,
     parentCode: has("code", "parent") ? entry.parentCode : parentCode,
-    kind: has("kind") ? entry.kind : found.kind,
+    kind: has("kind") ? keepStoredKind(entry.kind, found.kind) : found.kind,
+    track: has("track") ? entry.track : (found.track ?? ""),
+    description: has("description") ? entry.description : (found.description ?? ""),
+    otherRoomIds: has("room") ? entry.otherRoomIds : (found.otherRoomIds ?? []),
     ...(has("from", "time") || entry.from !== null ? {} : { from: found.from, to: found.to }),
     roomId: has("room") ? entry.roomId : found.roomId,
     layout: has("layout") ? entry.layout : found.layout,
@@ -93,17 +107,16 @@ function completed(
     note: has("note") ? entry.note : isAgendaInNote ? "" : found.note,
     dress: has("dress") ? entry.dress : found.dress,
   }
-  const part = (chair: boolean, column: string, sameWords: boolean): ScopeItem[] => {
-    const inColumn = (item: ScopeItem): boolean => (item.role === "CHAIR") === chair
-    if (!has(column)) return found.scopes.filter(inColumn)
-    const read = entry.scopes.filter(inColumn)
-    const byHand = found.scopes.filter((item) => inColumn(item) && item.kind === "PERSON" && !isSignedUp(item))
-    return sameWords ? [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))] : read
-  }
-  const scopes = [
-    ...part(false, "scope", whole.scopeText === found.scopeText),
-    ...part(true, "chair", whole.chairText === found.chairText),
-  ]
+  const linked = linkAsBefore(entry.scopes, found.scopes, nameOf)
+  const isSameText = { scope: whole.scopeText === found.scopeText, chair: whole.chairText === found.chairText }
+  const scopes = PEOPLE_PARTS.flatMap((part): ScopeItem[] => {
+    const stored = itemsIn(found.scopes, part)
+    if (!has(part)) return stored
+    const read = itemsIn(linked, part)
+    if (part === "speaker" || part === "moderator" || !isSameText[part]) return read
+    const byHand = stored.filter((item) => item.kind === "PERSON" && !isSignedUp(item))
+    return [...read, ...byHand.filter((item) => !read.some((other) => sameItem(item, other)))]
+  })
   return { ...whole, scopes }
 }
 
@@ -117,7 +130,7 @@ type View = Record<Compared, string>
 
 const scopeKey = (scopes: MeetingPlan["scopes"]): string =>
   scopes
-    .map(({ role, kind, ref, participationId }) => [role, kind, ref, participationId ?? ""].join(":"))
+    .map((item) => [peoplePartOf(item), item.role, item.kind, item.ref, item.participationId ?? ""].join(":"))
     .sort()
     .join("|")
 
@@ -131,18 +144,25 @@ export function planImport(
   existing: readonly MeetingPlan[],
   rooms: readonly Pick<RoomDto, "id" | "name" | "venueName">[],
   zone: Zone,
-  { imported, takes, keptAt, isMoved }: Before = NOTHING,
+  { imported, takes, keptAt, isMoved, nameOf = (id) => id }: Before = NOTHING,
 ): ScheduleImport {
   const roomNames = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const byCode = new Map(existing.filter((meeting) => meeting.code !== "").map((meeting) => [meeting.code, meeting]))
   const byDay = new Map(existing.map((meeting) => [dayKey(meeting.title, meeting.from, zone), meeting]))
   const asSaid = new Map(existing.map((meeting) => [saidKey(imported.get(meeting.id), zone), meeting]))
   const codeOf = new Map(existing.map((meeting) => [meeting.id, meeting.code]))
-  const view = (meeting: Omit<ScheduleEntry, "sheet" | "row" | "code" | "parentCode">, parent: string): View => ({
+  const view = (meeting: Told, parent: string): View => ({
     title: meeting.title,
     kind: usualWord(meeting.kind),
     time: timeWords(meeting.from, meeting.to, zone),
-    room: meeting.roomId === null ? "" : (roomNames.get(meeting.roomId) ?? ""),
+    track: meeting.track ?? "",
+    description: meeting.description ?? "",
+    room: listed(
+      roomIdsOf(meeting).map((id) => roomNames.get(id) ?? ""),
+      officeLocale(),
+    ),
+    speaker: namesText(itemsIn(meeting.scopes, "speaker"), nameOf),
+    moderator: namesText(itemsIn(meeting.scopes, "moderator"), nameOf),
     layout: meeting.layout,
     scope: meeting.scopeText,
     people: scopeKey(meeting.scopes),
@@ -161,9 +181,12 @@ export function planImport(
   const matched = read.entries.map((incoming): ImportItem => {
     const earlier = moved.get(incoming)
     const found = earlier && isMoved?.(incoming) ? earlier : sameAs(incoming)
-    const columns = read.columns.get(incoming.sheet)
-    const keeps = updateKept((found && !used.has(found.id) && found.keptColumns) || [], keptAt(incoming))
-    const provenance = { keeps, said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }
+    const known = found && imported.get(found.id)
+    const given = read.columns.get(incoming.sheet)
+    const columns = given && withFormerColumns(given, known ?? {})
+    const stored = (found && !used.has(found.id) && found.keptColumns) || []
+    const keeps = updateKept(withoutNewFields(stored, columns), keptAt(incoming))
+    const provenance = { keeps, said: saidOf(incoming, columns, known ?? {}, nameOf) }
     if (!found || used.has(found.id))
       return { entry: incoming, action: "create", meetingId: null, changes: [], ...provenance }
     used.add(found.id)
@@ -171,15 +194,18 @@ export function planImport(
     if (incoming.row === 0)
       return { entry: incoming, action: "unchanged", meetingId: found.id, changes: [], ...provenance }
     const parentCode = found.parentId === null ? "" : (codeOf.get(found.parentId) ?? "")
-    const whole = completed(incoming, found, parentCode, columns)
+    const otherRoomIds = withoutRoomsOfCopies(incoming.otherRoomIds, found, existing)
+    const whole = completed({ ...incoming, otherRoomIds }, found, parentCode, columns, nameOf)
     const before = view(found, parentCode)
-    const known = imported.get(found.id)
-    const stays = (known ? partsByHand(whole, found, known) : []).filter(
+    const stays = (known ? partsByHand(whole, found, known, nameOf) : []).filter(
       (field) => !takes(incoming, { field, from: before[field], to: view(whole, whole.parentCode)[field] }),
     )
     const entry = withParts(whole, found, stays)
     const after = view(entry, entry.parentCode)
-    const changes = COMPARED.filter((field) => before[field] !== after[field]).map((field) => ({
+    // The same people in another order are no change.
+    const isSame = (field: Compared): boolean =>
+      before[field] === after[field] || (["speaker", "moderator"].includes(field) && before.people === after.people)
+    const changes = COMPARED.filter((field) => !isSame(field)).map((field) => ({
       field,
       from: before[field],
       to: after[field],

@@ -2,15 +2,10 @@ import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
-import { withRemark } from "@/lib/kernel/listed"
-import { officeLocale } from "@/lib/kernel/office-profile"
-import { oncePer, Recent } from "@/lib/kernel/recent"
-import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
-import { LONGEST_AGENDA_ITEM, MOST_AGENDA_ITEMS, type ScopeItem } from "../../schema"
+import { LONGEST_AGENDA_ITEM, LONGEST_DESCRIPTION, LONGEST_TRACK, MOST_AGENDA_ITEMS } from "../../schema"
 import { type KindNames, kindFromWords, kindOfTitle } from "../../schema/kinds"
-import { type MeetingScopes, meetingScopes } from "../meeting-scopes"
-import { looksLikePerson } from "../person-name"
 import { roomsIn } from "../places"
 import type { ScopeRoster } from "../scope"
 import { agendaIn } from "./agenda"
@@ -20,6 +15,7 @@ import { delegationsOfRow, titleOfDelegation } from "./each-delegation"
 import type { ScheduleField } from "./fields"
 import { findRoom } from "./find-room"
 import type { MeetingRecord } from "./row-parts"
+import { readPeople, tellPeople } from "./row-people"
 import type { Tell, TimeContext } from "./row-reader"
 import { type Above, readRowTime } from "./row-time"
 import type { Place, ScheduleEntry, ScheduleProblem, SheetRecord } from "./schema"
@@ -65,6 +61,8 @@ const MAX_TEXT: Partial<Record<ScheduleField, number>> = {
   layout: 40,
   scope: 500,
   chair: 200,
+  speaker: 2000,
+  track: LONGEST_TRACK,
   agenda: 2000,
   note: 2000,
   dress: 200,
@@ -102,48 +100,6 @@ function roomsOf(
   return null
 }
 
-const knownScopes = oncePer((_: ScheduleContext) => new Recent<MeetingScopes>(2000))
-
-/** The people of a row. Many rows of a file name the same ones. */
-function scopesIn(scopeText: string, chairText: string, context: ScheduleContext): MeetingScopes {
-  const known = knownScopes(context)
-  const key = `${scopeText}\n${chairText}`
-  return known.get(key) ?? known.set(key, meetingScopes(scopeText, chairText, context.roster))
-}
-
-/** Asks about each chair or speaker whose name several people on the list share. */
-function withChosenChairs(
-  scopes: MeetingScopes,
-  place: Place,
-  title: string,
-  { asks, roster }: ScheduleContext,
-): MeetingScopes {
-  if (!asks || scopes.ambiguous.length === 0) return scopes
-  const items = scopes.items.map((item): ScopeItem => {
-    const shared = scopes.ambiguous.find(({ name }) => name === item.ref)
-    if (!shared || item.role !== "CHAIR") return item
-    const namesakes = roster.participants.filter(({ id }) => shared.candidates.includes(id))
-    const participationId = asks.person(place, title, namesakes)
-    return participationId ? { ...item, kind: "PERSON", ref: "", participationId } : item
-  })
-  const ambiguous = scopes.ambiguous.filter(({ name }) => items.some(({ ref }) => ref === name))
-  return { ...scopes, items, ambiguous }
-}
-
-/** Marks who was not found on the list. A post beside a chair who was found is no missing person. */
-function tellPeople({ items, unknown, away, ambiguous }: MeetingScopes, chairField: ScheduleField, tell: Tell): void {
-  if (unknown.length > 0) tell("scope_unknown", "scope", { words: { list: unknown } }, "warning")
-  if (away.length > 0) tell("scope_away", "scope", { names: { list: away } }, "warning")
-  for (const { name, candidates } of ambiguous)
-    tell("scope_ambiguous", "scope", { name, count: candidates.length }, "warning")
-  const chairs = items.filter(({ role }) => role === "CHAIR")
-  const words = chairs
-    .filter(({ kind, ref }) => kind === "TEXT" && !ambiguous.some(({ name }) => name === ref))
-    .map(({ ref }) => ref)
-  const missing = words.length === chairs.length ? words : words.filter(looksLikePerson)
-  if (missing.length > 0) tell("chair_unknown", chairField, { words: { list: missing } }, "warning")
-}
-
 /** "9:00-10:00 党组会" in a list without a column of times: the time is taken out of the title. */
 function timeOutOfTitle(cells: SheetRecord["cells"], read: WhenReader): SheetRecord["cells"] {
   if (!["time", "from", "period"].every((field) => isBlank(cells[field]))) return cells
@@ -151,7 +107,16 @@ function timeOutOfTitle(cells: SheetRecord["cells"], read: WhenReader): SheetRec
   return found ? { ...cells, time: found.time, title: found.rest } : cells
 }
 
-/** One row may be several meetings: on several days, at several times, in several rooms. */
+/** A description keeps its lines. One that is too long does not cost the session its place in the programme. */
+function descriptionIn(cell: Cell | undefined, tell: Tell): string {
+  if (isFormula(cell)) tell("formula_unread", "description", { value: cell.text.slice(0, 60) })
+  const text = textOf(cell).replace(/\r\n?/g, "\n").trim()
+  if (text.length > LONGEST_DESCRIPTION)
+    tell("text_shortened", "description", { limit: LONGEST_DESCRIPTION }, "warning")
+  return saysNone(text) ? "" : text.slice(0, LONGEST_DESCRIPTION)
+}
+
+/** One row may be several meetings: on several days, at several times, for each delegation. */
 const numbered = (code: string, n: number): string => (code === "" || n === 0 ? code : `${code}-${n + 1}`)
 
 /** Where a record stands in its file. */
@@ -213,7 +178,9 @@ export function readScheduleRow(
   const [venue, roomText] = isBlank(record.cells.room) ? ["", ""] : [text("venue"), text("room")]
   const scopeText = text("scope")
   const chairText = text("chair")
-  const scopes = withChosenChairs(scopesIn(scopeText, chairText, context), place, title, context)
+  const people = { scope: scopeText, chair: chairText, speaker: text("speaker"), moderator: text("moderator") }
+  const choose = asks && ((namesakes: ScopeRoster["participants"]) => asks.person(place, title, namesakes))
+  const scopes = readPeople(people, context.roster, choose)
   const where = UNDECIDED.test(roomText) ? "" : roomText
   const known = context.rooms
   const isRoom = known !== null && where !== "" && findRoom(where, known).roomId !== null
@@ -226,10 +193,10 @@ export function readScheduleRow(
     // No room is nearer to such a name than another, so all are offered.
     const ask = asks && ((room: string) => asks.room(place, room, (known ?? []).map(roomTitle)))
     const own = known === null || where === "" ? [] : roomsOf(venue, `${name}会议室`, known, tell, ask)
-    const { items } = withChosenChairs(scopesIn(name, chairText, context), place, title, context)
+    const { items } = readPeople({ ...people, scope: name }, context.roster, choose)
     return { title: titleOfDelegation(title, name), roomId: own?.[0] ?? null, scopeText: name, scopes: items }
   })
-  tellPeople(scopes, isBlank(record.cells.speaker) ? "chair" : "speaker", tell)
+  tellPeople(scopes, tell)
   const agenda = text("agenda") === "" ? [] : agendaIn(textOf(record.cells.agenda))
   if (agenda.length > MOST_AGENDA_ITEMS || agenda.some((item) => item.title.length > LONGEST_AGENDA_ITEM))
     tell("text_too_long", "agenda", { limit: LONGEST_AGENDA_ITEM })
@@ -244,6 +211,9 @@ export function readScheduleRow(
     from: null,
     to: null,
     roomId: rooms?.[0] ?? null,
+    otherRoomIds: rooms?.slice(1) ?? [],
+    track: text("track"),
+    description: descriptionIn(record.cells.description, tell),
     layout: text("layout"),
     scopeText,
     chairText,
@@ -254,26 +224,13 @@ export function readScheduleRow(
     // Last: fields that follow a spread are added one by one, which takes a tenth of a large file's time.
     ...place,
   }
-  const change = changeIn(title, draft.note)
+  const change = changeIn(title, draft.note || draft.description)
   if (change) tell("change_in_words", change.field, { value: change.value }, "warning")
   if (bad || time.bad) return { drafts: [], above: time.above, times: time.times }
   const times: readonly (Interval | null)[] = time.times.length > 0 ? time.times : [null]
   const drafts = times.flatMap((slot) => {
     const timed = { ...draft, from: slot?.from ?? null, to: slot?.to ?? null }
-    if (ofDelegations.length > 0) return ofDelegations.map((own) => ({ ...timed, ...own }))
-    // People are in the first room; the others are held for the same meeting.
-    const others = (slot ? (rooms ?? []).slice(1) : []).map((roomId, at) => {
-      const name = context.rooms?.find((room) => room.id === roomId)?.name ?? roomsIn(where)[at + 1] ?? ""
-      return {
-        ...timed,
-        title: withRemark(title, name, officeLocale()),
-        roomId,
-        scopeText: "",
-        chairText: "",
-        scopes: [],
-      }
-    })
-    return [timed, ...others]
+    return ofDelegations.length > 0 ? ofDelegations.map((own) => ({ ...timed, ...own })) : timed
   })
   return {
     drafts: drafts.map((part, n) => ({ ...part, code: numbered(code, n) })),

@@ -12,7 +12,17 @@ export type MeetingRecord = SheetRecord & { uneven?: ScheduleField }
 /** More lines in a cell are a text. */
 const MOST_LINES = 50
 /** With another number of lines than there are meetings, nobody can tell which is whose. A note then holds for all. */
-const PAIRED: readonly ScheduleField[] = ["title", "time", "from", "to", "room", "scope", "chair"]
+const PAIRED: readonly ScheduleField[] = [
+  "title",
+  "time",
+  "from",
+  "to",
+  "room",
+  "scope",
+  "chair",
+  "speaker",
+  "moderator",
+]
 
 const linesIn = (cell: Cell | undefined): string[] =>
   typeof cell === "string" ? cell.split(/[\r\n]+/).flatMap((line) => line.trim() || []) : []

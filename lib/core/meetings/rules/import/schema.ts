@@ -52,6 +52,7 @@ export type ScheduleProblemCode =
   | "delegations_only"
   | "delegations_missing"
   | "text_too_long"
+  | "text_shortened"
   | "lines_differ"
   | "meeting_closed"
 
@@ -91,6 +92,9 @@ export type ScheduleEntry = Place & {
   from: number | null
   to: number | null
   roomId: string | null
+  otherRoomIds: readonly string[]
+  track: string
+  description: string
   layout: string
   scopeText: string
   chairText: string

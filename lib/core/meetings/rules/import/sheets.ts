@@ -4,8 +4,6 @@ import type { Section } from "@/lib/core/imports/rules/sections"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { clauses } from "@/lib/kernel/listed"
-import { officeLocale } from "@/lib/kernel/office-profile"
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { roomsIn } from "../places"
@@ -36,11 +34,6 @@ function recordOf(row: ScheduleRow): SheetRecord {
   const cells: Record<string, Cell> = { ...row.values }
   for (const { use } of source.columns)
     if (use !== null && use !== KEEP && use !== OMIT) cells[use] = row.values[use as ScheduleField] ?? null
-  // A session has one text for all who lead it.
-  if ("speaker" in cells) {
-    const { chair = null, speaker = null } = cells
-    cells.chair = isBlank(chair) ? speaker : clauses([textOf(chair), textOf(speaker)], officeLocale())
-  }
   for (const field of ["day", "from", "to"]) {
     const cell = cells[field]
     if (typeof cell === "string") cells[field] = cell.replace(SPACED_ISO, "$1T")

@@ -12,7 +12,7 @@ const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
 /** People who are named beside a meeting, and need not be at it. */
 const BYSTANDERS =
   /\b(?:owner|contact|authors?|optional|booked by|apologies)\b|联[系络]|经办|承办|负责|责任|记录|预[定订约]人|可选|请假|缺席/u
-const PEOPLE = ["scope", "chair", "speaker"]
+const PEOPLE = ["scope", "chair", "speaker", "moderator"]
 
 const textsOf = ({ sample }: ToldColumn): string[] => sample.map((cell) => textOf(cell).trim())
 
@@ -38,8 +38,6 @@ export function tellColumns(
       columns.filter(isUnknown).some(holdsPlaces)) ||
     (isOtherMatter(column.heading) &&
       mayHaveTitles &&
-      // Small conferences name their rooms as tracks.
-      (hasRooms || !/^(?:track|stream)$/i.test(column.heading) || !holdsPlaces(column)) &&
       !isMostly(column, (text) => isRoom(text) || (!hasPeople && namesPeople(text)), 0.5))
   // In Sched's export, `subject` and `audience` are filters, and `venue` is the room.
   const isSched = columns.some(({ heading }) => heading === "event_key")
@@ -52,6 +50,8 @@ export function tellColumns(
   const times = timeColumns(columns, when)
   return columns.map((column, at) => {
     if (isOnlyPlace(column)) return "room"
+    // Small conferences name their rooms as tracks.
+    if (!hasRooms && !has("venue") && column.known.includes("track") && holdsPlaces(column)) return "room"
     if (isSched && column.heading === "name") return "title"
     if (isSched && ["subject", "audience"].includes(column.heading)) return KEEP
     // Beside the titles of talks, "Session" or "Topic" groups them.

@@ -5,9 +5,9 @@ const ASK = { zone: "Asia/Shanghai", window: null }
 const read = (value: unknown) => readProgramme(new TextEncoder().encode(JSON.stringify(value, null, 1)), ASK)
 /** Beijing time and length, title, room and people. */
 const readings = (value: unknown): string[] =>
-  read(value).programme.meetings.map(({ from, to, title, room, people }) => {
+  read(value).programme.meetings.map(({ from, to, title, room, otherRooms, people }) => {
     const start = new Date((from + 480) * 60_000).toISOString().slice(5, 16).replace("T", " ")
-    return [start, to - from, title, room, ...(people ?? []).map(({ name }) => name)].join(" ").trim()
+    return [start, to - from, title, room, ...otherRooms, ...(people ?? []).map(({ name }) => name)].join(" ").trim()
   })
 
 test.each<[string, unknown, string[]]>([
@@ -146,7 +146,7 @@ test.each<[string, unknown, string[]]>([
         },
       ],
     },
-    ["03-10 09:00 60 碰头会 第一会议室 李四 王伟", "03-10 09:00 60 碰头会 第二会议室"],
+    ["03-10 09:00 60 碰头会 第一会议室 第二会议室 李四 王伟"],
   ],
   [
     "Feishu, in seconds",

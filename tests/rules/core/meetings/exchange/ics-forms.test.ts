@@ -288,7 +288,9 @@ describe("people and places", () => {
       ["甲"],
     ],
   ])("%s", (_, lines, expected) => {
-    expect(read(...entry(...MONDAY, ...lines)).programme.meetings.map(({ room }) => room)).toEqual(expected)
+    expect(
+      read(...entry(...MONDAY, ...lines)).programme.meetings.flatMap(({ room, otherRooms }) => [room, ...otherRooms]),
+    ).toEqual(expected)
   })
 
   test("an address below a room does not make it another room, unless there are two", () => {
@@ -357,7 +359,9 @@ describe("files", () => {
     expect(readBytes(new TextEncoder().encode(text.replace(/\r\n/g, "\r"))).programme.meetings).toHaveLength(1)
     const lines = entry(...MONDAY, "DESCRIPTION:一", "二，没有缩进", "联系电话：123", "LOCATION:三楼")
     expect(left(...lines)).toEqual([])
-    expect(read(...lines).programme.meetings).toMatchObject([{ note: "一\n二，没有缩进\n联系电话：123", room: "三楼" }])
+    expect(read(...lines).programme.meetings).toMatchObject([
+      { description: "一\n二，没有缩进\n联系电话：123", room: "三楼" },
+    ])
   })
 
   test("texts of old phones", () => {

@@ -33,7 +33,7 @@ describe("frab XML", () => {
           line: 7,
           title: "预备会议",
           kind: "预备会议",
-          note: "一、选举",
+          description: "一、选举",
           to: 30052410,
           room: "人民会堂·大礼堂",
           people: [{ id: "7", name: "王伟", role: "SPEAK", optional: false }],

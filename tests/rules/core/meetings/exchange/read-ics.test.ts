@@ -122,7 +122,7 @@ describe("what an entry says", () => {
         id: "a",
         title,
         room: "云溪宾馆·第一会议室",
-        note: "一、审议\n二、其他, 未定; 完",
+        description: "一、审议\n二、其他, 未定; 完",
         sequence: 3,
         cancelled: true,
         people: [

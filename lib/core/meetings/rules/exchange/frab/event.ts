@@ -16,6 +16,7 @@ export type FrabEvent = {
   title: string
   subtitle: string
   type: string
+  track: string
   room: string
   /** The ISO day under which it is listed. */
   day: string
@@ -181,7 +182,7 @@ export function frabMeeting(event: FrabEvent, head: FrabHead, context: FrabConte
     })
     return null
   }
-  const note = [event.subtitle, event.abstract, event.description]
+  const paragraphs = [event.subtitle, event.abstract, event.description]
     .map((text) => text.trim())
     .filter((text) => text !== "")
   return {
@@ -194,7 +195,9 @@ export function frabMeeting(event: FrabEvent, head: FrabHead, context: FrabConte
     to,
     room: event.room.trim(),
     people: peopleOf(event),
-    note: note.join("\n"),
+    track: event.track.trim(),
+    description: [...new Set(paragraphs)].join("\n"),
+    note: "",
     sequence: 0,
     cancelled: false,
     series: null,

@@ -68,6 +68,7 @@ function eventOf(event: z.output<typeof frabJsonEvent>, line: number, day: strin
     guid: event.guid,
     title: event.title,
     type: event.type ?? "",
+    track: event.track ?? "",
     room: event.room || room,
     date: event.date,
     start: event.start,

@@ -1,4 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
+import { isMeetingKind, kindFromWords } from "../../../schema/kinds"
 import { roomsIn } from "../../places"
 import { type ProgrammeNote, type ProgrammePerson, type ReadInput, type ReportFault, shorten } from "../programme"
 import { type Component, properties, property } from "./components"
@@ -16,6 +17,8 @@ export type Entry = {
   uid: string
   title: string
   kind: string
+  track: string
+  description: string
   rooms: readonly string[]
   people: readonly ProgrammePerson[] | null
   note: string
@@ -44,8 +47,7 @@ export type EntryInput = {
   notes: ProgrammeNote[]
   /** The calendar is a cancellation (METHOD:CANCEL). */
   cancelling: boolean
-  isRoom: ReadInput["isRoom"]
-}
+} & Pick<ReadInput, "isRoom" | "kindNames">
 
 const textOf = (component: Component, name: string): string => textValue(property(component, name)?.value ?? "").trim()
 const plainOf = (component: Component, name: string): string =>
@@ -138,8 +140,8 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
   const stamp = property(component, "LAST-MODIFIED") ?? property(component, "DTSTAMP")
   const named = place !== "" && isRoom?.(place) ? [place] : roomsIn(place)
   const rooms = named.length > 0 ? named : bookedRooms(component)
-  if (rooms.length > 1 && !free) notes.push({ code: "several_rooms", line, title: shorten(title), count: rooms.length })
-  const note = textOf(component, "DESCRIPTION")
+  const categories = properties(component, "CATEGORIES").flatMap(({ value }) => listValue(value))
+  const isKind = (category: string): boolean => isMeetingKind(kindFromWords(category, input.kindNames))
   const dates = (name: string) =>
     properties(component, name).flatMap((content) => times.list(content, title, start.zone))
   return {
@@ -152,11 +154,13 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
     rooms,
     cancelled,
     free,
-    kind: listValue(property(component, "CATEGORIES")?.value ?? "")[0] ?? "",
+    kind: categories.find(isKind) ?? "",
+    track: categories.find((category) => !isKind(category)) ?? "",
+    description: textOf(component, "DESCRIPTION"),
     people: peopleOf(component),
     unread: unreadIn(component),
     // The address of an online meeting is not lost.
-    note: named.length === 0 && place !== "" ? [note, place].filter((text) => text !== "").join("\n") : note,
+    note: named.length === 0 ? place : "",
     sequence: Number.isInteger(sequence) && sequence >= 0 ? sequence : 0,
     changed: readStamp(stamp?.value ?? "")?.wall ?? 0,
     rules: properties(component, "RRULE"),

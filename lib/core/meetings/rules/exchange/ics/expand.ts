@@ -18,12 +18,9 @@ const endOf = ({ wall, zone, length }: Start): number =>
     ? instantAt(length.end.wall, length.end.zone).minutes
     : instantAt(wall + length.days * 1440, zone).minutes + length.minutes
 
-/**
- * One occurrence as a meeting, with a further one for each further room. Null when its time is not possible for a
- * meeting, which has been reported.
- */
-function meetingsAt(entry: Entry, id: string, series: string | null, from: number, to: number, tell: ReportFault) {
-  const { line, title, kind, rooms, people, note, sequence, cancelled, start } = entry
+/** One occurrence as a meeting. Null when its time is not possible for a meeting, which has been reported. */
+function meetingAt(entry: Entry, id: string, series: string | null, from: number, to: number, tell: ReportFault) {
+  const { line, title, kind, track, description, rooms, people, note, sequence, cancelled, start } = entry
   if (to <= from) {
     tell(start.line, "ends_before_start", { title: shorten(title) })
     return null
@@ -33,8 +30,8 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
     tell(start.line, "too_long", { title: shorten(title), hours, most: LONGEST_MEETING / 60 })
     return null
   }
-  const [room = "", ...others] = rooms
-  const first: ProgrammeMeeting = {
+  const [room = "", ...otherRooms] = rooms
+  const meeting: ProgrammeMeeting = {
     id,
     code: id,
     line,
@@ -43,6 +40,9 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
     from,
     to,
     room,
+    otherRooms,
+    track,
+    description,
     people,
     note,
     sequence,
@@ -50,8 +50,8 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
     series,
   }
   const hasOwnEnd = "end" in entry.length && entry.rules.length + entry.added.length === 0
-  if (start.floating) first.floating = hasOwnEnd ? "both" : "start"
-  return [first, ...others.map((name, index) => ({ ...first, id: `${id}#${index + 2}`, room: name, people: [] }))]
+  if (start.floating) meeting.floating = hasOwnEnd ? "both" : "start"
+  return meeting
 }
 
 const occurrenceId = (uid: string, instant: number): string => `${uid}#${utcStamp(instant)}`
@@ -64,7 +64,8 @@ export function single(entry: Entry, master: Entry | undefined, { tell, notes }:
   if (from === null || ("end" in length && instantOf(length.end, entry.title, tell) === null)) return []
   if (replaces?.following) notes.push({ code: "following_alone", line: entry.line, title: shorten(entry.title) })
   const id = replaces ? occurrenceId(uid, occurrenceAt(replaces.time, master ?? entry)) : uid
-  return meetingsAt(entry, id, replaces ? uid : null, from, endOf({ ...start, length }), tell) ?? []
+  const meeting = meetingAt(entry, id, replaces ? uid : null, from, endOf({ ...start, length }), tell)
+  return meeting ? [meeting] : []
 }
 
 /** The end as a length, so that it holds for every occurrence. Null when start or end do not exist, which is reported. */
@@ -121,10 +122,10 @@ export function series(
         at: wallText(occurrence.wall),
         zone: occurrence.zone.name,
       })
-    const made = meetingsAt(since?.change ?? entry, occurrenceId(uid, at), uid, from, endOf(occurrence), tell)
+    const made = meetingAt(since?.change ?? entry, occurrenceId(uid, at), uid, from, endOf(occurrence), tell)
     // A fault in one occurrence is in all of them.
     if (!made) return meetings
-    meetings.push(...made)
+    meetings.push(made)
     count += 1
   }
   const endless = window && entry.rules.some(({ value }) => !/COUNT=|UNTIL=/i.test(value))

@@ -64,7 +64,7 @@ export function readCalendars(calendars: readonly Component[], input: ReadInput,
   const entries = calendars.flatMap((calendar) => {
     const cancelling = property(calendar, "METHOD")?.value.trim().toUpperCase() === "CANCEL"
     const events = calendar.children.filter(({ name }) => name === "VEVENT")
-    return events.flatMap((event) => readEntry(event, { times, tell, notes, cancelling, isRoom: input.isRoom }) ?? [])
+    return events.flatMap((event) => readEntry(event, { ...input, times, tell, notes, cancelling }) ?? [])
   })
   const { line, count } = times.assumed()
   if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: input.zone, count })

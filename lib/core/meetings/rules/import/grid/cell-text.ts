@@ -16,10 +16,24 @@ export type CellMeeting = {
   room: string
   scope: string
   chair: string
+  speaker: string
+  moderator: string
   note: string
+  description: string
 }
 
-const nothing = (): CellMeeting => ({ title: "", time: "", half: "", room: "", scope: "", chair: "", note: "" })
+const nothing = (): CellMeeting => ({
+  title: "",
+  time: "",
+  half: "",
+  room: "",
+  scope: "",
+  chair: "",
+  speaker: "",
+  moderator: "",
+  note: "",
+  description: "",
+})
 
 /** A meeting as the cells of a row of a list. */
 export const cellsOf = ({ half, ...parts }: CellMeeting): Record<string, string | null> =>

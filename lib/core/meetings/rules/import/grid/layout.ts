@@ -31,7 +31,7 @@ const MOST_HEADS = 3
 const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
 /** 内容 may be a title and a note: the first field counts. */
 const fieldNamed = (cell: Cell | undefined): string | undefined => HEADINGS.fieldsOf(textOf(cell))[0]
-const ASIDE = new Set(["agenda", "note", "dress", "state", "code", "weekday", "chair"])
+const ASIDE = new Set(["agenda", "note", "description", "dress", "state", "code", "weekday", "chair"])
 
 /** The cells of the first row that has any, and whether they are days or times. */
 function firstCells(view: SheetView, body: number, axis: readonly number[]): { when: boolean }[] {

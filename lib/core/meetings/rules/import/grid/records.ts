@@ -244,6 +244,9 @@ export function readGrid(
         room: enumerated(piece.places) || null,
         scope: listed(piece.people, officeLocale()) || null,
         chair: piece.chair || null,
+        speaker: piece.speaker || null,
+        moderator: piece.moderator || null,
+        description: piece.description || null,
         note: clauses([label.other, piece.note], "zh-CN") || null,
       },
     }
