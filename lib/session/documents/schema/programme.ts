@@ -16,7 +16,7 @@ export type ListedSession = SessionCard & {
   place: string
   /** For whom it is, or "" if it is for everybody. */
   audience: string
-  /** The title of the meeting or heading that contains it. */
+  /** Names the meeting or heading that contains it. */
   partOf: string
   description: string
   notes: readonly string[]

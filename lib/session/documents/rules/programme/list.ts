@@ -11,11 +11,15 @@ import { cardMaker, programmeDays, roomsWords, soleVenue } from "./sessions"
 export function programmeList(paper: Paper): ProgrammeList {
   const { plan, t } = paper
   const cardOf = cardMaker(paper)
+  const partOf = ({ parentId }: SnapshotMeeting): string => {
+    const parent = parentId === null ? null : meetingOf(paper, parentId)
+    return parent ? t("programme.partOf", { title: parent.title }) : ""
+  }
   const listed = (meeting: SnapshotMeeting): ListedSession => ({
     ...cardOf(meeting),
     place: roomsWords(paper, meeting),
     audience: audienceWords(paper, meeting),
-    partOf: meeting.parentId === null ? "" : (meetingOf(paper, meeting.parentId)?.title ?? ""),
+    partOf: partOf(meeting),
     description: meeting.description ?? "",
     notes: notesOf(paper, meeting),
   })
