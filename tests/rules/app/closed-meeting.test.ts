@@ -22,6 +22,7 @@ function dialogOf(opened: object, closed: boolean): string {
     plan: { meetings: [meeting], rooms: [] },
     findings: [],
     kindLabels: {},
+    places: {},
     words: { prepared: { roster: indexRoster([]), rooms: new Map() } },
     stampOf: () => "",
     roomName: () => "",

@@ -9,11 +9,11 @@ import {
 import type { Interval } from "@/lib/kernel/interval"
 import { NO_ROOM } from "../board-geometry"
 
-/** The least height of a minute, and the least widths of the hours, a column and a lane, in pixels. */
+/** The least height of a minute and the width of the hours, in pixels. */
 const MINUTE = 4 / 3
 const GUTTER = 60
-const COLUMN = 116
-const LANE = 104
+/** The least width of a lane, in columns. That of a column depends on the language, and is set in globals.css. */
+const LANE = 0.9
 
 type Props<Session> = {
   hours: Interval
@@ -43,10 +43,10 @@ export function CalendarGrid<Session extends CalendarSession>(props: Props<Sessi
   const mostLanes = columns.map((_, at) =>
     Math.max(1, ...cards.filter(({ column }) => column === at).map(({ lanes }) => lanes)),
   )
-  const widths = mostLanes.map((lanes) => Math.max(COLUMN, lanes * LANE))
+  const widths = mostLanes.map((lanes) => Math.max(1, lanes * LANE))
   const gridTemplateColumns = [
     `${GUTTER}px`,
-    ...mostLanes.map((lanes, at) => `minmax(${widths[at]}px, ${(lanes + 1) / 2}fr)`),
+    ...mostLanes.map((lanes, at) => `minmax(calc(${widths[at]} * var(--column)), ${(lanes + 1) / 2}fr)`),
   ].join(" ")
   const gridTemplateRows = ticks
     .slice(1)
@@ -59,7 +59,7 @@ export function CalendarGrid<Session extends CalendarSession>(props: Props<Sessi
       data-sheet
       data-names={GUTTER}
       className="relative"
-      style={{ minWidth: widths.reduce((a, b) => a + b, GUTTER) }}
+      style={{ minWidth: `calc(${GUTTER}px + ${widths.reduce((a, b) => a + b, 0)} * var(--column))` }}
     >
       <div className="sticky top-0 z-30 grid border-line-2 border-b bg-white" style={{ gridTemplateColumns }}>
         <div className="sticky left-0 z-10 bg-white" />

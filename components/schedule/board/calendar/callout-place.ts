@@ -30,6 +30,12 @@ export function placeCallout(
     lefts.push(anchor.left + anchor.width + GAP + step * STEP, anchor.left - step * STEP)
     tops.push(anchor.top + step * STEP, anchor.top - step * STEP)
   }
+  const around = {
+    left: anchor.left - GAP,
+    top: anchor.top - GAP,
+    width: anchor.width + 2 * GAP,
+    height: anchor.height + 2 * GAP,
+  }
   let best = { box: { ...size, left: bounds.left, top: bounds.top }, cost: Number.POSITIVE_INFINITY }
   for (const left of lefts)
     for (const top of tops) {
@@ -40,7 +46,7 @@ export function placeCallout(
       }
       const covered = cards.reduce(
         (sum, card) => sum + sharedArea(box, card),
-        10 * sharedArea(box, anchor) + hidden(box),
+        10 * sharedArea(box, around) + hidden(box),
       )
       const away = Math.max(0, -shared(box.left, box.width, anchor.left, anchor.width)) + Math.abs(box.top - anchor.top)
       const cost = covered / AREA_PER_PIXEL + away

@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from "react"
 import { NO_TRACK, type TrackColour } from "@/lib/core/meetings/rules/tracks"
 
 export const CARD =
-  "relative my-px flex min-w-0 flex-col items-stretch rounded-md border-0 border-l-4 px-2 py-1 text-left text-ink text-sm leading-snug"
+  "relative my-px flex min-w-0 flex-col items-stretch rounded-md border-0 border-l-4 py-1 pr-1 pl-1.5 text-left text-ink text-sm leading-snug"
 
 export const cardColours = ({ fill, edge }: TrackColour = NO_TRACK): CSSProperties => ({
   backgroundColor: fill,

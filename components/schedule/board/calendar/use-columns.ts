@@ -39,7 +39,7 @@ export function useColumns(scene: Scene): { columns: CalendarColumn[]; addColumn
 }
 
 /** With more rooms than this, columns are too narrow to read, and a day is shown as a timeline. */
-const MOST_COLUMNS = 9
+const MOST_COLUMNS = 12
 
 export function usualLayout(plan: ConflictPlan, day: BoardDay): Layout {
   const roomIds = plan.rooms.map(({ id }) => id)
