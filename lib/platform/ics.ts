@@ -15,6 +15,8 @@ export type IcsEntry = {
   place: string
   text: string
   kind: string
+  /** A second category, after the kind. */
+  track?: string
   cancelled: boolean
   /** A requested room that has not been approved yet. */
   tentative?: boolean
@@ -75,7 +77,7 @@ function addEntry(calendar: ICalCalendar, entry: IcsEntry) {
       trigger: entry.alarmMinutes * 60,
       description: clean(entry.title),
     })
-  if (entry.kind !== "") made.createCategory({ name: clean(entry.kind) })
+  for (const name of [entry.kind, entry.track]) if (name) made.createCategory({ name: clean(name) })
   return made
 }
 

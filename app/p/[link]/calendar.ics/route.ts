@@ -4,6 +4,7 @@ import { disposition } from "@/lib/kernel/download-name"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
+import { withPublishedDetails } from "@/lib/session/itineraries/queries/feeds/details"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { calendarOf } from "@/lib/session/itineraries/templates/calendar"
 
@@ -18,7 +19,7 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
   const text = calendarOf({
     alarmMinutes: part.event.settings.notices.alarmMinutes,
     participationId: delegate.participationId,
-    entries: part.entries,
+    entries: await withPublishedDetails(part.event.id, part.entries),
     publishedAt: part.version?.publishedAt ?? new Date(0),
     url: origin ? `${origin}/p/${link}` : undefined,
     words: {

@@ -1,3 +1,4 @@
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "../rules/change-words"
@@ -11,6 +12,7 @@ export function entryWords(locale: Locale): EntryWords {
     openToAll: t("openToAll"),
     seat: (seat) => t("seatLine", { seat: seatWords(seat, seats) }),
     chair: (chair) => t("chair", { chair }),
+    billed: ({ billing, names }) => t(`billed.${billing}`, { count: names.length, names: listed(names, locale) }),
     away: (title, standing) => t(`away.title.${standing}`, { title }),
     cancelled: (title) => wordsFor(locale, "exchange")("feeds.cancelled", { title }),
   }

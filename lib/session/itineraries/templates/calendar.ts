@@ -1,7 +1,9 @@
 import { feedUid } from "@/lib/core/meetings/rules/exchange/own-feed"
 import { joinParts } from "@/lib/kernel/join-parts"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
+import type { Billed } from "../rules/billed"
 import { placeOf } from "../rules/diff"
+import type { Detailed } from "../rules/session-details"
 import type { ItineraryEntry } from "../schema"
 
 type CalendarWords = {
@@ -9,6 +11,7 @@ type CalendarWords = {
   openToAll: string
   seat: (seat: NonNullable<ItineraryEntry["seat"]>) => string
   chair: (chair: string) => string
+  billed: (line: Billed) => string
   /** The title of a cancelled meeting. Many calendar programs do not show its state. */
   cancelled: (title: string) => string
   /** The title of a meeting the person does not come to. */
@@ -19,7 +22,7 @@ export type EntryWords = Omit<CalendarWords, "calendarName">
 
 export type CalendarInput = {
   participationId: string
-  entries: readonly ItineraryEntry[]
+  entries: readonly Detailed<ItineraryEntry>[]
   publishedAt: Date
   words: CalendarWords
   /** The address of the person's own page, if phones can reach it. */
@@ -33,7 +36,7 @@ const ALARM_MINUTES = 60
 /** One calendar entry of a person. The UID is the same for a meeting and person in all versions and calendars. */
 export const personalEntry = (
   participationId: string,
-  entry: ItineraryEntry,
+  entry: Detailed<ItineraryEntry>,
   publishedAt: Date,
   words: EntryWords,
 ): IcsEntry => ({
@@ -50,6 +53,7 @@ export const personalEntry = (
   place: joinParts([placeOf(entry), entry.floor, entry.address]),
   text: describe(entry, words),
   kind: "",
+  track: entry.details?.track,
   free: entry.open,
   cancelled: entry.cancelled || entry.away !== undefined,
 })
@@ -76,13 +80,19 @@ export const calendarOf = ({
     })),
   )
 
-const describe = (entry: ItineraryEntry, words: EntryWords): string =>
+/** The lines about a session that are the same for all its readers. */
+export const sessionLines = (
+  { chairText, dress, note, details }: Detailed<Pick<ItineraryEntry, "chairText" | "dress" | "note">>,
+  words: EntryWords,
+): string[] =>
   [
-    entry.open ? words.openToAll : "",
-    entry.seat ? words.seat(entry.seat) : "",
-    entry.chairText ? words.chair(entry.chairText) : "",
-    entry.dress,
-    entry.note,
-  ]
+    ...(details?.people.map(words.billed) ?? [chairText && words.chair(chairText)]),
+    dress,
+    note,
+    details?.description ?? "",
+  ].filter((line) => line !== "")
+
+const describe = (entry: Detailed<ItineraryEntry>, words: EntryWords): string =>
+  [entry.open ? words.openToAll : "", entry.seat ? words.seat(entry.seat) : "", ...sessionLines(entry, words)]
     .filter((line) => line !== "")
     .join("\n")

@@ -1,20 +1,21 @@
 import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { writeFrabJson } from "@/lib/core/meetings/rules/exchange/write/frab-json"
 import { writeFrabXml } from "@/lib/core/meetings/rules/exchange/write/frab-xml"
-import type { Outgoing } from "@/lib/core/meetings/rules/exchange/write/outgoing"
+import type { Outgoing, OutgoingMeeting } from "@/lib/core/meetings/rules/exchange/write/outgoing"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { writeIcs } from "@/lib/platform/ics"
 import type { SheetToWrite } from "@/lib/platform/xlsx"
+import type { Billed } from "../rules/billed"
 import { outgoingOf } from "../rules/outgoing"
 import type { PlanSnapshot } from "../schema"
 
 export const EXPORT_FORMATS = ["xml", "json", "ics", "xlsx"] as const
 export type ExportFormat = (typeof EXPORT_FORMATS)[number]
 /** The columns of the spreadsheet, as field names of the import. */
-export const EXPORT_COLUMNS = [
+const USUAL_COLUMNS = [
   "code",
   "parent",
   "title",
@@ -28,6 +29,9 @@ export const EXPORT_COLUMNS = [
   "note",
   "dress",
 ] as const
+/** These follow, each only if a meeting has something in it. */
+const PROGRAMME_COLUMNS = ["track", "speaker", "moderator", "description"] as const
+export const EXPORT_COLUMNS = [...USUAL_COLUMNS, ...PROGRAMME_COLUMNS] as const
 export type ExportWords = {
   title: string
   version: string
@@ -36,8 +40,23 @@ export type ExportWords = {
   columns: Readonly<Record<(typeof EXPORT_COLUMNS)[number], string>>
 }
 
+type TextWords = Pick<ExportWords, "title" | "version" | "kinds"> & { billed: (line: Billed) => string }
+
+const roomsOf = ({ room, otherRooms }: Pick<OutgoingMeeting, "room" | "otherRooms">): string =>
+  [room, ...otherRooms].join("; ")
+
+function programmeCells({
+  track,
+  description,
+  billed,
+}: OutgoingMeeting): Record<(typeof PROGRAMME_COLUMNS)[number], string> {
+  const namesOf = (wanted: Billed["billing"]): string =>
+    billed.find(({ billing }) => billing === wanted)?.names.join("; ") ?? ""
+  return { track, description, speaker: namesOf("SPEAKER"), moderator: namesOf("MODERATOR") }
+}
+
 /** The plan as a calendar that can be imported again without changes. */
-function calendar(plan: Outgoing, title: string, stamp: Date): string {
+function calendar(plan: Outgoing, { title, billed }: TextWords, stamp: Date): string {
   const entries = plan.meetings.flatMap(({ id, from, to, ...meeting }) =>
     from === null || to === null
       ? []
@@ -48,8 +67,9 @@ function calendar(plan: Outgoing, title: string, stamp: Date): string {
           start: fromMinutes(from),
           end: fromMinutes(to),
           title: meeting.title,
-          place: meeting.room,
-          text: meeting.note,
+          place: roomsOf(meeting),
+          text: [...meeting.billed.map(billed), meeting.note, meeting.description].filter(Boolean).join("\n"),
+          track: meeting.track,
           kind: meeting.kind,
           cancelled: meeting.cancelled,
         },
@@ -65,11 +85,12 @@ export function scheduleSheet(
 ): SheetToWrite {
   const keeping = new Map(stored.map(({ id, keptColumns = [] }) => [id, { keptColumns }]))
   const kept = keptForExport([...keeping.values()])
-  const widths: Partial<Record<string, number>> = { title: 40, room: 24, scope: 36, note: 40 }
+  const widths: Partial<Record<string, number>> = { title: 40, room: 24, scope: 36, note: 40, description: 40 }
+  const used = PROGRAMME_COLUMNS.filter((key) => plan.meetings.some((meeting) => programmeCells(meeting)[key] !== ""))
   return {
     name: title,
     columns: [
-      ...EXPORT_COLUMNS.map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
+      ...[...USUAL_COLUMNS, ...used].map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
       ...kept.map(({ header }) => ({ header, width: 16 })),
     ],
     rows: plan.meetings
@@ -82,7 +103,8 @@ export function scheduleSheet(
         return [
           ...[meeting.code, meeting.parentCode, meeting.title, meeting.kind, start ? dayOf(start, plan.zone) : ""],
           ...[start ? timeOf(start, plan.zone) : "", end ? `${endDay}${timeOf(end, plan.zone)}` : ""],
-          ...[meeting.room, meeting.scopeText, meeting.chairText, meeting.note, meeting.dress],
+          ...[roomsOf(meeting), meeting.scopeText, meeting.chairText, meeting.note, meeting.dress],
+          ...used.map((key) => programmeCells(meeting)[key]),
           ...kept.map(({ cell }) => cell(keeping.get(meeting.id) ?? { keptColumns: [] })),
         ]
       }),
@@ -93,13 +115,13 @@ export function scheduleSheet(
 export function exportText(
   snapshot: PlanSnapshot,
   format: Exclude<ExportFormat, "xlsx">,
-  words: Pick<ExportWords, "title" | "version" | "kinds">,
+  words: TextWords,
   stamp: Date,
 ): string {
   const plan = {
     ...outgoingOf(snapshot, words.version, { uuidOnly: format !== "ics", kinds: words.kinds }),
     title: words.title,
   }
-  if (format === "ics") return calendar(plan, words.title, stamp)
+  if (format === "ics") return calendar(plan, words, stamp)
   return format === "xml" ? writeFrabXml(plan) : writeFrabJson(plan)
 }

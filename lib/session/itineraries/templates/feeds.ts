@@ -6,7 +6,7 @@ import type { EventFeed } from "../queries/feeds/event"
 import type { PersonFeed } from "../queries/feeds/person"
 import type { ProgrammeFeed } from "../queries/feeds/programme"
 import type { RoomFeed } from "../queries/feeds/room"
-import { type EntryWords, personalEntry } from "./calendar"
+import { type EntryWords, personalEntry, sessionLines } from "./calendar"
 
 export type Feed = EventFeed | RoomFeed | PersonFeed | ProgrammeFeed
 export type FeedWords = EntryWords & {
@@ -15,8 +15,6 @@ export type FeedWords = EntryWords & {
   kinds: KindLabels
   calendarName: (title: string) => string
 }
-
-const lines = (...parts: readonly string[]): string => parts.filter((part) => part !== "").join("\n")
 
 /** A withheld title is replaced, a cancelled meeting says so. */
 function titleOf({ title, cancelled }: { title: string; cancelled: boolean }, words: FeedWords): string {
@@ -35,7 +33,8 @@ function eventEntries({ lines: meetings, stamp }: EventFeed, words: FeedWords): 
     end: new Date(meeting.endsAt),
     cancelled: meeting.cancelled,
     place: joinParts([meeting.room, meeting.floor, meeting.address]),
-    text: lines(meeting.chairText === "" ? "" : words.chair(meeting.chairText), meeting.dress, meeting.note),
+    track: meeting.details?.track,
+    text: sessionLines(meeting, words).join("\n"),
   }))
 }
 

@@ -1,8 +1,10 @@
 import { db } from "@/lib/platform/db"
 import { type EventLine, eventLines } from "../../rules/event-lines"
+import type { Detailed } from "../../rules/session-details"
 import { planFormat } from "../../schema/plan"
+import { withPublishedDetails } from "./details"
 
-export type EventFeed = { kind: "EVENT"; title: string; lines: readonly EventLine[]; stamp: Date }
+export type EventFeed = { kind: "EVENT"; title: string; lines: readonly Detailed<EventLine>[]; stamp: Date }
 
 /**
  * An event's calendar, built from its published versions only; null when there is no such event. The link is the
@@ -19,7 +21,7 @@ export async function eventFeed(eventId: string): Promise<EventFeed | null> {
   return {
     kind: "EVENT",
     title: event.shortTitle,
-    lines: eventLines(rows.map((row) => planFormat.open(row.snapshot))),
+    lines: await withPublishedDetails(eventId, eventLines(rows.map((row) => planFormat.open(row.snapshot)))),
     stamp,
   }
 }

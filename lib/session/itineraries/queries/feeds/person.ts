@@ -6,15 +6,17 @@ import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { HOLDING } from "@/lib/schedule/bookings/schema"
+import type { Detailed } from "../../rules/session-details"
 import { withPresence } from "../../rules/with-presence"
 import type { ItineraryEntry } from "../../schema"
 import { entriesFormat } from "../../schema/itinerary"
+import { withPublishedDetails } from "./details"
 
 type PersonPart = {
   participationId: string
   event: string
   publishedAt: Date
-  entries: readonly ItineraryEntry[]
+  entries: readonly Detailed<ItineraryEntry>[]
 }
 type PersonBooking = {
   id: string
@@ -69,21 +71,20 @@ export async function personFeed(
 ): Promise<PersonFeed | null> {
   const person = await db().person.findUnique({ where: { id: personId }, select: { name: true } })
   if (!person) return null
-  const stored = await db().$queryRaw<(Omit<PersonPart, "entries"> & { entries: unknown })[]>`
-    SELECT DISTINCT ON (pa.id) pa.id AS "participationId", e."shortTitle" AS event, v."publishedAt", i.entries
+  const stored = await db().$queryRaw<(Omit<PersonPart, "entries"> & { eventId: string; entries: unknown })[]>`
+    SELECT DISTINCT ON (pa.id) pa.id AS "participationId", e.id AS "eventId", e."shortTitle" AS event, v."publishedAt", i.entries
     FROM "Participation" pa JOIN "Event" e ON e.id = pa."eventId"
     JOIN "PlanVersion" v ON v."eventId" = e.id AND v.number IS NOT NULL
     JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = pa.id
     WHERE pa."personId" = ${personId} AND (${eventIds === null} OR e.id = ANY(${eventIds ?? []}::text[]))
     ORDER BY pa.id, v.number DESC`
   const presence = await presenceOfPeople(stored.map((part) => part.participationId))
-  const parts = stored.map((part) => {
+  const parts: PersonPart[] = []
+  for (const { eventId, ...part } of stored) {
     const { participationId } = part
-    return {
-      ...part,
-      entries: withPresence(entriesFormat.open(part.entries), participationId, presence(participationId)),
-    }
-  })
+    const entries = withPresence(entriesFormat.open(part.entries), participationId, presence(participationId))
+    parts.push({ ...part, entries: await withPublishedDetails(eventId, entries) })
+  }
   const rows = await db().booking.findMany({
     where: { people: { some: { personId } } },
     include: { room: { select: { name: true, venue: { select: { name: true } } } } },

@@ -24,7 +24,7 @@ const AHEAD_DAYS = 400
 
 async function meetingLines(roomId: string, from: Date, to: Date): Promise<RoomLine[]> {
   const rows = await db().meeting.findMany({
-    where: { roomId, startsAt: { lt: to }, endsAt: { gt: from } },
+    where: { OR: [{ roomId }, { otherRoomIds: { has: roomId } }], startsAt: { lt: to }, endsAt: { gt: from } },
     select: { id: true, startsAt: true, endsAt: true, cancelledAt: true, revision: true, createdAt: true },
   })
   const titles = await publishedTitles(rows.map(({ id }) => id))

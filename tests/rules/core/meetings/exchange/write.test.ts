@@ -6,11 +6,12 @@ import { validateXML } from "xmllint-wasm"
 import { planProgramme } from "@/lib/core/meetings/rules/exchange/plan-programme"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { writeIcs } from "@/lib/platform/ics"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { exportText } from "@/lib/session/itineraries/templates/exports"
 import { foreignFile, testWith } from "@/tests/support/foreign-data"
 import { EVENT, sampleSnapshot } from "./sample-snapshot"
 
-const WORDS = { title: "县人大二次会议", version: "3" }
+const WORDS = { title: "县人大二次会议", version: "3", billed: entryWords("zh-CN").billed }
 const STAMP = new Date("2027-01-06T02:00:00Z")
 let sample: Awaited<ReturnType<typeof sampleSnapshot>>
 beforeAll(async () => {
@@ -77,7 +78,7 @@ describe("what goes out", () => {
     for (const format of ["xml", "json", "ics"] as const) {
       const text = exportText(snapshot, format, WORDS, STAMP)
       const { programme } = readProgramme(bytes(text), { zone: EVENT.zone, window: null })
-      expect(programme.meetings.find(({ id }) => id === first.id)).toMatchObject({ title, note: "一\n二" })
+      expect(programme.meetings.find(({ id }) => id === first.id)).toMatchObject({ title, description: "一\n二" })
       expect(text).not.toMatch(/1[3-9]\d{9}/)
     }
   })

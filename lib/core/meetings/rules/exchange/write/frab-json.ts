@@ -1,5 +1,14 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
-import { acronymOf, isUuid, lengthText, type Outgoing, outgoingDays, personNumbers, stampWithOffset } from "./outgoing"
+import {
+  acronymOf,
+  isUuid,
+  lengthText,
+  type Outgoing,
+  outgoingDays,
+  personNumbers,
+  stampWithOffset,
+  subtitleOf,
+} from "./outgoing"
 
 /** Writes the plan as a frab schedule (c3voc JSON schema), with the same content as the XML. */
 export function writeFrabJson(plan: Outgoing): string {
@@ -36,12 +45,12 @@ export function writeFrabJson(plan: Outgoing): string {
                 duration: lengthText(meeting.to - meeting.from),
                 room,
                 title: meeting.title,
-                subtitle: "",
+                subtitle: subtitleOf(meeting),
                 type: meeting.kind,
-                track: null,
+                track: meeting.track || null,
                 language: "zh",
                 abstract: meeting.note,
-                description: "",
+                description: meeting.description,
                 links: [],
                 persons: meeting.speakers.map(({ id, name }) => ({
                   id: numbers.get(id) ?? 0,

@@ -1,6 +1,7 @@
 import { fromMinutes } from "@/lib/kernel/interval"
 import { offsetOf } from "@/lib/kernel/zone-offset"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import type { Billing } from "../../session-people"
 
 /** A plan to be exported, in any format. Minutes since the epoch. */
 export type Outgoing = {
@@ -26,6 +27,12 @@ export type OutgoingMeeting = {
   to: number | null
   /** "云溪宾馆·第一会议室"; "" = none. */
   room: string
+  /** The rooms that it takes besides. */
+  otherRooms: readonly string[]
+  track: string
+  description: string
+  /** Speakers, moderators and chairs by role, for formats that have no field for them. */
+  billed: readonly { billing: Billing; names: readonly string[] }[]
   /** Chairs and speakers. Programmes contain nobody else. */
   speakers: readonly { id: string; name: string }[]
   scopeText: string
@@ -42,6 +49,10 @@ const timedMeetings = ({ meetings }: Outgoing): TimedMeeting[] =>
   meetings
     .filter((meeting): meeting is TimedMeeting => meeting.from !== null && meeting.to !== null && !meeting.cancelled)
     .sort((a, b) => a.from - b.from || a.to - b.to || (a.id < b.id ? -1 : 1))
+
+/** A frab event has one room. A session in several names them all in its subtitle. */
+export const subtitleOf = ({ room, otherRooms }: OutgoingMeeting): string =>
+  otherRooms.length > 0 ? [room, ...otherRooms].join(" + ") : ""
 
 const pad = (n: number): string => String(n).padStart(2, "0")
 

@@ -9,6 +9,7 @@ import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { EXPORTED, exportedPlan } from "@/lib/session/itineraries/queries/export"
 import { outgoingOf } from "@/lib/session/itineraries/rules/outgoing"
 import {
@@ -52,8 +53,9 @@ export const GET = route({}, async (request: Request, { params }: Params) => {
     (typeof EXPORT_COLUMNS)[number],
     string
   >
-  const kinds = await kindLabels((await getLocale()) as Locale)
-  const words = { title, version, columns, kinds }
+  const locale = (await getLocale()) as Locale
+  const kinds = await kindLabels(locale)
+  const words = { title, version, columns, kinds, billed: entryWords(locale).billed }
   const body =
     format === "xlsx"
       ? new Uint8Array(
