@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { type ReactNode, useMemo, useState } from "react"
 import { CheckField } from "@/components/ui/field"
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
@@ -20,7 +20,7 @@ export function useSlotMove(
   const t = useTranslations("schedule")
   const [together, setTogether] = useState(!startsAlone)
   const changesTime = hand !== null && (hand.spot.from !== hand.meeting.from || hand.spot.to !== hand.meeting.to)
-  const offered = changesTime ? draftSlots(plan.meetings).get(hand.meeting.id) : undefined
+  const offered = changesTime ? parallelGroups(plan.meetings).get(hand.meeting.id) : undefined
   const slot = together && offered !== undefined
   const findings = useMemo(() => {
     if (!hand) return []

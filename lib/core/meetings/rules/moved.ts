@@ -1,5 +1,5 @@
 import type { MeetingPlan } from "../schema"
-import { draftSlots } from "./group-slots"
+import { parallelGroups } from "./parallel-groups"
 import { withMainRoom } from "./rooms"
 import { familyOf } from "./tree"
 
@@ -22,7 +22,7 @@ export function movedMeetings(meetings: readonly MeetingPlan[], move: Move): Mee
   if (!main) return []
   const moved: MeetingPlan[] = [{ ...withMainRoom(main, move.roomId), from: move.from, to: move.to }]
   if (move.slot && (move.from !== main.from || move.to !== main.to))
-    for (const { meeting } of draftSlots(meetings).get(main.id)?.members ?? [])
+    for (const meeting of parallelGroups(meetings).get(main.id)?.members ?? [])
       if (meeting.id !== main.id && !meeting.closed) moved.push({ ...meeting, from: move.from, to: move.to })
   if (!move.family || main.from === null || move.from === null) return moved
   const shift = move.from - main.from

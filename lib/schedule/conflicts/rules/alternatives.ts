@@ -1,4 +1,4 @@
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -54,8 +54,8 @@ const lastEndOf = oncePer(({ to }: Prepared) => to.reduce((last, end) => Math.ma
 
 /** The other groups that move with this meeting of a finding. */
 function otherGroups(id: string, { wholeSlots }: Finding, { plan }: Prepared): MeetingPlan[] {
-  const slot = wholeSlots?.includes(id) ? draftSlots(plan.meetings).get(id) : undefined
-  return (slot?.members ?? []).map(({ meeting }) => meeting).filter((meeting) => meeting.id !== id)
+  const slot = wholeSlots?.includes(id) ? parallelGroups(plan.meetings).get(id) : undefined
+  return (slot?.members ?? []).filter((meeting) => meeting.id !== id)
 }
 
 /** The meetings of a finding that could move, easiest first: fewer people, not a heading, part of this event. */
@@ -186,13 +186,11 @@ const isSolvedBy = (finding: Finding, kind: Alternative["kind"]): boolean =>
   CONFLICT_CHECKS[finding.kind].solvedBy.includes(kind) &&
   !(kind === "room" && finding.kind === "room_taken" && finding.people.length > 0)
 
-/** Looks up the blocking conflicts that a meeting has at its present place, and that call for a move. */
+/** Looks up the blocking conflicts that a meeting has at its present place. */
 const blockersIn = oncePer((prepared: Prepared) => {
   const judge = editJudge(prepared)
   return oncePer(({ id, roomId, from, to }: MeetingPlan) =>
-    judge({ meetingId: id, roomId, from, to }).filter(
-      (finding) => blocksPublishing(finding) && personFixes(finding, prepared).length === 0,
-    ),
+    judge({ meetingId: id, roomId, from, to }).filter(blocksPublishing),
   )
 })
 
@@ -200,13 +198,18 @@ const blockersIn = oncePer((prepared: Prepared) => {
  * ease of moving. Rooms that are a little too small, or free a little later, come last. */
 function* offersFor(finding: Finding, prepared: Prepared, limit: number, otherRooms = true): Generator<Alternative> {
   const kinds = (["room", "time"] as const).filter((kind) => isSolvedBy(finding, kind))
+  // One person's clash is no reason to solve another kind of conflict by a new time.
+  const callsForMove = (blocker: Finding): boolean =>
+    blocker.kind === finding.kind || personFixes(blocker, prepared).length === 0
   const ways = movable(finding, prepared).flatMap((id) => {
     const meeting = prepared.meetings.get(id)
     if (!meeting) return []
     const others = otherGroups(id, finding, prepared)
     // Taking one group out of its slot earns no precedence.
-    const leavesSlot = others.length === 0 && draftSlots(prepared.plan.meetings).has(id)
-    const blockers = leavesSlot ? [] : [meeting, ...others].flatMap((mover) => blockersIn(prepared)(mover))
+    const leavesSlot = others.length === 0 && parallelGroups(prepared.plan.meetings).has(id)
+    const blockers = leavesSlot
+      ? []
+      : [meeting, ...others].flatMap((mover) => blockersIn(prepared)(mover)).filter(callsForMove)
     return kinds
       .filter((kind) => kind === "time" || (otherRooms && others.length === 0))
       .map((kind) => ({

@@ -1,5 +1,5 @@
 import type { Cure } from "@/lib/core/findings/schema"
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import type { Finding } from "../schema"
 import { type Alternative, firstAlternative } from "./alternatives"
 import type { Prepared } from "./prepare"
@@ -16,7 +16,7 @@ function movePath(offer: Alternative, prepared: Prepared): string | null {
       ? { room: meeting.roomId ?? "", from: offer.from, to: offer.to }
       : { room: offer.roomId, from: meeting.from + offer.wait, to: meeting.to + offer.wait }
   const { room, from, to } = place
-  const alone = from !== meeting.from && !("slot" in offer) && draftSlots(prepared.plan.meetings).has(meeting.id)
+  const alone = from !== meeting.from && !("slot" in offer) && parallelGroups(prepared.plan.meetings).has(meeting.id)
   return `schedule?${new URLSearchParams({ move: meeting.id, room, from: String(from), to: String(to) })}${alone ? "&alone=1" : ""}`
 }
 

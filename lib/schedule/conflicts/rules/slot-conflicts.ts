@@ -1,4 +1,4 @@
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Finding } from "../schema"
 import { isCrowd } from "./crowds"
@@ -9,7 +9,7 @@ import type { Prepared } from "./prepare"
 /** Equal for conflicts that differ only by the group of a slot. A conflict about a room, or inside a slot, keeps its own key. */
 export function slotConflictKey(finding: Finding, { plan }: Prepared): string {
   if (finding.b === null || "roomId" in finding || isCrowd(finding)) return finding.key
-  const slots = draftSlots(plan.meetings)
+  const slots = parallelGroups(plan.meetings)
   const sides = [finding.a, finding.b].map((id) => slots.get(id)?.id ?? id).sort()
   if (sides[0] === sides[1] || !(slots.has(finding.a) || slots.has(finding.b))) return finding.key
   return [finding.kind, finding.severity, finding.from, finding.to, finding.minutes, ...sides].join(" ")

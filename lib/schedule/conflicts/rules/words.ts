@@ -1,4 +1,4 @@
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { isAssumedLayout } from "@/lib/core/venues/rules/assumed-layout"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { clockText } from "@/lib/kernel/day-minutes"
@@ -17,7 +17,7 @@ export const namesOf = (ids: readonly string[], prepared: Prepared): SentenceVal
 })
 
 const meetingTitle = (id: string, isWholeSlot: boolean | undefined, { plan, meetings }: Prepared): string | undefined =>
-  ((isWholeSlot && draftSlots(plan.meetings).get(id)) || meetings.get(id))?.title
+  ((isWholeSlot && parallelGroups(plan.meetings).get(id)) || meetings.get(id))?.title
 
 /** The title of a meeting, or a placeholder for a confidential outside hold. */
 function titleOf(id: string | null, finding: Finding, prepared: Prepared): SentenceValue {

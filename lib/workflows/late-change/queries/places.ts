@@ -1,7 +1,7 @@
 import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
@@ -166,7 +166,7 @@ async function movedBy(
       words: say((t) => t("follow.along", { title })),
     }))
     const changesTime = move.from !== meeting.from || move.to !== meeting.to
-    const slot = move.family && changesTime ? draftSlots(plans).get(meeting.id) : undefined
+    const slot = move.family && changesTime ? parallelGroups(plans).get(meeting.id) : undefined
     if (slot) {
       const values = { title: slot.title, count: slot.members.length }
       offers.unshift({

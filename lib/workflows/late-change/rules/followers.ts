@@ -1,6 +1,6 @@
 import type { EventState } from "@/lib/core/contracts/change"
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
@@ -42,7 +42,7 @@ export function withFollowers(
     const isMoved = (meeting: MeetingPlan): boolean => moved.some(({ id }) => id === meeting.id)
     if (isMoved(next) || kept.has(next.id) || !scheduled.some((first) => isMoved(first) && follows(next, first)))
       continue
-    offered.push({ ...next, title: draftSlots(meetings).get(next.id)?.title ?? next.title })
+    offered.push({ ...next, title: parallelGroups(meetings).get(next.id)?.title ?? next.title })
     const { id: meetingId, roomId } = next
     const along = movedMeetings(meetings, {
       meetingId,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { findGroupSlots } from "@/lib/core/meetings/rules/group-slots"
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { wordsFor } from "@/lib/platform/messages"
-import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
+import { alternatives, solvingMoves } from "@/lib/schedule/conflicts/rules/alternatives"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { moveEffect, planWith } from "@/lib/schedule/conflicts/rules/move-effect"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
@@ -54,7 +54,7 @@ test("a meeting over a slot is one conflict, and every proposal clears it for al
   const folded = foldSlotConflicts(single, prepared)
   expect([single.length, folded.length]).toEqual([3, 1])
   expect(findingSentence(folded[0], prepared).values).toMatchObject({ a: "分组讨论", b: "主席团", count: 3 })
-  expect(alternatives(single[0], prepared)[0].meetingId).toBe("主席团")
+  expect(solvingMoves(single[0], prepared)[0].meetingId).toBe("主席团")
   const offers = alternatives(folded[0], prepared)
   expect([offers[0].meetingId, offers.at(-1).slot]).toEqual(["主席团", true])
   for (const offer of offers) expect(findConflicts(planWith(plan, movedMeetings(plan.meetings, offer)))).toEqual([])

@@ -132,7 +132,10 @@ test("one press waives the conflict of a slot for all its groups, and one revoke
   for (const _ of [1, 2]) await deputy(eventId)
   for (const [at, { id }] of (await db().participation.findMany({ where: { eventId } })).entries()) {
     const people = [{ role: "ATTEND", participationId: id }]
-    await createMeeting(actor, ask(eventId, `第${at + 1}组讨论`, "09:00-10:00", await room(), { people }))
+    await createMeeting(
+      actor,
+      ask(eventId, `第${at + 1}组讨论`, "09:00-10:00", await room(), { people, kind: "DELEGATION" }),
+    )
   }
   await createMeeting(actor, ask(eventId, "碰头会", "09:30-10:30", await room(), { scopeText: "全体代表" }))
   const { event: head } = await eventFor(actor, eventId)
