@@ -7,6 +7,7 @@ import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
+import { missingEquipment } from "@/lib/schedule/conflicts/rules/equipment"
 import { mayBook, mayDecide } from "../policy"
 import { clashOf } from "../rules/clash"
 import { offersFor } from "../rules/offers"
@@ -27,7 +28,7 @@ function rivals(actor: Actor, rooms: readonly RoomDto[], input: PreviewSeries): 
       (room) =>
         (room.bookable !== false || mayDecide(actor, room.keeperId ?? null)) &&
         capacity(room) >= needed &&
-        input.equipment.every((item) => room.equipment.includes(item)),
+        missingEquipment(room.equipment, input.equipment).length === 0,
     )
     .sort((a, b) => Number(a.needsApproval ?? false) - Number(b.needsApproval ?? false) || capacity(a) - capacity(b))
 }

@@ -7,6 +7,7 @@ import { normaliseHeader, type Table } from "@/lib/kernel/sheets/sheet"
 import { MAX_CAPACITY, MAX_MARGIN_MINUTES, MAX_TRAVEL_MINUTES, type RoomLayout, roomInput } from "../../schema"
 import { type Hours, readClock, readHours } from "../hours"
 import { ENGLISH_LAYOUTS, layoutsIn, listOf, tidy, wholeNumber } from "./cells"
+import { holdsBuildings, statesOfUse } from "./further-columns"
 import { isVenueName } from "./places"
 import { travelRows } from "./read-travel"
 
@@ -198,12 +199,15 @@ export const VENUES: List<unknown, typeof columns> = {
   main: "name",
   // "Set-up" heads either the minutes that it takes or the layout.
   tell: (found) =>
-    found.map(({ heading, sample }) =>
-      /^(?:(?:room )?set[ -]?up|(?:会场)?布置(?:方式)?|布场)$/i.test(heading) &&
-      sample.some((cell) => typeof cell === "string" && namesLayout(cell))
+    found.map((column) =>
+      /^(?:(?:room )?set[ -]?up|(?:会场)?布置(?:方式)?|布场)$/i.test(column.heading) &&
+      column.sample.some((cell) => typeof cell === "string" && namesLayout(cell))
         ? "layout"
-        : undefined,
+        : holdsBuildings(column, found)
+          ? "venue"
+          : undefined,
     ),
+  readStates: statesOfUse,
   takesUnnamed: true,
   sheetsDiffer: true,
   most: 20_000,

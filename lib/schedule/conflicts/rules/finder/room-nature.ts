@@ -2,12 +2,12 @@ import { otherRoomsOf, withMainRoom } from "@/lib/core/meetings/rules/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
+import { missingEquipment } from "../equipment"
 import { seatsIn, seatsOf } from "../fit"
 import type { Prepared } from "../prepare"
 import type { FinderInput } from "./input"
-import type { Moment } from "./moment"
 import type { AgainstReason, ForReason } from "./reasons"
-import { closedAt } from "./room-open"
+import { type Calendar, closedAt } from "./room-open"
 import { type Holder, holderAt, type RoomTimes, roomTimes } from "./room-times"
 import { type RoomUse, usageOf } from "./room-use"
 import type { Ways } from "./ways"
@@ -92,8 +92,9 @@ function natureOf(
     against.push({ code: "no_layout", layout: input.layout, instead: layout })
     near += 1
   }
-  const missing = input.equipment.filter(
-    (thing) => ![room, ...others].some(({ equipment }) => equipment.includes(thing)),
+  const missing = missingEquipment(
+    [room, ...others].flatMap(({ equipment }) => equipment),
+    input.equipment,
   )
   if (missing.length > 0) {
     against.push({ code: "lacks", missing })
@@ -146,7 +147,10 @@ export function takenBy(nature: RoomNature, from: number, to: number): Holder | 
 }
 
 /** Why the room, or one that goes with it, is closed at this moment; null = all are open. */
-export function closedThen(nature: RoomNature, { wallFrom, wallTo, calendar }: Moment): AgainstReason | null {
+export function closedThen(
+  nature: RoomNature,
+  { wallFrom, wallTo, calendar }: { wallFrom: number; wallTo: number; calendar: Calendar },
+): AgainstReason | null {
   for (const { room } of [nature, ...nature.others]) {
     const closed = closedAt(room, wallFrom, wallTo, calendar)
     if (closed) return closed
