@@ -33,6 +33,8 @@ type Props<To> = ImportActions<To> & {
   confirmLabel?: string
   /** The code of a note that is repeated after saving, with the page on which the user acts on it. */
   followUp?: { code: string; href: string; label: string }
+  /** Draws what would be stored, above the rows. */
+  picture?: (preview: Preview) => ReactNode
   /** The past imports. */
   children?: ReactNode
 }
@@ -48,6 +50,7 @@ export function Importer<To>({
   wording,
   confirmLabel,
   followUp,
+  picture,
   children,
   ...actions
 }: Props<To>): ReactNode {
@@ -112,7 +115,7 @@ export function Importer<To>({
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}
-        <Previewed run={run} />
+        <Previewed run={run} picture={picture} />
         {/* The report no longer holds once an import is taken back. */}
         <div className="contents" onClickCapture={() => done && run.take(null)}>
           {children}

@@ -11,6 +11,7 @@ import { type Counts, openQuestions, type Preview, ROW_STATUSES, writtenBy } fro
 import { phrases } from "@/lib/kernel/listed"
 import { Questions } from "./questions"
 import { Rows } from "./rows"
+import { Shapes } from "./shapes"
 import { Sheets } from "./sheets"
 import type { ImportRun } from "./use-importer"
 
@@ -61,7 +62,15 @@ export function ConfirmButton({
 }
 
 /** What has become of a file: its refusal, or its questions, rows and sheets. With `staysPut`, the page does not scroll to them. */
-export function Previewed({ run, staysPut }: { run: ImportRun; staysPut?: true }): ReactNode {
+export function Previewed({
+  run,
+  staysPut,
+  picture,
+}: {
+  run: ImportRun
+  staysPut?: true
+  picture?: (preview: Preview) => ReactNode
+}): ReactNode {
   const shared = useTranslations("import")
   const refusalWords = useRefusalWords()
   const preview = run.done ? null : run.preview
@@ -87,6 +96,8 @@ export function Previewed({ run, staysPut }: { run: ImportRun; staysPut?: true }
       {preview ? (
         <Frame className="flex flex-col gap-4">
           <Questions preview={preview} answering={run} />
+          <Shapes sheets={preview.sheets} answering={run} />
+          {picture?.(preview)}
           <Rows preview={preview} answering={run} />
           <Sheets sheets={preview.sheets} answering={run} />
         </Frame>

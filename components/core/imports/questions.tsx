@@ -15,7 +15,7 @@ import { useImporterWords } from "./use-words"
 
 const LINE = "flex flex-wrap items-center gap-x-3 gap-y-2 border-line-2 border-b px-4 py-2.5 last:border-b-0"
 const CHOICES = "m-0 flex min-w-0 flex-wrap gap-2 border-0 p-0"
-const PRESSED = "!border-ink !bg-ink !text-white"
+export const PRESSED = "!border-ink !bg-ink !text-white"
 const MARK = "inline-flex h-6 w-6 shrink-0 items-center justify-center rounded-full text-[13px]"
 
 /** The questions that the user answers in this preview, in the order of their numbers. */

@@ -28,6 +28,7 @@ type Given = {
   zone: string | null
   kindNames: KindNames
   window?: Window | null
+  minutes?: number | null
   ask?: Ask
 }
 
@@ -121,12 +122,13 @@ export type ProgrammePlan = {
  */
 export function programmePlan(file: string, bytes: Uint8Array, given: Given): ProgrammePlan {
   const { rooms: house, window = null } = given
-  const isRoom = (name: string): boolean => house !== null && findRoom(name, house.rooms).roomId !== null
+  const isRoom = house ? (name: string): boolean => findRoom(name, house.rooms).roomId !== null : undefined
   const { programme, faults } = readProgramme(bytes, {
     zone: given.zone ?? DEFAULT_ZONE,
     window,
     isRoom,
     kindNames: given.kindNames,
+    minutes: given.minutes,
   })
   const [fault] = faults
   if (fault) {
@@ -136,6 +138,19 @@ export function programmePlan(file: string, bytes: Uint8Array, given: Given): Pr
       key: `faults.${fault.code}`,
       values: { ...fault.data },
     })
+  }
+  // A series may have been read although none of its days was asked for.
+  if (
+    programme.meetings.length === 0 &&
+    !programme.notes.some(({ code }) => code === "series" || code === "series_endless")
+  ) {
+    const why = programme.notes.findLast(({ code }) => code.endsWith("left_out") || code === "series_over")
+    if (!why) throw new InputError("nothing", { file, what: "schedule" })
+    throw new InputError(
+      "nothing_read",
+      { file },
+      { namespace: "exchange", key: `notes.${why.code}`, values: { ...why } },
+    )
   }
   const { left } = programme
   const meetings = given.ask ? askUnreadKeys(programme, given.ask) : programme.meetings

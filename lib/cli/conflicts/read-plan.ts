@@ -136,7 +136,7 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   const { answers, lang: locale } = asked
   if (isProgramme({ name: file, bytes })) {
     const read = await withQuestions(file, { answers, asides, locale }, (ask) =>
-      programmePlan(file, bytes, { rooms: given, roster, zone: askedZone, kindNames, window, ask }),
+      programmePlan(file, bytes, { rooms: given, roster, zone: askedZone, kindNames, window, minutes, ask }),
     )
     const of = { namespace: "exchange" } as const
     asides.notes.push(...read.notes.map(({ code, ...values }) => ({ ...of, key: `notes.${code}`, values })))
@@ -149,7 +149,7 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   if (!given) sayAlike(rooms, asides)
   const read = await readSchedule(
     file,
-    { participants: roster ?? [], rooms, zone, kindNames, year, minutes },
+    { participants: roster ?? [], rooms, listedRooms: given?.rooms ?? [], zone, kindNames, year, minutes },
     { answers, locale, tables },
   )
   asides.notes.push(...read.notes)

@@ -28,6 +28,8 @@ import { doubtsOf, listIn, type Reading } from "./list"
 type Known = {
   participants: readonly Participant[]
   rooms: readonly RoomDto[] | null
+  /** Those of the rooms that come from a list of rooms. The schedule's own say nothing about its shape. */
+  listedRooms?: readonly RoomDto[]
   zone: Zone
   kindNames: KindNames
   /** For days without a year; null: the file or the calendar tells it. */
@@ -44,6 +46,7 @@ const SAID: readonly ScheduleProblemCode[] = [
   ...(["weekday_disagrees", "day_by_weekday", "half_disagrees", "afternoon_assumed", "night_time"] as const),
   ...(["all_day", "remark_unread", "time_absent", "time_from_above", "cancelled_line", "remark_line"] as const),
   "scope_away",
+  "after_midnight",
   "change_in_words",
 ]
 
@@ -98,12 +101,12 @@ function readAskingOrder(sheets: ScheduleSheets["sheets"], context: ScheduleCont
  */
 export async function readSchedule(
   file: string,
-  { participants, rooms, zone, kindNames, year, minutes }: Known,
+  { participants, rooms, listedRooms, zone, kindNames, year, minutes }: Known,
   reading: ScheduleReading,
 ): Promise<ScheduleFile> {
   const roster = rosterOf(participants)
   const known = { ...contextOf(file, zone, year), minutes, rooms, roster, kindNames }
-  const context = sheetContext(rooms, roster)
+  const context = sheetContext(listedRooms ?? rooms, roster)
   const judge = (rows: readonly ScheduleRow[], ask: Ask) => {
     const { sheets: found } = sheetsOfRows(rows, context.when, known)
     for (const row of rows) row.settle(row.status ?? "unchanged")
@@ -166,7 +169,7 @@ export function roomsNamed(
   const context = sheetContext(rooms, rosterOf(participants))
   const doubts = doubtsOf(answers)
   const read = readList(ANY_LENGTH, { name: "", tables: settleEncoding(tables, doubts) }, context, doubts)
-  return read.ok ? roomNames(scheduleSheets(read.value.records, context.when).sheets) : []
+  return read.ok ? roomNames(scheduleSheets(read.value.records, context.when).sheets, context.isRoom) : []
 }
 
 /** Runs a reader of a file that is no table, and treats its questions as those about a table. */

@@ -2,7 +2,7 @@ import { tz } from "@date-fns/tz"
 import { format } from "date-fns/format"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { DAY } from "@/lib/kernel/day-minutes"
-import { fromMinutes, type Interval } from "@/lib/kernel/interval"
+import { fromMinutes, type Interval, overlaps } from "@/lib/kernel/interval"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { dayOf, spanLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
@@ -71,6 +71,15 @@ export async function findFree(asked: Options): Promise<Answer> {
     minutes: null,
     ...daysAround(asked),
   })
+  const roomless = read.plan.meetings.filter(({ roomId, from, to, cancelled }) => {
+    const isThen =
+      from !== null && to !== null && overlaps({ from, to }, asked.slot ?? asked.within ?? { from: 0, to: 0 })
+    return isThen && roomId === null && !cancelled
+  })
+  if (roomless.length > 0) {
+    const titles = { list: roomless.slice(0, KNOWN_SHOWN).map(({ title }) => title) }
+    read.asides.notes.push({ namespace: "import", key: "notes.without_room", values: { titles } })
+  }
   sayAsides(read.asides, lang)
   const answer = answerOf(asked, read)
   const unread = read.asides.left.length

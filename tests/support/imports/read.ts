@@ -40,6 +40,7 @@ export function readSheets(
     rows,
     open: openQuestions(preview),
     writes: judged?.writes,
+    timetable: judged?.timetable,
     lasting: Object.fromEntries(doubts.lasting()),
     records: taken.map(({ values, kept }) => ({
       ...values,

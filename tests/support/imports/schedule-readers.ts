@@ -5,6 +5,7 @@ import { readPlan } from "@/lib/cli/conflicts/read-plan"
 import { tablesOf } from "@/lib/cli/files/tables"
 import { programmeImporter } from "@/lib/core/meetings/rules/exchange/judge"
 import { isProgramme, readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
+import { MINUTES_UNTIL_ANSWERED } from "@/lib/core/meetings/rules/import/ask-minutes"
 import { sheetContext } from "@/lib/core/meetings/rules/import/by-values"
 import { judgeSchedule } from "@/lib/core/meetings/rules/import/judge"
 import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
@@ -54,7 +55,12 @@ export async function onPage(
   const sheets = sheetContext(rooms, roster)
   if (typeof file === "string" && isProgramme({ name: file, bytes: readFileSync(file) })) {
     const event = { zone, startsOn: "2027-01-01", endsOn: "2027-12-31" }
-    const programme = readProgramme(readFileSync(file), { zone, window: null })
+    const programme = readProgramme(readFileSync(file), {
+      zone,
+      window: null,
+      isRoom: sheets.isRoom,
+      minutes: MINUTES_UNTIL_ANSWERED,
+    })
     const { list, judge } = programmeImporter(programme, sheets, { ...house, participants, event, kindNames: {} })
     const read = readSheets(list, sheets, [{ sheet: file, rows: [] }], { judge, answers })
     return {

@@ -3,7 +3,7 @@ import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import type { Columns, List, ValuesOf } from "../schema/list"
-import type { Doubt, Preview } from "../schema/preview"
+import type { Doubt, Preview, Timetable } from "../schema/preview"
 import type { Doubts } from "./doubts"
 import { readList } from "./read-list"
 import type { ImportRow } from "./row"
@@ -17,6 +17,7 @@ export type Judged<Writes> = {
   readonly notes: readonly FileNote[]
   readonly others?: number
   readonly removed?: number
+  readonly timetable?: Timetable
 }
 
 /** Puts a doubt about the whole file. Undefined while it is open. */
@@ -61,6 +62,7 @@ export async function judgeFile<Context, Declared extends Columns<Context>, Writ
     notes,
     others = 0,
     removed,
+    timetable,
   } = await judge(read.value.records, (doubt) => doubts.ask(doubt), read.value.gone)
-  return accept({ writes, preview: { ...read.value.preview(notes), others, removed } })
+  return accept({ writes, preview: { ...read.value.preview(notes), others, removed, ...(timetable && { timetable }) } })
 }

@@ -3,11 +3,20 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { type Cell, isBlank, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Columns, List, Reshaped, ValuesOf } from "../schema/list"
-import { type Counts, KEEP, KEYS, type Preview, type PreviewSheet, READ, ROW_STATUSES } from "../schema/preview"
+import {
+  type Counts,
+  KEEP,
+  KEYS,
+  type Preview,
+  type PreviewSheet,
+  READ,
+  ROW_STATUSES,
+  SHEET_SHAPES,
+} from "../schema/preview"
 import { givenAbove, labelsAbove, mayStandAbove } from "./above"
 import type { Reader } from "./assigning"
 import { usesOf } from "./columns"
-import type { Doubts } from "./doubts"
+import { type Doubts, plainOptions } from "./doubts"
 import { firstHeader, HEADER_ROWS, type Header, headerAt, NO_HEADER } from "./header"
 import { Vocabulary } from "./headings"
 import { withLines } from "./lines"
@@ -56,8 +65,33 @@ type Sheet = {
   readonly read: boolean
 }
 
+/** The records of a sheet that is no list under headings. The user's choice of its shape goes before that of a row of headings. */
+function reshapeSheet<Context>(
+  table: Table,
+  index: number,
+  header: Header,
+  hasChosenHeader: boolean,
+  { list, context, doubts }: Reader<Context>,
+): Reshaped | null {
+  const key = KEYS.shape(index)
+  const shape = SHEET_SHAPES.find((each) => each === doubts.given(key))
+  if (hasChosenHeader && shape !== "grid") return null
+  const reshaped = list.reshape?.(table, header, context, shape) ?? null
+  if (shape || table.hidden || reshaped?.grid !== "guessed") return reshaped
+  const doubt = {
+    key,
+    code: "shape",
+    data: { sheet: table.sheet },
+    options: plainOptions(...SHEET_SHAPES),
+    assumed: "grid",
+    lasting: [],
+  }
+  return doubts.ask(doubt) === "grid" ? reshaped : (list.reshape?.(table, header, context, "list") ?? null)
+}
+
 /** The sheets with most of what the list needs are read, so a side sheet neither stops the file nor adds to it. */
-function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts, context }: Reader<Context>): Sheet[] {
+function sheetsOf<Context>(tables: readonly Table[], reader: Reader<Context>): Sheet[] {
+  const { list, vocabulary, doubts } = reader
   const isNeeded = (field: string): boolean => list.columns[field]?.needed === true && !list.columns[field].above
   const weight = (fields: readonly string[]): number =>
     1000 + fields.filter(isNeeded).length + (fields.some((field) => list.columns[field]?.telling) ? 0.5 : 0)
@@ -65,7 +99,7 @@ function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts,
     const chosen = Number(doubts.given(KEYS.header(index)) ?? Number.NaN)
     const found = chosen > 0 ? headerAt(table.rows, chosen - 1, vocabulary) : firstHeader(table.rows, vocabulary)
     const header = chosen === 0 ? NO_HEADER : found
-    const reshaped = chosen > 0 ? null : (list.reshape?.(table, header, context) ?? null)
+    const reshaped = reshapeSheet(table, index, header, chosen > 0, reader)
     if (reshaped) {
       const rank = table.hidden ? -1 : reshaped.isSure ? weight(Object.keys(list.columns)) : 999
       return { table, index, header: NO_HEADER, reshaped, rank }
@@ -189,7 +223,11 @@ function notesOf<Context>(sheets: readonly Sheet[], sections: readonly Settled[]
   ]
 }
 
-const previewSheet = ({ table, index, header, read }: Sheet): PreviewSheet => ({
+const previewSheet = <Context>(
+  { table, index, header, read, reshaped }: Sheet,
+  { list, context }: Reader<Context>,
+): PreviewSheet => ({
+  ...(read && (reshaped?.grid || list.mayBeGrid?.(table, context)) ? { shape: reshaped?.grid ? "grid" : "list" } : {}),
   index,
   name: table.sheet,
   read,
@@ -250,7 +288,7 @@ export function readList<Context, Declared extends Columns<Context>>(
     return {
       words: list.words,
       fields: Object.keys(list.columns),
-      sheets: sheets.filter(({ table }) => table.rows.length > 0).map(previewSheet),
+      sheets: sheets.filter(({ table }) => table.rows.length > 0).map((sheet) => previewSheet(sheet, reader)),
       questions: doubts.questions(),
       notes: [...notesOf(sheets, sections, reader), ...notes],
       tables,

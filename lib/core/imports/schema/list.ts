@@ -1,7 +1,7 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
-import type { Doubt, Shown } from "./preview"
+import type { Doubt, SheetShape, Shown } from "./preview"
 
 /** A cell that is not blank, while a kind reads it. `Context` is what the list knows of the office. */
 export type CellAt<Context> = {
@@ -112,6 +112,8 @@ export type Reshaped = {
   readonly fields: readonly string[]
   readonly rows: readonly ReshapedRow[]
   readonly isSure: boolean
+  /** They are the cells of a grid. A guess is stated, so that it can be overruled. */
+  readonly grid?: "sure" | "guessed"
   /** What stands above them. By default, the first lines of the sheet. */
   readonly titles?: readonly string[]
   readonly notes?: readonly FileNote[]
@@ -166,10 +168,13 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   tell?(columns: readonly ToldColumn[], context: Context): readonly (string | undefined)[]
   /** Its rows depend on those above them. So it judges every line, also groups, notes and what is left out. */
   readonly readsAllLines?: true
-  /** Takes apart a sheet of another shape, such as a grid or lines of names. `known`: how many fields its best headings name. */
+  /** Whether a sheet could be read as a grid. The preview then lets the user choose its shape. */
+  mayBeGrid?(table: Table, context: Context): boolean
+  /** Takes apart a sheet of another shape, such as a grid or lines of names. `known`: how many fields its best headings name. `shape`: the user's choice. */
   reshape?(
     table: Table,
     headings: { readonly first: number; readonly known: number; readonly hasMain: boolean },
     context: Context,
+    shape?: SheetShape,
   ): Reshaped | null
 }

@@ -1,7 +1,9 @@
 import { z } from "zod"
 import type { FileNote } from "@/lib/kernel/file-note"
+import type { Interval } from "@/lib/kernel/interval"
 import type { PlainValue } from "@/lib/kernel/sentence"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
+import type { Zone } from "@/lib/kernel/zoned"
 
 /** A value as the preview shows it: a text, an ISO day, or the message with this whole key. */
 export type Shown = string | { readonly day: string } | { readonly word: string }
@@ -59,6 +61,8 @@ export const KEYS = {
   sheet: (index: number): string => `sheet:${index}`,
   /** The number of the row in which the headings begin, or 0 for none. */
   header: (index: number): string => `header:${index}`,
+  /** One of SHEET_SHAPES */
+  shape: (index: number): string => `shape:${index}`,
   /** A field, KEEP or OMIT */
   column: (key: string): string => `column:${key}`,
   /** READ or SKIP */
@@ -66,6 +70,8 @@ export const KEYS = {
   /** The text that stands for the cell. */
   cell: ({ sheet, row, block }: RowPlace, position: number): string => `cell:${sheet}:${row}:${block}:${position}`,
 } as const
+export const SHEET_SHAPES = ["list", "grid"] as const
+export type SheetShape = (typeof SHEET_SHAPES)[number]
 export const READ = "read"
 export const SKIP = "skip"
 /** Uses of a column that are no field. */
@@ -115,6 +121,21 @@ export type PreviewSheet = {
   readonly read: boolean
   readonly header: number
   readonly firstRows: readonly string[]
+  /** How it is read, if it could be read either way. */
+  readonly shape?: SheetShape
+}
+
+/** The rows of a file that take a time and rooms, as they would be stored. Minutes since the epoch. */
+export type Timetable = {
+  readonly zone: Zone
+  readonly rooms: readonly { readonly id: string; readonly name: string }[]
+  readonly sessions: readonly (Interval & {
+    readonly id: string
+    readonly title: string
+    readonly roomIds: readonly string[]
+    readonly people: string
+    readonly track: string
+  })[]
 }
 
 export type Preview = {
@@ -126,6 +147,7 @@ export type Preview = {
   readonly notes: readonly FileNote[]
   readonly tables: readonly PreviewTable[]
   readonly counts: Counts
+  readonly timetable?: Timetable
   /** How many records change that have no row, such as members whom the list no longer names. */
   readonly others: number
   /** How many of the `others` are taken off the list. */

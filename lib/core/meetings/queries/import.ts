@@ -15,6 +15,7 @@ import { programmeImporter } from "../rules/exchange/judge"
 import { UNNAMED_VENUE } from "../rules/exchange/match-rooms"
 import type { ProgrammePlan } from "../rules/exchange/plan-programme"
 import { isProgramme, readProgramme } from "../rules/exchange/read-programme"
+import { MINUTES_UNTIL_ANSWERED } from "../rules/import/ask-minutes"
 import { assumedCapacity } from "../rules/import/ask-room"
 import { sheetContext } from "../rules/import/by-values"
 import type { ScheduleRow } from "../rules/import/fields"
@@ -56,7 +57,13 @@ export async function plannedSchedule(
   if (isProgramme(file)) {
     const days = eventDays(event)
     const window = { from: days[0]?.from ?? 0, to: (days.at(-1)?.to ?? 1) - 1 }
-    const read = readProgramme(file.bytes, { zone, window, isRoom: sheets.isRoom, kindNames })
+    const read = readProgramme(file.bytes, {
+      zone,
+      window,
+      isRoom: sheets.isRoom,
+      kindNames,
+      minutes: MINUTES_UNTIL_ANSWERED,
+    })
     const importer = programmeImporter(read, sheets, {
       ...situation,
       participants: roster.participants,

@@ -69,23 +69,47 @@ const partsOf = (text: string, between: RegExp): string[] =>
     .map((part) => withoutRemark(part.trim()))
     .filter((part) => part !== "" && !isOnline(part))
 
-function listedRooms(text: string): string[] {
+type IsRoom = (name: string) => boolean
+
+function listedRooms(text: string, isRoom: IsRoom): string[] {
+  if (isRoom(text)) return [text]
   const close = partsOf(text, CLOSE)
   const numbered = close.length > 1 ? numberedRooms(close) : null
   if (numbered) return numbered
   const loose = partsOf(text, LOOSE)
   // A single part is the room that stood beside an online place: 第一会议室 + 腾讯会议.
-  return loose.length === 1 || loose.every((part) => ROOM.test(part)) ? loose : [withoutRemark(text)]
+  return loose.length === 1 || loose.every((part) => isRoom(part) || ROOM.test(part)) ? loose : [withoutRemark(text)]
+}
+
+/** What an invitation says beside the name of its program: a number, a password, an address. */
+const DIAL_IN = /\d{4}|\d{3} \d{3}|[:：]|pass(?:code|word)|密码/iu
+
+/** The rooms behind the name of a program, as Outlook writes a hybrid meeting: "Microsoft Teams Meeting; Library". */
+function roomsBehindOnline(text: string, isRoom: IsRoom): string[] {
+  return text.split(/[;；\n]/u).flatMap((written, at) => {
+    const part = written.replace(/https?:\/\/\S+/giu, "").trim()
+    if (part === "") return []
+    if (at > 0 && !isOnline(part))
+      return DIAL_IN.test(part) && !isRoom(part) && !ROOM.test(part) ? [] : listedRooms(part, isRoom)
+    const pieces = part.split(/[()（）|]| [-–] /u).flatMap((piece) => partsOf(piece, LOOSE))
+    return pieces.filter((piece) => isRoom(piece) || ROOM.test(piece))
+  })
 }
 
 /**
  * The rooms a text about a place names, as written and each once. Online meetings have no room, and one text may name
- * several rooms (第一会议室；第二会议室). A text that is no list of rooms is one place (云溪宾馆，第一会议室).
+ * several rooms (第一会议室；第二会议室). A text that is no list of rooms is one place (云溪宾馆，第一会议室). `isRoom`: the known
+ * rooms, which count before any word.
  */
-export function roomsIn(place: string): string[] {
+export function roomsIn(place: string, isRoom: IsRoom = () => false): string[] {
   const text = singleGaps(place.trim()).replace(LABEL, "").replace(MOVED, "$1")
-  if (text === "" || isOnline(text)) return []
+  if (text === "") return []
+  if (isRoom(text)) return [text]
+  if (isOnline(text)) return [...new Set(roomsBehindOnline(text, isRoom))]
   const parts = partsOf(text, /[;；\n]/u)
-  const apart = parts.length === 1 || parts.every((part) => ROOM.test(part) || /\d$/.test(part))
-  return [...new Set((apart ? parts : [text]).flatMap(listedRooms))]
+  // Calendar programs put a semicolon between places, whatever these are called.
+  const isListed = !/[\n\p{sc=Han}]/u.test(text)
+  const apart =
+    parts.length === 1 || isListed || parts.every((part) => isRoom(part) || ROOM.test(part) || /\d$/.test(part))
+  return [...new Set((apart ? parts : [text]).flatMap((part) => listedRooms(part, isRoom)))]
 }

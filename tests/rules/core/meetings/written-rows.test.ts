@@ -494,12 +494,12 @@ describe("what a title or a note says of its meeting", () => {
 })
 
 test.each([
-  ["8:30-11:30", "2:30-5:00", "14:30-17:00", "afternoon_assumed"],
-  ["8:30-11:30", "02:30-05:00", "02:30-05:00", "night_time"],
-  ["8:30-11:30", "5:30-13:00", "05:30-13:00", "night_time"],
-  ["22:00-24:00", "2:30-5:00", "02:30-05:00", "night_time"],
-])("in a file that also writes 16:00, below %s, %s is %s", (above, time, expected, code) => {
+  ["8:30-11:30", "2:30-5:00", "03-05 14:30-17:00", ["afternoon_assumed"]],
+  ["8:30-11:30", "02:30-05:00", "03-05 02:30-05:00", ["night_time"]],
+  ["8:30-11:30", "5:30-13:00", "03-05 05:30-13:00", ["night_time"]],
+  ["22:00-24:00", "2:30-5:00", "03-06 02:30-05:00", ["night_time", "after_midnight"]],
+])("in a file that also writes 16:00, below %s, %s is %s", (above, time, expected, codes) => {
   const rows = [above, time, "16:00-17:30"].map((cell, index) => ["3月5日", cell, `会${index}`])
   const found = read(sheet(["日期", "时间", "会议"], ...rows))
-  expect([found[1], ...found.slice(3)]).toEqual([`会1 03-05 ${expected}`, `3 ${code}`])
+  expect([found[1], ...found.slice(3)]).toEqual([`会1 ${expected}`, ...codes.map((code) => `3 ${code}`)])
 })

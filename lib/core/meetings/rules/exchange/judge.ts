@@ -1,21 +1,25 @@
 import type { Ask, Importer, Judged } from "@/lib/core/imports/rules/judge"
 import type { Reshaped } from "@/lib/core/imports/schema/list"
 import { resolveLocalTime } from "@/lib/kernel/clock-change"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { askMinutes } from "../import/ask-minutes"
 import { askNamesake } from "../import/ask-namesake"
 import { askRoom, assumedRoomsNote, withRoomsTogether } from "../import/ask-room"
+import { namesById } from "../import/billed"
 import type { SheetContext } from "../import/by-values"
 import type { SCHEDULE_COLUMNS, ScheduleRow } from "../import/fields"
 import type { Situation } from "../import/judge"
 import { SCHEDULE } from "../import/list"
 import { askRepeatedTime } from "../import/repeated-time"
+import { timetableOf } from "../import/timetable"
 import { changeOf, showTimes, takesChange, titlesNote } from "../import/verdicts"
 import { isZone } from "./local-time"
-import { matchedRoomTitle } from "./match-rooms"
-import { type ProgrammeContext, type ProgrammePlan, planProgramme } from "./plan-programme"
+import { matchedRoomId, matchedRoomTitle } from "./match-rooms"
+import { type ProgrammeContext, type ProgrammePlan, planProgramme, toldOf } from "./plan-programme"
 import { MAX_MEETINGS, type ProgrammeMeeting, type ProgrammeRead, roomNamesOf } from "./programme"
 import { askUnreadKeys } from "./unread-keys"
 
@@ -97,7 +101,13 @@ export function programmeImporter(
       const row = all[at]
       if (!row || row.status !== undefined) return []
       if (meeting.room !== meetings[at]?.room) row.values.room ??= meeting.room
-      const timed = withChosenTimes(mended(meeting, row), row, zone)
+      const minutes = meeting.isOpenEnded ? askMinutes(row) : meeting.to - meeting.from
+      if (minutes === null) {
+        row.note(null, "end_declined", "note")
+        row.settle("skipped")
+        return []
+      }
+      const timed = withChosenTimes({ ...mended(meeting, row), to: meeting.from + minutes }, row, zone)
       return meeting.floating && row.isStopped ? [] : [{ row, meeting: timed }]
     })
     const rows = read.map(({ row }) => row)
@@ -131,7 +141,21 @@ export function programmeImporter(
       row.settle(action === "skip" ? "skipped" : action === "error" ? "waiting" : action, changes.map(changeOf))
     }
     const notes = programme.notes.slice(0, NOTES).map(({ code, ...data }) => ({ code: `exchange.notes.${code}`, data }))
+    const held = plan.items.map(({ values }) => values).filter(({ cancelled }) => !cancelled)
+    const rooms = held.flatMap(({ room, otherRooms }) => [room, ...otherRooms])
+    const titles = new Map(
+      [...groupedBy(rooms, (room) => matchedRoomId(room) ?? "")].map(([id, [room]]) => [
+        id,
+        room ? matchedRoomTitle(room, context.rooms) : "",
+      ]),
+    )
     return {
+      timetable: timetableOf(
+        held.map((values) => toldOf(values)),
+        titles,
+        context.event.zone,
+        namesById(context.participants),
+      ),
       writes: plan,
       notes: [...assumedRoomsNote(plan.unknownRooms), ...notes, ...titlesNote("schedule_not_in_file", plan.notInFile)],
     }

@@ -192,7 +192,7 @@ function problemsOf(incoming: ProgrammeMeeting, people: ReturnType<typeof values
 const roomAt = (roomId: string | null): RoomMatch => (roomId === null ? { kind: "none" } : { kind: "room", roomId })
 
 /** What the file says of a meeting, with what it cannot say as it stands in the plan. */
-const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told => ({
+export const toldOf = (values: ProgrammeValues, found?: MeetingPlan): Told => ({
   ...values,
   layout: found?.layout ?? "",
   agenda: found?.agenda ?? [],

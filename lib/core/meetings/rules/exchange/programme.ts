@@ -39,6 +39,8 @@ export type ProgrammeMeeting = {
   series: string | null
   /** Which times a calendar gave without a zone. With "start", the end follows from a length. */
   floating?: "start" | "both"
+  /** The file gives no end, so it has the length of `ReadInput.minutes`. */
+  isOpenEnded?: true
 }
 
 export const roomNamesOf = ({ room, otherRooms = [] }: ProgrammeMeeting): string[] =>
@@ -50,6 +52,8 @@ export type ProgrammeNote =
   | { code: "encoding_assumed"; line: number; encoding: string }
   | { code: "all_day_left_out" | "all_day_read"; line: number; title: string }
   | { code: "no_end_left_out" | "free_left_out"; line: number; title: string }
+  | { code: "all_free_read"; line: number }
+  | { code: "room_from_name"; line: number; room: string }
   | { code: "series"; line: number; title: string; count: number }
   | { code: "series_endless"; line: number; title: string; count: number; from: string; to: string }
   | { code: "series_over" | "following_alone"; line: number; title: string }
@@ -97,6 +101,7 @@ type FaultCode =
   | "time_in_gap"
   | "duration_unreadable"
   | "ends_before_start"
+  | "end_missing"
   | "too_long"
   | "rule_unreadable"
   | "rule_too_frequent"
@@ -123,6 +128,8 @@ export type ReadInput = {
   window: Window | null
   /** True for the name of a known room, which is never taken apart (第一、二会议室 may be one room). */
   isRoom?: (name: string) => boolean
+  /** How long an entry without an end lasts. Without it, such an entry is left out. */
+  minutes?: number | null
   /** The office's names for kinds, by which a calendar's category is told from a track. */
   kindNames?: KindNames
   /** It is somebody's own calendar: entries of whole days and of any length take their time. */

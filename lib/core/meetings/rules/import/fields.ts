@@ -94,6 +94,11 @@ export const SCHEDULE_COLUMNS = {
     headings: "时长|会议时长|持续时间|Duration|Length|Scheduled duration",
     kind: written("a length such as 1.5小时"),
   },
+  repeats: {
+    headings:
+      "重复|重复规则|重复方式|是否重复|周期|频率|Repeats|Repeat|Recurrence|Recurrence pattern|Recurring|Recurs|Frequency",
+    kind: written("每天, 每周 or Daily, with a last day or a number of times"),
+  },
   venue: { headings: "场馆|楼宇|Venue|Area", kind: text },
   room: {
     headings:

@@ -12,10 +12,12 @@ import { assumedAttendees, everybodyText, withAttendees } from "../attendees"
 import { readRoomChoice, type UnknownRoom } from "../exchange/match-rooms"
 import { NAMED_ROLES, namedFor } from "../named-roles"
 import { roomIdsOf } from "../rooms"
+import { askMinutes } from "./ask-minutes"
 import { askNamesake } from "./ask-namesake"
 import { askRoom, assumedRoomsNote, type House, withRoomsTogether } from "./ask-room"
 import { namesById } from "./billed"
 import type { ImportedMeeting } from "./by-hand"
+import type { SheetContext } from "./by-values"
 import type { ScheduleRow } from "./fields"
 import { roomKey } from "./find-room"
 import { planImport, type ScheduleImport } from "./plan-import"
@@ -24,6 +26,7 @@ import { readSchedule } from "./read-schedule"
 import { askRepeatedTime } from "./repeated-time"
 import type { ScheduleProblem } from "./schema"
 import { roomNames, type ScheduleSheets, scheduleSheets } from "./sheets"
+import { timetableOf } from "./timetable"
 import { changeOf, showTimes, takesChange, titlesNote } from "./verdicts"
 
 /** The plan with which a file is compared. `imported`: what earlier files said, by meeting id. */
@@ -34,13 +37,6 @@ export type Situation = House & {
 
 /** The id of a room that is still to be made is its key. */
 export type ScheduleWrites = { readonly items: ScheduleImport["items"]; readonly newRooms: readonly UnknownRoom[] }
-
-const WITHOUT_END: Doubt = {
-  key: "without_end",
-  code: "without_end",
-  options: plainOptions("minutes30", "minutes60", "minutes90", "minutes120", "minutes180", "skip"),
-  lasting: [],
-}
 
 const MOVED: Doubt = {
   key: "moved",
@@ -97,12 +93,7 @@ function asksOf(
       const [earlier, other] = namesakes.filter(({ id }) => chairs.includes(id))
       return earlier && !other ? earlier.id : askNamesake(rowAt(place), title, namesakes)
     },
-    minutes(place) {
-      const row = rowAt(place)
-      const answer =
-        row?.ask(row.hasColumn("from") ? "from" : "time", WITHOUT_END, textOf(row.values.title)) ?? "minutes60"
-      return Number(answer.replace("minutes", "")) || null
-    },
+    minutes: (place) => askMinutes(rowAt(place)),
     room(place, name, nearest) {
       const answer = askRoom((doubt) => rowAt(place)?.ask("room", doubt), { name, nearest }, house)
       const choice = readRoomChoice(answer, house.rooms)
@@ -159,13 +150,13 @@ function attendeeNotes(
 export function judgeSchedule(
   rows: readonly ScheduleRow[],
   ask: Ask,
-  context: ScheduleContext & { readonly when: WhenReader },
+  context: ScheduleContext & Pick<SheetContext, "when" | "isRoom">,
   { existing, imported, ...house }: Situation,
 ): Judged<ScheduleWrites> {
   const found = sheetsOfRows(rows, context.when, context)
   const { rowAt } = found
   const newRooms = new Map<string, UnknownRoom>()
-  const asked = withRoomsTogether(house, roomNames(found.sheets), rows[0]?.source.doubts)
+  const asked = withRoomsTogether(house, roomNames(found.sheets, context.isRoom), rows[0]?.source.doubts)
   const read = readSchedule(found.sheets, {
     ...context,
     asks: asksOf(found, asked, newRooms, existing),
@@ -185,9 +176,10 @@ export function judgeSchedule(
     const text = assumed.get(entry)
     return text ? withAttendees(entry, text, context.roster) : entry
   })
+  const nameOf = namesById(context.roster.participants)
   const plan = planImport({ ...read, entries }, existing, rooms, context.zone, {
     imported,
-    nameOf: namesById(context.roster.participants),
+    nameOf,
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
     keptAt: (place) => rowAt(place)?.kept ?? [],
     isMoved: (entry) => rowAt(entry)?.ask("title", MOVED, entry.title) === "sameRecord",
@@ -230,6 +222,12 @@ export function judgeSchedule(
   const headings = items.filter(({ entry, action }) => entry.row === 0 && action === "create")
   return {
     writes: { items, newRooms: usedRooms },
+    timetable: timetableOf(
+      plan.items.map(({ entry }) => entry),
+      titles,
+      context.zone,
+      nameOf,
+    ),
     notes: [
       ...read.notes,
       ...attendeeNotes(assumed, items),

@@ -1,10 +1,13 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { List, Reshaped } from "@/lib/core/imports/schema/list"
-import { isBlank, linesOf, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { daysInText } from "@/lib/kernel/when/plain"
 import type { SheetContext } from "./by-values"
 import { SCHEDULE_COLUMNS } from "./fields"
-import { findGrid } from "./grid/layout"
+import { chosenGrid, findGrid, type Grid } from "./grid/layout"
 import { readGrid } from "./grid/records"
+import { namesSpeakers } from "./grid/shape"
+import { numberedLines } from "./row-parts"
 import type { SheetRecord } from "./schema"
 import { tellColumns } from "./tell-columns"
 import { readTextLines } from "./text-lines"
@@ -26,10 +29,10 @@ function reshaped(records: readonly SheetRecord[]): Pick<Reshaped, "fields" | "r
 }
 
 /** A sheet whose cells are meetings, with days, times, rooms or people at its edges. */
-function asGrid(table: Table, { when, isRoom }: SheetContext): Reshaped | null {
-  const grid = findGrid(table, when)
-  if (!grid) return null
-  const { records, notes } = readGrid(table, grid, when, isRoom)
+function asGrid(table: Table, grid: Grid, context: SheetContext, readsSpeakers = true): Reshaped {
+  const names = new Set<string>()
+  const isSpeaker = (text: string): boolean => readsSpeakers && namesSpeakers(text) && Boolean(names.add(text))
+  const { records, notes } = readGrid(table, grid, context, isSpeaker)
   const above = table.rows.slice(0, grid.head).flatMap((row) => row.filter((cell) => !isBlank(cell)).map(textOf))
   // The first weekday is that of the first day in the title: together they tell the year.
   const [day] = above.flatMap(daysInText)
@@ -37,12 +40,32 @@ function asGrid(table: Table, { when, isRoom }: SheetContext): Reshaped | null {
   const labels = [...grid.columns.values()].map((label) => label.day ?? "")
   const weekday = [...labels, ...before].find((text) => text !== "") ?? ""
   const titles = day && /^(?:星期|周)\S$/.test(weekday) ? [...above, `${day.split(/[-至到]/)[0]}（${weekday}）`] : above
-  return { ...reshaped(records), titles, notes, isSure: true }
+  const read: Reshaped = {
+    ...reshaped(records),
+    titles,
+    notes,
+    isSure: true,
+    grid: grid.isGuessed ? "guessed" : "sure",
+  }
+  if (names.size === 0) return read
+  const data = { names: { list: [...names].slice(0, 3) } }
+  const doubt = {
+    key: "grid_speakers",
+    code: "grid_speakers",
+    data,
+    options: plainOptions("yes", "no"),
+    assumed: "yes",
+    lasting: [],
+  }
+  return {
+    ...read,
+    choice: { doubt, reshape: (answer) => (answer === "yes" ? read : asGrid(table, grid, context, false)) },
+  }
 }
 
 /** A sheet that is read line by line. It needs a meeting with a clock time. */
 function asText(table: Table, { when, isRoom }: SheetContext): Reshaped | null {
-  const { records, titles } = readTextLines(linesOf(table), when, isRoom)
+  const { records, titles } = readTextLines(numberedLines(table, when), when, isRoom)
   const titled = records.filter(({ cells }) => cells.title)
   if (!titled.some(({ cells }) => (when(cells.time, "clock")?.spans.length ?? 0) > 0)) return null
   const notes = [{ code: "read_by_content", data: { sheet: table.sheet, count: titled.length } }]
@@ -76,8 +99,12 @@ export const SCHEDULE: List<SheetContext, typeof SCHEDULE_COLUMNS> = {
   repeats: true,
   readsAllLines: true,
   tell: tellColumns,
-  reshape(table, { first, known, hasMain }, context) {
+  mayBeGrid: (table, context) => chosenGrid(table, context) !== null,
+  reshape(table, { first, known, hasMain }, context, shape) {
+    const grid =
+      shape === "list" ? null : (findGrid(table, context) ?? (shape === "grid" ? chosenGrid(table, context) : null))
+    if (grid) return asGrid(table, grid, context)
     const isList = (known >= (hasMain ? 2 : 3) || headsAllColumns(table, first)) && isHeadings(table, first)
-    return asGrid(table, context) ?? (isList ? null : asText(table, context))
+    return isList || shape === "list" ? null : asText(table, context)
   },
 }

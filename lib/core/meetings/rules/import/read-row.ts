@@ -86,7 +86,7 @@ function roomsOf(
   const titled = (room: string): string => roomTitle({ venueName: venue, name: room })
   const whole = findRoom(titled(place), rooms)
   if (whole.roomId !== null) return [whole.roomId]
-  const parts = roomsIn(place)
+  const parts = roomsIn(place, (part) => findRoom(titled(part), rooms).roomId !== null)
   const found = parts.map((part) => findRoom(titled(part), rooms).roomId)
   if (found.every((id) => id !== null)) return [...new Set(found)]
   if (ask) {

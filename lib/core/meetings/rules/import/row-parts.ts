@@ -1,5 +1,5 @@
 import { NUMBERED } from "@/lib/kernel/official/typed-list"
-import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, linesOf, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import type { ScheduleField } from "./fields"
 import { cellsOf, meetingsIn } from "./grid/cell-text"
@@ -77,6 +77,16 @@ function withoutAgenda(record: SheetRecord): SheetRecord {
   if (first < 1) return record
   const note = [...lines.slice(first), ...linesIn(textOf(record.cells.note))].join("\n")
   return { ...record, cells: { ...record.cells, title: lines.slice(0, first).join("\n"), note } }
+}
+
+/** The rows of a sheet without headings as lines of text. A row with several times in one cell gives a line for each. */
+export function numberedLines(table: Table, read: WhenReader): { row: number; text: string }[] {
+  return linesOf(table).flatMap((text, at) => {
+    const cells = (table.rows[at] ?? []).map((cell) => linesIn(textOf(cell)))
+    const times = cells.find((lines) => lines.length > 1 && lines.every((line) => read(line, "clock")?.spans.length))
+    if (!times || cells.some(({ length }) => length > 1 && length !== times.length)) return { row: at + 1, text }
+    return times.map((_, part) => ({ row: at + 1, text: cells.map((lines) => lines[part] ?? lines[0]).join("\t") }))
+  })
 }
 
 /** A record for each meeting of a row. Line n of one cell goes with line n of the others; a cell of one line holds for all. */

@@ -9,6 +9,8 @@ import type { Written, WrittenSpan } from "@/lib/kernel/when/written"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { DaySense } from "./day-sense"
 import type { ScheduleField } from "./fields"
+import { EVENING_BEGINS, NIGHT_ENDS } from "./grid/slots"
+import { repeatedDays } from "./repeats"
 import { type Cells, minutesAt, RowReader, type Tell, type TimeContext, weekdayIn } from "./row-reader"
 
 /**
@@ -126,6 +128,18 @@ function isOfficeHours(row: RowReader, day: string, { spans, field }: RowParts, 
   return !above.times.some(({ from, to }) => to > at(0) && (from < at(6) || from >= at(18)))
 }
 
+/** A programme lists the small hours below the evening that they follow, under that evening's day. A timestamp means what it says, and so does 3月5日凌晨. */
+function goesOnPastMidnight(
+  row: RowReader,
+  day: string,
+  { timeCell, dayCell, spans }: RowParts,
+  above: Above,
+): boolean {
+  if (timeCell?.days.length || dayCell?.spans.length || (dayCell && spans[0]?.from.half === "night")) return false
+  const at = (clock: number): number => minutesAt(day, clock, row.context.zone, null) ?? 0
+  return above.day === day && above.times.some(({ from, to }) => to > at(EVENING_BEGINS) && from < at(DAY + NIGHT_ENDS))
+}
+
 /** Every stretch of time on every day. */
 function timesOn(row: RowReader, days: readonly string[], parts: RowParts, above: Above): readonly Interval[] {
   const { field, toDay } = parts
@@ -140,7 +154,11 @@ function timesOn(row: RowReader, days: readonly string[], parts: RowParts, above
   return days.flatMap((day) =>
     clocks.flatMap((clock, index) => {
       const span = spans[index]
-      return ("problem" in clock || !span ? null : row.interval(day, span, clock, field)) ?? []
+      if ("problem" in clock || !span) return []
+      const isLate =
+        days.length === 1 && clock.from < NIGHT_ENDS && !span.to?.day && goesOnPastMidnight(row, day, parts, above)
+      if (isLate) row.tell("after_midnight", field, { day: dayAfter(day, 1) }, "warning")
+      return row.interval(isLate ? dayAfter(day, 1) : day, span, clock, field) ?? []
     }),
   )
 }
@@ -171,11 +189,12 @@ export function readRowTime(
     const times = withoutTime(row, parts, above)
     return { times, above: { ...next, times }, bad: row.bad }
   }
-  const days = own ?? (above.day === null ? [] : [above.day])
-  if (days.length === 0) {
+  const first = own ?? (above.day === null ? [] : [above.day])
+  if (first.length === 0) {
     row.tell(above.unreadable ? "day_above_unreadable" : parts.dayCell ? "day_only_weekday" : "day_missing", "day")
     return { times: [], above: next, bad: true }
   }
+  const days = repeatedDays(row, first)
   row.checkWeekday(days[0], parts.dayCell ?? parts.timeCell)
   const lastDay = parts.toDay ? (row.days(parts.toDay, "toDay", days[0] ?? null)?.[0] ?? null) : null
   const clocks = parts.spans.flatMap(({ from, to }) => [from, ...(to ? [to] : [])])

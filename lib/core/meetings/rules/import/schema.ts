@@ -32,6 +32,8 @@ export type ScheduleProblemCode =
   | "afternoon_assumed"
   | "night_time"
   | "next_day"
+  | "after_midnight"
+  | "repeats_unreadable"
   | "half_disagrees"
   | "all_day"
   | "remark_unread"

@@ -64,7 +64,7 @@ function linesAbove({ source: { section } }: ScheduleRow, isFirst: boolean): She
 }
 
 /** The rooms that the sheets name, as written and in order. */
-export function roomNames(sheets: readonly ScheduleSheet[]): string[] {
+export function roomNames(sheets: readonly ScheduleSheet[], isRoom: (name: string) => boolean): string[] {
   const places = new Map<string, { venueName: string; place: string }>()
   const lineOf = (cell: Cell | undefined): string => textOf(cell).replace(/\s+/g, " ").trim()
   for (const { cells, alone, looks } of sheets.flatMap(({ records }) => records)) {
@@ -73,7 +73,7 @@ export function roomNames(sheets: readonly ScheduleSheet[]): string[] {
     if (alone === undefined && !looks) places.set(`${venueName}\n${place}`, { venueName, place })
   }
   const names = [...places.values()].flatMap(({ venueName, place }) =>
-    roomsIn(place).map((name) => roomTitle({ venueName, name })),
+    roomsIn(place, isRoom).map((name) => roomTitle({ venueName, name })),
   )
   return [...new Set(names.map(lineOf))]
 }

@@ -38,6 +38,8 @@ function whenFirst(line: string, read: WhenReader): Start | null {
   if (!BEGINS_AS_WHEN.test(line)) return null
   for (let end = Math.min(line.length, LONGEST_WHEN); end > 1; end--) {
     const when = line.slice(0, end)
+    // A further cell without a figure is the title, although 全天报到 could be part of a time.
+    if (/\d[:：]\d\d[^\t]*\t+[^\t\d]+$/u.test(when)) continue
     const whole =
       end === line.length || (ENDS_AS_WHEN.test(when) && !/^(?:\d|\s*[-—–~～至]+\s*\d)/u.test(line.slice(end)))
     const written = whole ? read(when.replace(/\t+/g, " "), "clock") : null
@@ -51,7 +53,7 @@ function whenFirst(line: string, read: WhenReader): Start | null {
 type Block = { row: number; when: string; lines: string[]; numbered: boolean }
 
 function recordsOf({ row, when, lines }: Block, read: WhenReader, isRoom: (text: string) => boolean): SheetRecord[] {
-  const meetings = meetingsIn(lines.join("\n"), read, isRoom)
+  const meetings = meetingsIn(lines.join("\n"), read, isRoom, { isTimed: hasClock(when, read) })
   if (meetings.length === 0) return [{ row, cells: { time: when } }]
   return meetings.map((meeting, part) => {
     const cells = cellsOf(meeting)
@@ -104,12 +106,12 @@ function beginning(text: string, next: string, open: Block | null, read: WhenRea
  * `titles`: the lines before the first day or meeting.
  */
 export function readTextLines(
-  written: readonly string[],
+  written: readonly { row: number; text: string }[],
   read: WhenReader,
   isRoom: (text: string) => boolean,
 ): { records: SheetRecord[]; titles: string[] } {
   const lines = written
-    .map((text, index) => ({ row: index + 1, text: withoutBlackBrackets(text.trim()).trim() }))
+    .map(({ row, text }) => ({ row, text: withoutBlackBrackets(text.trim()).trim() }))
     .filter(({ text }) => text !== "")
   const pieces: (Block | SheetRecord)[] = []
   const titles: string[] = []

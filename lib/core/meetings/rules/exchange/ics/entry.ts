@@ -1,6 +1,6 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { isMeetingKind, kindFromWords } from "../../../schema/kinds"
-import { roomsIn } from "../../places"
+import { isOnline, roomsIn } from "../../places"
 import { type ProgrammeNote, type ProgrammePerson, type ReadInput, type ReportFault, shorten } from "../programme"
 import { type Component, properties, property } from "./components"
 import { type ContentLine, listValue, textValue } from "./content-lines"
@@ -31,6 +31,7 @@ export type Entry = {
   free: boolean
   start: IcsTime
   length: Length
+  isOpenEnded: boolean
   /** The occurrence of a recurring entry that this one replaces. `following`: and all after it. */
   replaces: { time: IcsTime; following: boolean } | null
   rules: readonly ContentLine[]
@@ -47,7 +48,10 @@ export type EntryInput = {
   notes: ProgrammeNote[]
   /** The calendar is a cancellation (METHOD:CANCEL). */
   cancelling: boolean
-} & Pick<ReadInput, "isRoom" | "kindNames">
+  /** The room whose calendar this is, or "". */
+  ownRoom: string
+  personId: (address: string, name: string) => string
+} & Pick<ReadInput, "isRoom" | "kindNames" | "minutes" | "ofOnePerson">
 
 const textOf = (component: Component, name: string): string => textValue(property(component, name)?.value ?? "").trim()
 const plainOf = (component: Component, name: string): string =>
@@ -109,10 +113,19 @@ const unreadIn = ({ lines }: Component): Map<string, string> =>
     ].map(([name, same]) => [name.replace(/^X-/, ""), same.map(({ value }) => textValue(value).trim()).join("; ")]),
   )
 
+/** The rooms that an entry names as its place, and the known ones that it has booked besides. */
+function roomsOf(component: Component, place: string, { isRoom, ownRoom }: EntryInput): string[] {
+  const booked = bookedRooms(component)
+  const named = roomsIn(place, (name) => booked.includes(name) || isRoom?.(name) === true)
+  const isFurther = (name: string): boolean => isRoom?.(name) === true && named.every((other) => isRoom(other))
+  const rooms = [...new Set([...named, ...booked.filter((name) => named.length === 0 || isFurther(name))])]
+  return rooms.length === 0 && ownRoom !== "" ? [ownRoom] : rooms
+}
+
 /** Reads a VEVENT. Null when it is left out (a reminder) or invalid; both are reported. */
 export function readEntry(component: Component, input: EntryInput): Entry | null {
   const { line } = component
-  const { times, tell, notes, cancelling, isRoom } = input
+  const { times, tell, notes, cancelling, minutes } = input
   const place = textOf(component, "LOCATION")
   // Private appointments come without their title. They take their time all the same.
   const title = textOf(component, "SUMMARY") || place || "—"
@@ -127,19 +140,21 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
   const free = !cancelled && isFree(component)
   const start = times.time(startLine, title)
   if (!start) return null
-  const length = lengthOf(component, start, title, input)
-  if (length === "told") return null
+  const written = lengthOf(component, start, title, input)
+  if (written === "told") return null
+  const rooms = roomsOf(component, place, input)
+  const length = written ?? (minutes && !free ? { days: 0, minutes } : null)
   if (length === null) {
-    notes.push({ code: "no_end_left_out", line, title: shorten(title) })
+    // A reminder takes no room.
+    if (rooms.length > 0 && !free && !cancelled && !input.ofOnePerson)
+      tell(line, "end_missing", { title: shorten(title) })
+    else notes.push({ code: "no_end_left_out", line, title: shorten(title) })
     return null
   }
-  if (free) notes.push({ code: "free_left_out", line, title: shorten(title) })
   const replaces = replacedBy(component, start, title, input)
   if (replaces === "told") return null
   const sequence = Number(property(component, "SEQUENCE")?.value ?? 0)
   const stamp = property(component, "LAST-MODIFIED") ?? property(component, "DTSTAMP")
-  const named = place !== "" && isRoom?.(place) ? [place] : roomsIn(place)
-  const rooms = named.length > 0 ? named : bookedRooms(component)
   const categories = properties(component, "CATEGORIES").flatMap(({ value }) => listValue(value))
   const isKind = (category: string): boolean => isMeetingKind(kindFromWords(category, input.kindNames))
   const dates = (name: string) =>
@@ -150,6 +165,7 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
     title,
     start,
     length,
+    isOpenEnded: written === null,
     replaces,
     rooms,
     cancelled,
@@ -157,10 +173,10 @@ export function readEntry(component: Component, input: EntryInput): Entry | null
     kind: categories.find(isKind) ?? "",
     track: categories.find((category) => !isKind(category)) ?? "",
     description: textOf(component, "DESCRIPTION"),
-    people: peopleOf(component),
+    people: peopleOf(component, input.personId),
     unread: unreadIn(component),
     // The address of an online meeting is not lost.
-    note: named.length === 0 ? place : "",
+    note: isOnline(place) || /https?:/i.test(place) ? place : "",
     sequence: Number.isInteger(sequence) && sequence >= 0 ? sequence : 0,
     changed: readStamp(stamp?.value ?? "")?.wall ?? 0,
     rules: properties(component, "RRULE"),

@@ -50,6 +50,7 @@ function meetingAt(entry: Entry, id: string, series: string | null, from: number
     series,
   }
   const hasOwnEnd = "end" in entry.length && entry.rules.length + entry.added.length === 0
+  if (entry.isOpenEnded) meeting.isOpenEnded = true
   if (start.floating) meeting.floating = hasOwnEnd ? "both" : "start"
   return meeting
 }

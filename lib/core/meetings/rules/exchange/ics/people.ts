@@ -24,7 +24,10 @@ const isThing = (line: ContentLine): boolean =>
 const isAway = (line: ContentLine): boolean => /^(?:DECLINED|DELEGATED)$/.test(paramOf(line, "PARTSTAT"))
 
 /** The people of an entry, its organiser included. Null when it names nobody. */
-export function peopleOf(component: Component): ProgrammePerson[] | null {
+export function peopleOf(
+  component: Component,
+  idOf: (address: string, name: string) => string,
+): ProgrammePerson[] | null {
   const attendees = properties(component, "ATTENDEE")
   const organisers = properties(component, "ORGANIZER").filter(
     (line) => mailOf(line) !== "" || !line.value.includes("@"),
@@ -34,7 +37,7 @@ export function peopleOf(component: Component): ProgrammePerson[] | null {
   const away = new Set<string>()
   for (const line of [...attendees, ...organisers]) {
     const name = nameOf(line)
-    const id = mailOf(line) || name
+    const id = mailOf(line) === "" ? name : idOf(mailOf(line), name)
     if (isAway(line)) away.add(id)
     if (isThing(line) || id === "" || people.has(id)) continue
     const role = paramOf(line, "ROLE")

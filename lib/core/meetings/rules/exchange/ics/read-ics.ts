@@ -1,4 +1,5 @@
 import { DAY } from "@/lib/kernel/day-minutes"
+import { isPlace } from "../../places"
 import {
   faultList,
   MAX_MEETINGS,
@@ -12,6 +13,7 @@ import {
   Unreadable,
   type Window,
 } from "../programme"
+import { idsByAddress } from "../shared-address"
 import { type Component, componentsOf, property } from "./components"
 import { contentLines, textValue } from "./content-lines"
 import { withoutCopies } from "./copies"
@@ -61,14 +63,19 @@ export function readCalendars(calendars: readonly Component[], input: ReadInput,
   const zoneOf = zoneFinder(calendars)
   const named = head("X-WR-TIMEZONE") === "" ? null : zoneOf(head("X-WR-TIMEZONE"))
   const times = timeReader(named ?? input.zone, zoneOf, tell)
+  const personId = idsByAddress()
   const entries = calendars.flatMap((calendar) => {
     const cancelling = property(calendar, "METHOD")?.value.trim().toUpperCase() === "CANCEL"
     const events = calendar.children.filter(({ name }) => name === "VEVENT")
-    return events.flatMap((event) => readEntry(event, { ...input, times, tell, notes, cancelling }) ?? [])
+    const ownRoom = roomOfCalendar(calendar, input)
+    if (ownRoom !== "") notes.push({ code: "room_from_name", line: calendar.line, room: ownRoom })
+    return events.flatMap(
+      (event) => readEntry(event, { ...input, times, tell, notes, cancelling, ownRoom, personId }) ?? [],
+    )
   })
   const { line, count } = times.assumed()
   if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: input.zone, count })
-  const whole = withoutAddresses(withoutCopies(entries, notes)).map((entry) =>
+  const whole = withoutAddresses(withoutCopies(settleFreeTime(entries, input, notes), notes)).map((entry) =>
     wholeDays({ ...entry, ofOnePerson: input.ofOnePerson }, notes),
   )
   const meetings = meetingsOf(whole, input.window, { tell, notes, failed: { rules: 0 } })
@@ -81,6 +88,35 @@ export function readCalendars(calendars: readonly Component[], input: ReadInput,
     meetings: meetings.sort((a, b) => a.line - b.line || a.from - b.from),
   }
   return { programme, entries: entries.length }
+}
+
+/** The room after which a calendar is named, as that of a room's mailbox is: "Library", "Library bookings". */
+function roomOfCalendar(calendar: Component, { isRoom, ofOnePerson }: ReadInput): string {
+  const name = textValue((property(calendar, "NAME") ?? property(calendar, "X-WR-CALNAME"))?.value ?? "").trim()
+  if (name === "" || ofOnePerson) return ""
+  const bare = name.replace(
+    /^(?:calendar|bookings?)\W+|\W+(?:calendar|bookings?|schedule)$|的?(?:日历|日程|预[订约])$/giu,
+    "",
+  )
+  return [name, bare].find((text) => isRoom?.(text)) ?? (!isRoom && isPlace(bare) ? bare : "")
+}
+
+/**
+ * An entry that is marked as free time is a memo. A published programme marks every session so, in order not to block its
+ * subscribers' calendars: where no entry with a time is busy, all are meetings.
+ */
+function settleFreeTime(
+  entries: readonly Entry[],
+  { ofOnePerson }: ReadInput,
+  notes: ProgrammeNote[],
+): readonly Entry[] {
+  const timed = entries.filter(({ start, cancelled }) => !start.date && !cancelled)
+  const isProgramme = !ofOnePerson && timed.every(({ free }) => free)
+  if (isProgramme && timed[0]) notes.push({ code: "all_free_read", line: timed[0].line })
+  const settled = entries.map((entry) => (isProgramme && !entry.start.date ? { ...entry, free: false } : entry))
+  for (const { free, line, title } of settled)
+    if (free) notes.push({ code: "free_left_out", line, title: shorten(title) })
+  return settled
 }
 
 /** An entry of whole days takes its rooms and people from midnight to midnight, day by day; without any it is a memo. */

@@ -67,6 +67,19 @@ const linesOf = (text: string): string[] =>
       .filter((line) => line !== ""),
   )
 
+/** What the labels of a cell already say, and how its speakers are told. */
+type Around = {
+  /** It has a clock time, so 全天 and 上午 are words of its title. */
+  readonly isTimed?: boolean
+  /** It has a room, so Hall and Room are words of its title or of a name. */
+  readonly isPlaced?: boolean
+  readonly isSpeaker?: (text: string) => boolean
+}
+
+const isLatin = (text: string): boolean => !/\p{sc=Han}/u.test(text)
+/** Wax seals (Ben Rook), Wax seals – Ben Rook, Wax seals by Ben Rook. */
+const SPEAKER_BEHIND = /^(.*\S)(?: \(([^()]+)\)| (?:[-–—|/]|by) (.+))$/su
+
 class CellReader {
   readonly all: CellMeeting[] = []
   private current: CellMeeting | null = null
@@ -76,6 +89,7 @@ class CellReader {
   constructor(
     private readonly when: WhenReader,
     private readonly isRoom: (text: string) => boolean,
+    private readonly around: Around,
   ) {}
 
   begin(): CellMeeting {
@@ -95,6 +109,7 @@ class CellReader {
     if (this.isTime(text)) return { time: text, half: "", rest: "" }
     const clock = timeBeside(text, this.when)
     if (clock) return { ...clock, half: "" }
+    if (this.around.isTimed) return { time: "", half: "", rest: text }
     const [, time = "", whole = ""] = ALL_DAY.exec(text) ?? []
     if (time !== "") return { time, half: "", rest: whole }
     const [, half = "", rest = text] = HALF_FIRST.exec(text) ?? []
@@ -102,7 +117,8 @@ class CellReader {
   }
 
   isWhere(text: string): boolean {
-    return this.isRoom(text) || isPlace(text) || isOnline(text)
+    if (this.isRoom(text)) return true
+    return !(this.around.isPlaced && isLatin(text)) && (isPlace(text) || isOnline(text))
   }
 
   /** Which part of a meeting a text in brackets is: 301会议室, 9:00, 张伟、李娜参加. */
@@ -137,8 +153,19 @@ class CellReader {
     if (timed) into.time = timed.time
     const bare = timed?.rest ?? outside
     const [, title = "", place = ""] = into.room === "" ? (PLACE_BEHIND.exec(bare) ?? []) : []
-    if (place !== "" && this.isWhere(place) && !this.isWhere(title)) into.room = place
-    into.title = into.room === place && place !== "" ? title : bare
+    // "Escape room" and "Tour of the Library" are titles.
+    const isLastWord = isLatin(bare) && /^\p{L}+$/u.test(place) && bare === `${title} ${place}`
+    if (place !== "" && !isLastWord && this.isWhere(place) && !this.isWhere(title)) into.room = place
+    into.title = this.withoutSpeaker(into.room === place && place !== "" ? title : bare, into)
+  }
+
+  /** Among words in title case a name does not stand out: "Workshop – Advanced Git" stays whole. */
+  private withoutSpeaker(text: string, into: CellMeeting): string {
+    const [, title = "", inBrackets, behind] = SPEAKER_BEHIND.exec(text.length > 400 ? "" : text) ?? []
+    const name = inBrackets ?? (/ \p{Ll}{4}/u.test(title) ? behind : undefined)
+    if (name === undefined || !this.around.isSpeaker?.(name)) return text
+    into.speaker = name
+    return title
   }
 
   line(written: string): void {
@@ -176,10 +203,12 @@ class CellReader {
   further(text: string, current: CellMeeting): void {
     const own = nothing()
     this.titled(text, own)
+    const name = text.replace(/^(?:by|with|[-–—]) |^\((.*)\)$/iu, "$1")
     if (current.title === "")
       Object.assign(current, Object.fromEntries(Object.entries(own).filter(([, part]) => part !== "")))
     else if (this.isWhere(text.replace(/^[（(](.*)[)）]$/u, "$1")) && current.room === "")
       current.room = text.replace(/^[（(](.*)[)）]$/u, "$1")
+    else if (this.around.isSpeaker?.(name)) current.speaker = clauses([current.speaker, name], officeLocale())
     else if (onlyNames(text)) current.scope = listed([current.scope, text].filter(Boolean), officeLocale())
     else if (own.room !== "" || own.time !== "" || (MEETS.test(text) && MEETS.test(current.title))) {
       this.all.push(own)
@@ -192,10 +221,15 @@ class CellReader {
  * The meetings that a cell of a grid names, each with what stands beside it: 9:00 党组会（第一会议室）, several lines, 地点：礼堂. What
  * belongs to no part of a meeting becomes its note.
  */
-export function meetingsIn(text: string, when: WhenReader, isRoom: (text: string) => boolean): CellMeeting[] {
+export function meetingsIn(
+  text: string,
+  when: WhenReader,
+  isRoom: (text: string) => boolean,
+  around: Around = {},
+): CellMeeting[] {
   const lines = linesOf(text)
   if (lines.length > MOST_LINES) return [{ ...nothing(), title: text }]
-  const reader = new CellReader(when, isRoom)
+  const reader = new CellReader(when, isRoom, around)
   for (const line of lines.flatMap(cutAtLabels)) reader.line(line)
   return reader.all.map((meeting) =>
     meeting.title !== ""

@@ -2,6 +2,7 @@ import { type Cell, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { isName, looksLikePerson } from "../../person-name"
 import { isPlace } from "../../places"
+import type { SheetContext } from "../by-values"
 
 /** What stands at the head of a row or column of a grid. Texts are as written. */
 export type Label = {
@@ -39,7 +40,8 @@ const POSTS =
   /(?:主任|书记|局长|[县市区镇乡部科处院组团队]长|主席|委员|经理|同志|科|处|部|局|委|办|办公室|组|团|支部|队|股|站)$/u
 
 /** What the labels of one axis are. `corner`: what stands where rows and columns meet (时间\会议室). */
-export function kindOfLabels(labels: readonly string[], corner: string): LabelKind {
+export function kindOfLabels(labels: readonly string[], corner: string, { isRoom }: SheetContext): LabelKind {
+  if (labels.length > 0 && labels.filter(isRoom).length * 2 >= labels.length) return "place"
   const most = (is: (text: string) => boolean): boolean => labels.filter(is).length * 3 >= labels.length * 2
   const places = ABOUT_PLACES.test(corner)
   const people = ABOUT_PEOPLE.test(corner)
@@ -50,6 +52,10 @@ export function kindOfLabels(labels: readonly string[], corner: string): LabelKi
     return "other"
   return most((text) => isName(text.replace(/\s/g, "")) || POSTS.test(normaliseHeader(text))) ? "who" : "other"
 }
+
+/** Whether labels that are written like names are people for sure. In Latin letters, only the list or the corner can say so. */
+export const namesPeople = (labels: readonly string[], corner: string, context: SheetContext): boolean =>
+  ABOUT_PEOPLE.test(corner) || labels.some((text) => /\p{sc=Han}/u.test(text) || context.namesPeople(text))
 
 /** One label of what several levels say: 3月2日 above 上午, 3月2日 beside 8:30. */
 export function together(labels: readonly (Label | null)[]): Label {

@@ -1,11 +1,12 @@
 import { firstHeader } from "@/lib/core/imports/rules/header"
 import { Vocabulary } from "@/lib/core/imports/rules/headings"
 import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { onlyNames } from "../../person-name"
 import { isPlace } from "../../places"
+import { mayBeRoom, type SheetContext } from "../by-values"
 import { SCHEDULE_COLUMNS } from "../fields"
-import { kindOfLabels, type Label, type LabelKind, together } from "./labels"
+import { kindOfLabels, type Label, type LabelKind, namesPeople, together } from "./labels"
+import { hasShapeOfGrid } from "./shape"
 import { LOOKED_AT, SheetView } from "./sheet-view"
 
 /** Where a grid has its labels. Rows and columns from 0. */
@@ -18,6 +19,8 @@ export type Grid = {
   columns: ReadonlyMap<number, Label>
   /** Columns beside the grid, such as 备注. */
   unread: readonly string[]
+  /** No word says that its columns are rooms: only its shape does, or the user. */
+  isGuessed: boolean
 }
 
 /** How many fit into a room. */
@@ -31,6 +34,8 @@ const MOST_HEADS = 3
 const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
 /** 内容 may be a title and a note: the first field counts. */
 const fieldNamed = (cell: Cell | undefined): string | undefined => HEADINGS.fieldsOf(textOf(cell))[0]
+const isNamedRoom = (text: string): boolean =>
+  isPlace(text) && HEADINGS.meaningOf({ column: 0, upper: "", lower: text }).known.length === 0
 const ASIDE = new Set(["agenda", "note", "description", "dress", "state", "code", "weekday", "chair"])
 
 /** The cells of the first row that has any, and whether they are days or times. */
@@ -74,7 +79,7 @@ function holdsFields(view: SheetView, head: number, axis: readonly number[]): bo
 }
 
 /** Rooms or people stand above the columns, and days or times before the rows. */
-function besideTimes(view: SheetView, head: number): Grid | null {
+function besideTimes(view: SheetView, head: number, isChosen: boolean): Grid | null {
   const left: number[] = []
   for (let column = 0; column < view.width && column < 5; column++) {
     const { filled, when, numbers } = view.below(column, head + 1)
@@ -87,14 +92,32 @@ function besideTimes(view: SheetView, head: number): Grid | null {
   // A row that begins with its time is a meeting.
   if (left.length === 0 || left.some((column) => view.when(head, column)?.clock)) return null
   const named = view.columnsWith((column) => !left.includes(column) && view.text(head, column) !== "")
-  const others = named.filter((column) => ASIDE.has(fieldNamed(view.at(head, column).cell) ?? ""))
+  const isKnownRoom = (column: number): boolean => view.context.isRoom(view.text(head, column))
+  // "Main Hall" beside other rooms is a room, and no heading of a column of rooms.
+  const places = named.filter((column) => isKnownRoom(column) || isPlace(view.text(head, column)))
+  const fieldAt = (column: number): string | undefined =>
+    isKnownRoom(column) || isNamedRoom(view.text(head, column)) ? undefined : fieldNamed(view.at(head, column).cell)
+  const others = named.filter((column) => ASIDE.has(fieldAt(column) ?? ""))
   const axis = named.filter((column) => !others.includes(column))
-  if (new Set(axis.map((column) => view.text(head, column))).size < 2) return null
-  if (axis.some((column) => fieldNamed(view.at(head, column).cell) !== undefined)) return null
   const texts = axis.map((column) => view.text(head, column))
-  if (kindOfLabels(texts, cornerOf(view, { head, left })) === "other") return null
-  if (holdsFields(view, head, axis)) return null
-  return gridOf(view, { head, body: endOfHead(view, head, left), left, axis, others })
+  const edges = { head, body: endOfHead(view, head, left), left, axis, others }
+  if (isChosen && axis.length > 0) return gridOf(view, { ...edges, areRooms: true })
+  if (new Set(texts).size < 2 && !(axis.length === 1 && axis.every(isKnownRoom))) return null
+  const fields = axis.map(fieldAt).filter((field) => field !== undefined)
+  // One of several rooms may be called Workshop or Hall.
+  const isAmongRooms =
+    fields.length === 1 &&
+    places.length >= 2 &&
+    !/\p{sc=Han}|title/iu.test(texts.join()) &&
+    ["title", "room"].includes(fields[0] ?? "")
+  if (fields.length > 0 && !isAmongRooms) return null
+  const kind = kindOfLabels(texts, cornerOf(view, edges), view.context)
+  if (kind === "place" && axis.some(isKnownRoom)) return gridOf(view, edges)
+  // Sala Verde is written like the name of a person.
+  const mayBeRooms = kind === "who" && !namesPeople(texts, cornerOf(view, edges), view.context)
+  if ((kind === "other" || mayBeRooms) && hasShapeOfGrid(view, head, left, axis))
+    return gridOf(view, { ...edges, areRooms: true })
+  return kind === "other" || holdsFields(view, head, axis) ? null : gridOf(view, edges)
 }
 
 /** Further rows of labels follow as long as nothing but labels stands in them. */
@@ -106,14 +129,22 @@ function endOfHead(view: SheetView, head: number, left: readonly number[]): numb
     const labels = view.columnsWith((column) => !left.includes(column) && view.text(row, column) !== "")
     const texts = labels.map((column) => view.text(row, column))
     const days = labels.every((column) => view.when(row, column) !== null)
-    const rooms = left.length > 0 && new Set(texts).size < texts.length && kindOfLabels(texts, "") === "place"
+    const rooms =
+      left.length > 0 && new Set(texts).size < texts.length && kindOfLabels(texts, "", view.context) === "place"
     if (!own || labels.length < 2 || !(days || rooms)) break
   }
   return row
 }
 
 /** Where the labels were found, before they are read. */
-type Edges = { head: number; body: number; left: readonly number[]; axis: readonly number[]; others: readonly number[] }
+type Edges = {
+  head: number
+  body: number
+  left: readonly number[]
+  axis: readonly number[]
+  others: readonly number[]
+  areRooms?: true
+}
 
 const cornerOf = (view: SheetView, { head, left }: Pick<Edges, "head" | "left">): string =>
   left.map((column) => view.text(head, column)).join(" ")
@@ -126,7 +157,7 @@ function labelOf(view: SheetView, column: number, edges: Edges): Label {
     const own = axis.findLast((label) => label <= column && view.text(row, label) !== "")
     if (own === undefined) continue
     const texts = axis.flatMap((label) => view.text(row, label) || [])
-    const kind = kindOfLabels(texts, cornerOf(view, edges))
+    const kind = edges.areRooms && row === head ? "place" : kindOfLabels(texts, cornerOf(view, edges), view.context)
     const text = view.text(row, own)
     levels.push(view.when(row, own) ?? (kind === "place" ? { place: withoutSize(text) } : { [kind]: text }))
   }
@@ -134,14 +165,19 @@ function labelOf(view: SheetView, column: number, edges: Edges): Label {
 }
 
 /** What a column before the rows says of them. */
-function kindOf(view: SheetView, column: number, { head, body }: Edges): LabelKind {
+function kindOf(view: SheetView, column: number, { head, body, left, axis }: Edges): LabelKind {
   const { filled, when, numbers } = view.below(column, body)
   if (filled > 0 && when * 2 >= filled) return "when"
   if (numbers === filled) return "other"
   const texts: string[] = []
   for (let row = body; row < Math.min(body + LOOKED_AT, view.rows.length); row++)
     if (view.text(row, column) !== "" && !view.when(row, column)) texts.push(view.text(row, column))
-  return kindOfLabels(texts, view.text(head, column))
+  const corner = view.text(head, column)
+  const kind = kindOfLabels(texts, corner, view.context)
+  // Where clock times run across, the rooms run down.
+  const isUnderClocks = column === left.at(-1) && axis.every((other) => view.when(body - 1, other)?.clock)
+  const isUntold = kind === "other" || (kind === "who" && !namesPeople(texts, corner, view.context))
+  return isUnderClocks && isUntold && texts.every(mayBeRoom) ? "place" : kind
 }
 
 /** Null for a table of numbers or ticks, which holds no meetings. */
@@ -159,19 +195,21 @@ function gridOf(view: SheetView, edges: Edges): Grid | null {
     body,
     left: left.map((column) => ({ column, kind: kindOf(view, column, edges) })),
     columns: new Map(axis.map((column) => [column, labelOf(view, column, edges)])),
+    isGuessed: edges.areRooms === true,
     unread: others.map((column) => view.text(head, column)),
   }
 }
 
-/** The grid whose labels begin in this row; null when none does. */
-export const gridAt = (view: SheetView, head: number): Grid | null => underTimes(view, head) ?? besideTimes(view, head)
+/** The grid whose labels begin in this row; null when none does. With `isChosen`, any columns beside the times are rooms. */
+export const gridAt = (view: SheetView, head: number, isChosen = false): Grid | null =>
+  underTimes(view, head) ?? besideTimes(view, head, isChosen)
 
 /**
  * The first grid of a sheet: days, times, rooms or people above the columns and before the rows, and the meetings in the cells.
  * Null for a list, which has a column for the names of its meetings.
  */
-export function findGrid(table: Table, read: WhenReader): Grid | null {
-  const view = new SheetView(table, read)
+export function findGrid(table: Table, context: SheetContext): Grid | null {
+  const view = new SheetView(table, context)
   const list = firstHeader(table.rows, HEADINGS)
   const title = list.headings.find(({ lower }) => fieldNamed(lower) === "title")?.column
   const named = title !== undefined
@@ -181,8 +219,18 @@ export function findGrid(table: Table, read: WhenReader): Grid | null {
     const grid = gridAt(view, head)
     if (!grid) continue
     // 会议 where rows and columns meet is no column of titles; below 上午 and 下午 it is one.
-    const isList = named && (titleRow > grid.head || grid.columns.has(title))
+    const isList = named && (titleRow > grid.head || (grid.columns.has(title) && !grid.columns.get(title)?.place))
     return isList ? null : grid
+  }
+  return null
+}
+
+/** The grid that a sheet is if the user says so: the first row of several labels beside or above times. */
+export function chosenGrid(table: Table, context: SheetContext): Grid | null {
+  const view = new SheetView(table, context)
+  for (let head = 0; head < Math.min(SEARCHED_ROWS, table.rows.length); head++) {
+    const grid = gridAt(view, head, true)
+    if (grid) return grid
   }
   return null
 }

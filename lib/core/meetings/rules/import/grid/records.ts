@@ -1,11 +1,13 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { clauses, enumerated, listed } from "@/lib/kernel/listed"
+import { clauses, listed } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { cellName, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { beginsTogether, kindOfTitle } from "../../../schema/kinds"
 import { onlyNames } from "../../person-name"
 import { isPlace } from "../../places"
+import type { SheetContext } from "../by-values"
 import type { SheetRecord } from "../schema"
 import { type CellMeeting, meetingsIn } from "./cell-text"
 import { type Label, together, whenLabel } from "./labels"
@@ -45,10 +47,11 @@ class GridReader {
 
   constructor(
     readonly table: Table,
-    readonly read: WhenReader,
-    readonly isRoom: (text: string) => boolean,
+    readonly context: SheetContext,
+    readonly isSpeaker: (text: string) => boolean,
+    readonly read: WhenReader = context.when,
   ) {
-    this.view = new SheetView(table, read)
+    this.view = new SheetView(table, context)
   }
 
   /** What stands before a row. A blank label is the one above it, unless a higher one has changed. */
@@ -91,7 +94,7 @@ class GridReader {
       if (this.isAside(row, grid)) continue
       const texts = grid.left.map(({ column }) => this.view.text(row, column))
       const asHead = texts.every((text, index) => ["", corner[index]].includes(text))
-      const next = asHead ? gridAt(this.view, row) : null
+      const next = asHead ? gridAt(this.view, row, grid.isGuessed && texts.some((text) => text !== "")) : null
       // Rooms below the meetings of a line are no head.
       const dated = next && [...next.columns.values()].some(({ day }) => day !== undefined)
       if (next && (dated || texts.some((text) => text !== ""))) return { lines, next }
@@ -134,7 +137,8 @@ class GridReader {
       const { clock, half, day } = label
       const slot = clock === undefined ? null : slotOf({ clock, half, day })
       const place = { row, column, source, label, slot }
-      const own = isFormula(cell) ? [] : meetingsIn(text, this.read, this.isRoom)
+      const around = { isPlaced: label.place !== undefined, isSpeaker: this.isSpeaker }
+      const own = isFormula(cell) ? [] : meetingsIn(text, this.read, this.context.isRoom, around)
       if (isFormula(cell)) this.records.push({ row: row + 1, cells: { title: cell }, cell: cellName(row, column) })
       if (this.isPlaceOfOther(text, row, column, label)) continue
       for (const meeting of own)
@@ -175,6 +179,12 @@ function joined(
 const united = (first: readonly string[], other: readonly string[]): string[] => [...new Set([...first, ...other])]
 const dayIn = ({ label }: Piece): string => `${label.day ?? ""}|${label.half ?? ""}`
 
+/** A file without merged cells repeats a lunch or a keynote under each room. Two workshops of one name are two. */
+function isOneForAll({ title, speaker }: Piece): boolean {
+  const kind = kindOfTitle(title, { followsCongressRules: false })
+  return speaker !== "" || !beginsTogether(kind)
+}
+
 /**
  * One meeting may fill several cells: later times, further rooms, further people. Cells of different people with the same
  * meeting at the same time are one meeting.
@@ -182,7 +192,7 @@ const dayIn = ({ label }: Piece): string => `${label.day ?? ""}|${label.half ?? 
 function meetingsOf(pieces: readonly Piece[]): Piece[] {
   const longer = joined(
     pieces,
-    (piece) => [piece.title, piece.time, piece.note, piece.label.day, piece.places, piece.people],
+    (piece) => [piece.title, piece.time, piece.note, piece.speaker, piece.label.day, piece.places, piece.people],
     (first, other) => {
       if (first.slot === null || other.slot === null) return null
       if (first.time !== "") return first.source === other.source ? first : null
@@ -191,7 +201,14 @@ function meetingsOf(pieces: readonly Piece[]): Piece[] {
   )
   const wider = joined(
     longer,
-    (piece) => [piece.source, piece.title, piece.time, dayIn(piece), piece.slot, piece.people],
+    (piece) => [
+      isOneForAll(piece) ? piece.speaker : piece.source,
+      piece.title,
+      piece.time,
+      dayIn(piece),
+      piece.slot,
+      piece.people,
+    ],
     (first, other) => ({ ...first, places: united(first.places, other.places) }),
   )
   return joined(
@@ -214,16 +231,17 @@ function withNames(pieces: readonly Piece[]): readonly Piece[] {
 }
 
 /**
- * The meetings of a grid as the rows of a list, each with the cell in which it stands. `isRoom`: what the office knows as a
- * room. The notes say what the labels were taken to mean.
+ * The meetings of a grid as the rows of a list, each with the cell in which it stands. `isSpeaker`: whether a text beside a
+ * title names its speakers. The notes say what the labels were taken to mean.
  */
 export function readGrid(
   table: Table,
   first: Grid,
-  read: WhenReader,
-  isRoom: (text: string) => boolean,
+  context: SheetContext,
+  isSpeaker: (text: string) => boolean,
 ): { records: SheetRecord[]; notes: FileNote[] } {
-  const reader = new GridReader(table, read, isRoom)
+  const read = context.when
+  const reader = new GridReader(table, context, isSpeaker)
   for (let grid: Grid | null = first; grid; ) grid = reader.readGrid(grid)
   const halves = new Map<string, string>()
   const records = meetingsOf(withNames(reader.pieces)).map((piece): SheetRecord => {
@@ -241,7 +259,7 @@ export function readGrid(
         day: label.day ?? null,
         time: piece.time || labelled,
         period,
-        room: enumerated(piece.places) || null,
+        room: clauses(piece.places, officeLocale()) || null,
         scope: listed(piece.people, officeLocale()) || null,
         chair: piece.chair || null,
         speaker: piece.speaker || null,

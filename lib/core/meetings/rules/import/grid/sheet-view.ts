@@ -1,5 +1,5 @@
 import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import type { SheetContext } from "../by-values"
 import { type Label, whenLabel } from "./labels"
 
 /** The content of a cell, and the cell in which it stands: the first one where cells are merged. */
@@ -37,7 +37,7 @@ export class SheetView {
 
   constructor(
     table: Table,
-    readonly read: WhenReader,
+    readonly context: SheetContext,
   ) {
     const { rows } = table
     this.rows = rows
@@ -46,7 +46,7 @@ export class SheetView {
   }
 
   when(row: number, column: number): Label | null {
-    return whenLabel(this.at(row, column).cell, this.read)
+    return whenLabel(this.at(row, column).cell, this.context.when)
   }
 
   text(row: number, column: number): string {

@@ -1,4 +1,4 @@
-import { clockText } from "@/lib/kernel/day-minutes"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { spansOf } from "@/lib/kernel/when/clock"
 import type { Half } from "@/lib/kernel/when/tokens"
@@ -6,6 +6,10 @@ import type { WrittenSpan } from "@/lib/kernel/when/written"
 
 /** The time that a label gives to its cells, in minutes after midnight. */
 export type Slot = { from: number; to: number | null }
+
+/** A time before the night's end that follows one of the evening belongs to the next day. */
+export const EVENING_BEGINS = 18 * 60
+export const NIGHT_ENDS = 6 * 60
 
 /** What 上午 alone stands for. The note `grid_halves` says so. */
 const HALVES: Readonly<Record<Half, Slot>> = {
@@ -64,7 +68,8 @@ export function slotsOf(labels: readonly TimeLabel[], read: WhenReader): Slots {
     const [found] = spansOf([{ ...span, from: { ...span.from, half } }], { half: null, wholeDay })
     if (!found || "problem" in found) continue
     const after = latest.get(label.day ?? "") ?? 0
-    const later = half === null && !wholeDay && found.from < after && found.from < 720 ? 720 : 0
+    const isAfternoon = half === null && !wholeDay && found.from < after && found.from < 720
+    const later = isAfternoon ? 720 : after >= EVENING_BEGINS && found.from < NIGHT_ENDS ? DAY : 0
     latest.set(label.day ?? "", found.from + later)
     slots.set(keyOf(label), { from: found.from + later, to: found.to === null ? null : found.to + later })
   }
@@ -75,6 +80,8 @@ export function slotsOf(labels: readonly TimeLabel[], read: WhenReader): Slots {
   return { slotOf: (label) => slots.get(keyOf(label)) ?? null, step }
 }
 
+const timeText = (minutes: number): string => (minutes > DAY ? `${clockText(minutes - DAY)}+1` : clockText(minutes))
+
 /** 08:30-10:00, as the reader of times understands it in any file. */
 export const slotText = ({ from, to }: Slot): string =>
-  to === null ? clockText(from) : `${clockText(from)}-${clockText(to)}`
+  to === null ? timeText(from) : `${timeText(from)}-${timeText(to)}`
