@@ -6,6 +6,7 @@ import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { useAction } from "@/components/ui/use-action"
+import type { ChangeSignUp } from "@/lib/core/guest-list/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import {
   type PersonFix as Fix,
@@ -15,7 +16,7 @@ import {
 } from "@/lib/schedule/conflicts/rules/person-fixes"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
-import type { ChangeSignUp, OptionInput, SignUpChoice, TakeOff } from "@/lib/schedule/conflicts/schema/person-fix"
+import type { OptionInput, SignUpChoice, TakeOff } from "@/lib/schedule/conflicts/schema/person-fix"
 
 type Actions = {
   takeOff: (input: TakeOff) => Promise<Outcome<unknown>>

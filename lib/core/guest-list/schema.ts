@@ -120,6 +120,15 @@ export const answerCellsInput = z.object({
 })
 export type AnswerCells = z.output<typeof answerCellsInput>
 
+/** Withdraws a sign-up, or exchanges it for another option of the same question. */
+export const changeSignUpInput = z.object({
+  eventId: idInput,
+  participationId: idInput,
+  optionId: idInput,
+  newOptionId: idInput.nullable().default(null),
+})
+export type ChangeSignUp = z.output<typeof changeSignUpInput>
+
 /** `id` null: it is new. */
 export const questionInput = z.object({
   eventId: idInput,

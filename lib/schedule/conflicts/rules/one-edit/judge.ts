@@ -70,7 +70,7 @@ export function editJudge(prepared: Prepared): EditJudge {
     const old = look.slotOf.get(meetingId) ?? -1
     const { settings } = plan
     const clashes: Finding[] = []
-    for (const held of roomIdsOf(edited)) clashes.push(...roomSide({ ...edited, roomId: held }, look, view))
+    for (const id of roomIdsOf(edited)) clashes.push(...roomSide({ ...edited, roomId: id }, look, view))
     const taken = visibleFindings(clashes, settings)
     const found = [
       ...peopleSide(slot, old, look, view, bothInOneRoom(taken)),
