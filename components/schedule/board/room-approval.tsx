@@ -5,12 +5,13 @@ import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
+import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
 import type { ApprovalState as Said } from "@/lib/schedule/bookings/schema"
-import { confirmationLack } from "@/lib/schedule/conflicts/rules/fit"
+import { confirmationLack, roomsOf } from "@/lib/schedule/conflicts/rules/fit"
 import type { Scene } from "./scene"
 import type { Approval } from "./types"
 
@@ -21,7 +22,7 @@ const MARKS = { none: "●", requested: "…", confirmed: "✓", declined: "●"
 export const needsApproval = (meeting: MeetingPlan, { plan }: Pick<Scene, "plan">): boolean =>
   !meeting.cancelled &&
   meeting.from !== null &&
-  plan.rooms.some((room) => room.id === meeting.roomId && room.needsApproval === true)
+  plan.rooms.some((room) => roomIdsOf(meeting).includes(room.id) && room.needsApproval === true)
 
 /**
  * 会场批准: the state of the room's approval, by whom and since when, with buttons to request, approve and refuse it.
@@ -33,7 +34,8 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
   const input = useAction(approval.actions.ask, { done: t("asked") })
   const decision = useAction(approval.actions.confirm, { done: t("decided"), onDone: () => setNote("") })
   const { plan } = scene
-  const state = confirmationLack(meeting, plan.confirmations ?? []) ?? "confirmed"
+  const roomId = roomToApprove(roomsOf(meeting, scene.words.prepared))?.id ?? null
+  const state = confirmationLack(meeting, plan.confirmations ?? [], roomId) ?? "confirmed"
   const record = approval.said[meeting.id] ?? NOBODY
   const was = plan.confirmations?.find((confirmation) => confirmation.meetingId === meeting.id)
   const start = was && fromMinutes(was.from)
@@ -41,7 +43,7 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
     ? `${dayLabel(start, plan.zone, locale)} ${timeOf(start, plan.zone)} ${scene.roomName(was.roomId)}`
     : ""
   const time = record.decidedAt === null ? "" : momentLabel(new Date(record.decidedAt), plan.zone, locale)
-  const decides = approval.decidesIn.includes(meeting.roomId ?? "")
+  const decides = approval.decidesIn.includes(roomId ?? "")
   const asks = scene.editable && state !== "confirmed" && state !== "requested"
   const target = { eventId: meeting.eventId, meetingId: meeting.id }
   const decide = (approve: boolean) => void decision.run({ ...target, revision: meeting.revision, approve, note })

@@ -6,7 +6,11 @@ import type { Locale } from "@/lib/kernel/locale"
 type Timed = Interval & { readonly id: string; readonly title: string }
 
 export type ListedMeeting = Record<"id" | "eventId" | "title" | "kind", string> &
-  Record<"startsAt" | "endsAt", Date | null> & { roomId: string | null; parent: { id: string; title: string } | null }
+  Record<"startsAt" | "endsAt", Date | null> & {
+    roomId: string | null
+    otherRoomIds?: readonly string[]
+    parent: { id: string; title: string } | null
+  }
 
 /** What a noun adds to the first screen, beside what waits and its entries of the calendar. */
 export type TodayPart = {

@@ -17,6 +17,7 @@ import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { isOpenSession } from "./rules/open-session"
 import { numberedMeetings } from "./rules/ordinal"
 import { peopleOfItem, resolveNumbers } from "./rules/resolve"
+import { roomIdsOf } from "./rules/rooms"
 import { indexRoster } from "./rules/roster-index"
 import { scheduledOf } from "./rules/upcoming"
 import type { MeetingPlan } from "./schema"
@@ -56,8 +57,10 @@ const eachMeeting =
     )
 
 /** The equipment of a meeting's room as one text; "" when nobody has listed it, so that nothing can be said. */
-const equipmentAt = ({ roomId }: MeetingPlan, { plan }: PlanPart): string =>
-  plan.rooms.find(({ id }) => id === roomId)?.equipment.join() ?? ""
+const equipmentAt = (meeting: MeetingPlan, { plan }: PlanPart): string =>
+  roomIdsOf(meeting)
+    .flatMap((roomId) => plan.rooms.find(({ id }) => id === roomId)?.equipment ?? [])
+    .join()
 const peopleAt = ({ scopes }: MeetingPlan, { plan }: PlanPart) => resolveNumbers(scopes, indexRoster(plan.participants))
 
 const ofAgenda: DetailChecks<PlanPart & EventPart> = {

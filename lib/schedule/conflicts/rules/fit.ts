@@ -34,7 +34,7 @@ export function seatsIn(rooms: readonly RoomDto[], layout: string): number {
 export function confirmationLack(
   meeting: MeetingPlan,
   confirmations: readonly Confirmation[],
-  roomId: string | null = meeting.roomId,
+  roomId: string | null,
 ): "none" | "requested" | "declined" | "lapsed" | null {
   const ofMeeting = confirmations.filter((confirmation) => confirmation.meetingId === meeting.id)
   const exact = ofMeeting.find(

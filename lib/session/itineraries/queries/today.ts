@@ -23,7 +23,7 @@ async function loadPublished(actor: UserActor, { from, to }: Interval): Promise<
       .map(({ startsAt, endsAt, parentId, ...meeting }) => {
         const parent = meetings.find(({ id }) => id === parentId)
         return {
-          ...pick(meeting, ["id", "title", "kind", "roomId"]),
+          ...pick(meeting, ["id", "title", "kind", "roomId", "otherRoomIds"]),
           eventId,
           startsAt: startsAt ? new Date(startsAt) : null,
           endsAt: endsAt ? new Date(endsAt) : null,

@@ -7,6 +7,7 @@ import {
   groupRoomTables,
   sharedText,
 } from "@/lib/core/meetings/rules/group-slots"
+import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
 import { attachedAmong } from "@/lib/core/people/rules/listed-group"
@@ -94,7 +95,14 @@ function schedule(context: Ground): HandbookTable[] {
     const time = spanLabel(from, new Date(first.endsAt), zone, locale)
     const cells = slot
       ? [time, [slot.title, sharedText(slot, ({ dress }) => dress)].filter(Boolean).join("\n"), t("seeRooms"), ""]
-      : [time, [first.title, first.dress].filter(Boolean).join("\n"), placeWords(paper, first.roomId), first.scopeText]
+      : [
+          time,
+          [first.title, first.dress].filter(Boolean).join("\n"),
+          roomIdsOf(first)
+            .map((id) => placeWords(paper, id))
+            .join("\n"),
+          first.scopeText,
+        ]
     return { day: fullDayLabel(from, zone, locale), key: first.id, cells }
   })
   const columns = [
@@ -226,7 +234,7 @@ export function phonesPart(
   const office = contact?.phone
     ? [{ key: "contact", name: t("phones.contact", { name: contact.name }).trim(), phone: contact.phone }]
     : []
-  const used = new Set(meetingsFor(paper, readers).map(({ roomId }) => roomId))
+  const used = new Set(meetingsFor(paper, readers).flatMap(roomIdsOf))
   const venues = new Map(
     plan.rooms.filter(({ id, address }) => used.has(id) && address).map((room) => [room.venueId, room]),
   )

@@ -1,5 +1,6 @@
 import type { OfficeEntry } from "@/lib/core/contracts/calendar"
 import { runByOthers } from "@/lib/core/events/queries/sharing"
+import { joinedRoom } from "@/lib/core/meetings/rules/rooms"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -33,22 +34,24 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval, local
     meetings.map(({ eventId }) => eventId),
   )
   const roomNames = new Map<string | null, string>(rooms.map(({ id, name }) => [id, name]))
-  const ofMeetings = meetings.flatMap(({ startsAt, endsAt, roomId, kind, parent, ...meeting }): CalendarEntry[] => {
-    if (!startsAt || !endsAt) return []
-    const times = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
-    const isMeal = kindRules(kind).meal === "isMeal"
-    return [
-      {
-        ...meeting,
-        ...times,
-        room: roomNames.get(roomId) ?? "",
-        heading: parent,
-        isMeal,
-        personIds: [],
-        runBy: running.get(meeting.eventId),
-      },
-    ]
-  })
+  const ofMeetings = meetings.flatMap(
+    ({ startsAt, endsAt, roomId, otherRoomIds, kind, parent, ...meeting }): CalendarEntry[] => {
+      if (!startsAt || !endsAt) return []
+      const times = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
+      const isMeal = kindRules(kind).meal === "isMeal"
+      return [
+        {
+          ...meeting,
+          ...times,
+          room: joinedRoom({ roomId, otherRoomIds }, rooms)?.name ?? "",
+          heading: parent,
+          isMeal,
+          personIds: [],
+          runBy: running.get(meeting.eventId),
+        },
+      ]
+    },
+  )
   const ofBookings = bookings.flat().map(
     ({ roomId, ...booking }): CalendarEntry => ({
       ...booking,

@@ -25,6 +25,7 @@ export async function loadMeetings(actor: UserActor, period: Interval): Promise<
       startsAt: true,
       endsAt: true,
       roomId: true,
+      otherRoomIds: true,
       parent: { select: { id: true, title: true } },
     },
     orderBy: [{ position: "asc" }, { id: "asc" }],
