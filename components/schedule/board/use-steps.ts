@@ -1,7 +1,8 @@
 "use client"
 
+import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useMemo, useRef } from "react"
+import { useEffect, useMemo, useRef } from "react"
 import { useHistory } from "@/components/core/undo/use-history"
 import type { Sent } from "@/components/ui/saving/save-queue"
 import { useSaveQueue } from "@/components/ui/saving/use-save-queue"
@@ -11,6 +12,9 @@ import type { MadeStep, Undoable } from "@/lib/core/undo-steps/schema"
 import { accept } from "@/lib/kernel/outcome"
 import type { OpenedDialog } from "./scene"
 import type { ScheduleActions } from "./types"
+
+/** The page is read again this long after the last saved step, so that the confirmation is painted first (milliseconds). */
+const SETTLE = 100
 
 type Revisions = Readonly<Record<string, number>>
 type Answer = { revisions: Revisions; made: MadeStep }
@@ -54,7 +58,12 @@ export function useSteps({ eventId, meetings, actions, undoable, open }: Doors) 
     for (const [id, revision] of Object.entries(revisions)) own.current.set(id, revision)
   }
 
+  const router = useRouter()
+  const settle = useRef<ReturnType<typeof setTimeout>>(undefined)
+  useEffect(() => () => clearTimeout(settle.current), [])
+
   const save = async ({ shifts, seen }: SeenStep) => {
+    clearTimeout(settle.current)
     const moves = shifts.map(({ meetingId, after }) => ({
       meetingId,
       ...after,
@@ -64,6 +73,7 @@ export function useSteps({ eventId, meetings, actions, undoable, open }: Doors) 
     const outcome = await actions.moves({ eventId, moves })
     if (!outcome.ok) return outcome
     wrote(outcome.value.revisions)
+    settle.current = setTimeout(() => router.refresh(), SETTLE)
     return accept(outcome.value)
   }
   const { queue, sent, busy } = useSaveQueue<SeenStep, Answer>({

@@ -18,6 +18,9 @@ export const meetingInputs: Record<string, Trial> = {
     input: { eventId, moves: [{ meetingId, revision: 0, from: from + 300, to: to + 300, roomId }] },
   },
   takeOffSessionAction: { input: { ...seen, participationId: WORLD.personId }, mayRefuse: ["no_such_person"] },
+  moveOnBoardAction: {
+    input: { eventId, moves: [{ meetingId, revision: 0, from: from + 300, to: to + 300, roomId }] },
+  },
   previewMoveAction: { input: { ...seen, from: from + 300, to: to + 300, roomId } },
   applyArrangementAction: {
     input: { eventId, moves: [{ meetingId, revision: 0, from: from + 300, to: to + 300, roomId }] },

@@ -33,6 +33,17 @@ export function isSubset(inner: Int32Array, outer: Int32Array): boolean {
   return true
 }
 
+/** True when a meeting and one of its ancestors are both in one of these rooms. */
+export function mayShareHold(meetings: readonly MeetingPlan[], roomIds: readonly string[]): boolean {
+  const tree = meetingTree(meetings)
+  const rooms = new Map(
+    meetings.map((meeting) => [meeting.id, roomIdsOf(meeting).filter((id) => roomIds.includes(id))]),
+  )
+  return [...rooms].some(([id, own]) =>
+    own.some((roomId) => tree.ancestorsOf(id).some((above) => rooms.get(above)?.includes(roomId))),
+  )
+}
+
 /**
  * The rooms taken by meetings. A meeting shares the hold of an ancestor when it is in the same room, its people are all
  * among the ancestor's people, and its time lies inside the ancestor's or adjoins it. Then there is no conflict and no

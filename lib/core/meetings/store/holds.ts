@@ -4,11 +4,9 @@ import { lockRooms } from "@/lib/core/holds/store/transaction"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { holdKey, type RoomHold, type RoomMargins, roomHolds } from "../rules/holds"
+import { holdKey, mayShareHold, type RoomHold, type RoomMargins, roomHolds } from "../rules/holds"
 import { resolveNumbers } from "../rules/resolve"
-import { roomIdsOf } from "../rules/rooms"
 import { indexRoster } from "../rules/roster-index"
-import { meetingTree } from "../rules/tree"
 import { keepDistance } from "./keep-distance"
 import type { OpenedMeetings } from "./open"
 import { dropPublishedHolds, writePublishedHolds } from "./published-holds"
@@ -46,12 +44,14 @@ const rowOf = (row: Omit<Row, "from" | "to"> & { from: Date; to: Date }): Row =>
 /**
  * The people of a meeting matter only when it shares the room of an ancestor, so most changes never load the roster.
  */
-async function peopleLookup({ meetings, roster }: OpenedMeetings): Promise<(id: string) => Int32Array> {
-  const tree = meetingTree(meetings)
+async function peopleLookup(
+  { meetings, roster }: OpenedMeetings,
+  rooms: readonly RoomMargins[],
+): Promise<(id: string) => Int32Array> {
   const byId = new Map(meetings.map((meeting) => [meeting.id, meeting]))
-  const rooms = new Map(meetings.map((meeting) => [meeting.id, roomIdsOf(meeting)]))
-  const shared = [...rooms].some(([id, own]) =>
-    tree.ancestorsOf(id).some((above) => rooms.get(above)?.some((roomId) => own.includes(roomId))),
+  const shared = mayShareHold(
+    meetings,
+    rooms.map(({ id }) => id),
   )
   const people = indexRoster(shared ? (await roster()).participants : [])
   return (id) => resolveNumbers(byId.get(id)?.scopes ?? [], people)
@@ -59,15 +59,15 @@ async function peopleLookup({ meetings, roster }: OpenedMeetings): Promise<(id: 
 
 const sameHold = (row: Row, hold: RoomHold): boolean => row.from === hold.from && row.to === hold.to
 
-/** In these rooms: stored holds that no meeting needs, those with a new title, and the holds that are missing. */
+/** In these rooms: stored holds that no meeting needs, those with a new title, and the holds that are missing. `holds`: all that are needed. */
 async function outdatedHolds(
   tx: Tx,
   opened: OpenedMeetings,
   rooms: readonly RoomMargins[],
-): Promise<{ gone: Row[]; renamed: Row[]; fresh: RoomHold[] }> {
+): Promise<{ gone: Row[]; renamed: Row[]; fresh: RoomHold[]; holds: RoomHold[] }> {
   const roomIds = new Set(rooms.map(({ id }) => id))
   const titles = titlesOf(opened)
-  const holds = roomHolds(opened.meetings, rooms, await peopleLookup(opened))
+  const holds = roomHolds(opened.meetings, rooms, await peopleLookup(opened, rooms))
   const missing = new Map(
     holds.filter(({ roomId }) => roomIds.has(roomId)).map((hold) => [holdKey(hold.meetingId, hold.roomId), hold]),
   )
@@ -94,7 +94,7 @@ async function outdatedHolds(
     const title = titles.get(row.causeId) ?? row.title
     if (title !== row.title) renamed.push({ ...row, title })
   }
-  return { gone, renamed, fresh: [...missing.values()] }
+  return { gone, renamed, fresh: [...missing.values()], holds }
 }
 
 const titlesOf = ({ meetings }: OpenedMeetings): Map<string, string> =>
@@ -126,7 +126,7 @@ export async function rewriteHolds(
     where: { id: { in: [...touched] } },
     select: { id: true, setUpMinutes: true, clearAwayMinutes: true },
   })
-  const { gone, renamed, fresh } = await outdatedHolds(tx, opened, locked)
+  const { gone, renamed, fresh, holds } = await outdatedHolds(tx, opened, locked)
   for (const { id, title } of renamed) await tx.occupancy.update({ where: { id }, data: { title } })
   if (gone.length > 0) await tx.occupancy.deleteMany({ where: { id: { in: gone.map((row) => row.id) } } })
   const published = await dropPublishedHolds(tx, event.id, [...touched])
@@ -170,6 +170,6 @@ export async function rewriteHolds(
       })),
     })
   const formerly = gone.map(({ causeId, title }) => [causeId, title] as const)
-  await writePublishedHolds(tx, event.id, [...touched], new Map([...published, ...formerly, ...titles]))
+  await writePublishedHolds(tx, event.id, { rooms: locked, holds }, new Map([...published, ...formerly, ...titles]))
   return accept(null)
 }

@@ -1,9 +1,11 @@
 import { z } from "zod"
+import type { RoomTime } from "@/lib/core/holds/rules/waiting"
 import { AS_PUBLISHED } from "@/lib/core/holds/schema"
 import { lockRooms, settlingRooms } from "@/lib/core/holds/store/transaction"
-import { fromMinutes, overlaps, toMinutes, uncovered } from "@/lib/kernel/interval"
+import { fromMinutes, type Interval, overlaps, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { Recent } from "@/lib/kernel/recent"
 import type { Tx } from "@/lib/platform/db"
+import type { RoomMargins } from "../rules/holds"
 
 const placeRows = z.array(
   z.object({ id: z.string(), roomId: z.string(), startsAt: z.coerce.date(), endsAt: z.coerce.date() }),
@@ -30,26 +32,30 @@ async function publishedPlaces(tx: Tx, eventId: string): Promise<PublishedPlace[
   return known.get(version.id) ?? known.set(version.id, placeRows.parse(await read()))
 }
 
-const ofEvent = (eventId: string, roomIds: readonly string[]) => ({
-  eventId,
-  cause: "MEETING",
-  subjectKind: "ROOM",
-  subjectId: { in: [...roomIds] },
-})
+/** Some rooms, and what an event holds in them. */
+type OwnHolds = { rooms: readonly RoomMargins[]; holds: readonly RoomTime[] }
 
-/** The published times in these rooms that the event's stored holds do not cover, with set-up and clear-away. */
-async function uncoveredPlaces(tx: Tx, eventId: string, all: readonly PublishedPlace[], roomIds: readonly string[]) {
+async function loadOwnHolds(tx: Tx, eventId: string, roomIds: readonly string[]): Promise<OwnHolds> {
   const [rooms, stored] = await Promise.all([
     tx.room.findMany({
       where: { id: { in: [...roomIds] } },
       select: { id: true, setUpMinutes: true, clearAwayMinutes: true },
     }),
-    tx.occupancy.findMany({ where: ofEvent(eventId, roomIds), select: { subjectId: true, from: true, to: true } }),
+    tx.occupancy.findMany({
+      where: { eventId, cause: "MEETING", subjectKind: "ROOM", subjectId: { in: [...roomIds] } },
+      select: { subjectId: true, from: true, to: true },
+    }),
   ])
-  return rooms.flatMap(({ id: subjectId, setUpMinutes, clearAwayMinutes }) => {
-    const covered = stored
-      .filter((row) => row.subjectId === subjectId)
-      .map(({ from, to }) => ({ from: toMinutes(from), to: toMinutes(to) }))
+  return {
+    rooms,
+    holds: stored.map(({ subjectId, from, to }) => ({ roomId: subjectId, from: toMinutes(from), to: toMinutes(to) })),
+  }
+}
+
+/** The published times in these rooms that the event's holds do not cover, with set-up and clear-away. */
+const uncoveredPlaces = (all: readonly PublishedPlace[], { rooms, holds }: OwnHolds) =>
+  rooms.flatMap(({ id: subjectId, setUpMinutes, clearAwayMinutes }) => {
+    const covered: Interval[] = holds.filter(({ roomId }) => roomId === subjectId)
     return all
       .filter(({ roomId }) => roomId === subjectId)
       .flatMap(({ id: causeId, startsAt, endsAt }) => {
@@ -59,7 +65,6 @@ async function uncoveredPlaces(tx: Tx, eventId: string, all: readonly PublishedP
         return parts.map((part) => ({ ...part, subjectId, causeId }))
       })
   })
-}
 
 /** Gives up what is held in these locked rooms only because it was published. Returns its titles by meeting. */
 export async function dropPublishedHolds(
@@ -80,18 +85,17 @@ export async function dropPublishedHolds(
 export async function writePublishedHolds(
   tx: Tx,
   eventId: string,
-  roomIds: readonly string[],
+  own: OwnHolds,
   titles: ReadonlyMap<string, string>,
 ): Promise<void> {
-  const places = (await publishedPlaces(tx, eventId)).filter(({ roomId }) => roomIds.includes(roomId))
-  const parts = places.length === 0 ? [] : await uncoveredPlaces(tx, eventId, places, roomIds)
+  const parts = uncoveredPlaces(await publishedPlaces(tx, eventId), own)
   if (parts.length === 0) return
   const from = fromMinutes(Math.min(...parts.map((part) => part.from)))
   const to = fromMinutes(Math.max(...parts.map((part) => part.to)))
   const standing = await tx.occupancy.findMany({
     where: {
       subjectKind: "ROOM",
-      subjectId: { in: [...roomIds] },
+      subjectId: { in: own.rooms.map(({ id }) => id) },
       exclusive: true,
       from: { lt: to },
       to: { gt: from },
@@ -122,17 +126,17 @@ export async function writePublishedHolds(
  */
 export async function followPublished(tx: Tx, eventId: string): Promise<void> {
   const places = await publishedPlaces(tx, eventId)
-  const [kept, wanted] = await Promise.all([
+  const [kept, own] = await Promise.all([
     tx.occupancy.findMany({ where: { eventId, cause: "MEETING", role: AS_PUBLISHED }, select: { subjectId: true } }),
-    uncoveredPlaces(tx, eventId, places, [...new Set(places.map(({ roomId }) => roomId))]),
+    loadOwnHolds(tx, eventId, [...new Set(places.map(({ roomId }) => roomId))]),
   ])
-  const roomIds = [...new Set([...kept, ...wanted].map(({ subjectId }) => subjectId))]
+  const roomIds = [...new Set([...kept, ...uncoveredPlaces(places, own)].map(({ subjectId }) => subjectId))]
   if (roomIds.length === 0) return
   await settlingRooms(tx, async () => {
     await lockRooms(tx, roomIds)
     const dropped = await dropPublishedHolds(tx, eventId, roomIds)
     const meetings = await tx.meeting.findMany({ where: { eventId }, select: { id: true, title: true } })
     const titles = new Map([...dropped, ...meetings.map(({ id, title }) => [id, title] as const)])
-    await writePublishedHolds(tx, eventId, roomIds, titles)
+    await writePublishedHolds(tx, eventId, await loadOwnHolds(tx, eventId, roomIds), titles)
   })
 }

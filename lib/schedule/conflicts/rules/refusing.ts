@@ -21,14 +21,21 @@ const PARTS = [
   ["meals", mealFindings],
 ] as const
 
+/** The parts of the engine with a rule that blocks saving. */
+export const refusingParts = (settings: ConflictPlan["settings"]): Set<string> =>
+  new Set(
+    FINDING_KINDS.filter((kind) => blocksSaving({ severity: severityIn(settings, kind) })).map(
+      (kind) => CONFLICT_CHECKS[kind].part,
+    ),
+  )
+
 /**
  * The findings of a plan that block saving, exactly as findConflicts returns them. Skips the parts of the engine
  * without such a rule; with the default severities only the rooms are checked.
  */
 export function refusedIn(plan: ConflictPlan): Finding[] {
   const prepared = prepare(plan)
-  const blocking = FINDING_KINDS.filter((kind) => blocksSaving({ severity: severityIn(plan.settings, kind) }))
-  const asked = new Set(blocking.map((kind) => CONFLICT_CHECKS[kind].part))
+  const asked = refusingParts(plan.settings)
   const found = visibleFindings(roomClashes(prepared), plan.settings)
   if (asked.has("people")) found.push(...peopleClashes(prepared, bothInOneRoom(found), true))
   for (const [part, find] of PARTS) if (asked.has(part)) found.push(...find(prepared))

@@ -12,7 +12,7 @@ freshDatabase()
 const TABLES = ["Event", "Meeting", "Participation", "Room"]
 const counted = (statements: readonly string[]) => TABLES.map((table) => `${table} ${readsOf(table, statements)}`)
 
-test("a changed meeting reads the plan once: the event is locked once, meetings and people are read once", async () => {
+test("a changed meeting reads the plan once: the event is locked once, meetings are read once, and a move reads no people", async () => {
   const { eventId, actor } = await event()
   const hall = await room()
   const other = await room()
@@ -27,9 +27,9 @@ test("a changed meeting reads the plan once: the event is locked once, meetings 
   const moved = await statementsOf(async () =>
     expect(await editPlan(moveMeetings)(actor, { eventId, moves: [move] })).toMatchObject({ ok: true }),
   )
-  // The lock, and the event with its settings; the meetings once, and whether another event meets at that time; all rooms,
+  // The lock, and the event with its settings; the meetings once; all rooms,
   // and the margins of those that were locked.
-  expect(counted(moved)).toEqual(["Event 2", "Meeting 2", "Participation 1", "Room 2"])
+  expect(counted(moved)).toEqual(["Event 2", "Meeting 1", "Participation 0", "Room 2"])
   expect(moved.filter((text) => text.includes("FOR UPDATE"))).toHaveLength(1)
   const fields = { ...ask(eventId, "一", "16:00-17:00", hall, all), meetingId, revision: 1 }
   const updated = await statementsOf(async () =>

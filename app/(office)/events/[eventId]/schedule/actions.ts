@@ -32,6 +32,8 @@ export const updateMeetingAction = formAction("meeting.update", updateMeetingInp
 export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput, editPlan(moveMeetings), () =>
   refresh(),
 )
+// The board shows its own moves already, and reloads the page after it has confirmed them.
+export const moveOnBoardAction = formAction("meeting.moves", moveMeetingsInput, editPlan(moveMeetings))
 export const copyMeetingAction = formAction("meeting.copy", copyMeetingInput, editPlan(copyMeeting), () => refresh())
 export const cancelMeetingAction = timedAction("meeting.cancel", cancelMeetingInput, editPlan(cancelMeeting), refresh)
 export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingInput, editPlan(restoreMeeting), () =>

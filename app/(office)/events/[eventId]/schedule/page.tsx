@@ -39,7 +39,7 @@ import {
   copyMeetingAction,
   createMeetingAction,
   deleteMeetingAction,
-  moveMeetingsAction,
+  moveOnBoardAction,
   previewMoveAction,
   restoreMeetingAction,
   setAgendaAction,
@@ -138,7 +138,7 @@ export default async function SchedulePage({
           actions={{
             create: createMeetingAction,
             update: updateMeetingAction,
-            moves: moveMeetingsAction,
+            moves: moveOnBoardAction,
             copy: copyMeetingAction,
             cancel: cancelMeetingAction,
             restore: restoreMeetingAction,
