@@ -1,0 +1,82 @@
+import { readFileSync } from "node:fs"
+import { expect, test } from "vitest"
+import { proposeFreeSeating } from "@/lib/core/meetings/rules/propose"
+import { db } from "@/lib/platform/db"
+import { conference } from "@/tests/store/core/guest-list/conference"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { asOwner, freshDatabase } from "@/tests/support/database"
+
+freshDatabase({ forEachTest: true })
+
+const migration = readFileSync("prisma/migrations/0117_session_people/migration.sql", "utf8")
+const upgrade = () => asOwner(migration.slice(migration.indexOf("-- Free seating")))
+const startsAt = new Date("2027-01-14T12:00:00Z")
+
+test("the upgrade gives free seating where the title, the kind or the length did", async () => {
+  const { eventId } = await conference()
+  const titles = [
+    "Lunch",
+    "Lunch and dinner",
+    "Welcome reception",
+    "The reception of Homer",
+    "Tea: posters",
+    "Teams",
+    "Detour",
+    "Campus tour",
+    "Networking – hall",
+    "午餐",
+    "午餐会",
+    "欢迎晚宴",
+    "茶歇（一）",
+    "参观工厂",
+    "Keynote",
+  ]
+  const sessions = titles.flatMap((title) =>
+    [
+      ["OTHER", 30],
+      ["MEAL", 30],
+      ["MEAL", 45],
+      ["REGISTRATION", 60],
+    ].map(([kind, minutes]) => ({ title, kind, from: 0, to: minutes })),
+  )
+  await db().meeting.createMany({
+    data: sessions.map(({ title, kind, to }, position) => ({
+      eventId,
+      title,
+      kind,
+      position,
+      startsAt,
+      endsAt: new Date(+startsAt + to * 60_000),
+    })),
+  })
+  await upgrade()
+  const stored = await db().meeting.findMany({ orderBy: { position: "asc" } })
+  expect(stored.map(({ title, freeSeating }) => [title, freeSeating])).toEqual(
+    sessions.map((session) => [session.title, proposeFreeSeating(session)]),
+  )
+  expect(stored.filter(({ kind, freeSeating }) => kind === "OTHER" && freeSeating)).toHaveLength(8)
+})
+
+test("the upgrade links the speakers whom an agenda named plainly, and creates nobody", async () => {
+  const forum = await conference()
+  accepted(
+    await forum.addPeople(
+      "Name,Email\nAnn Lee,a@example.test\n王伟,w@example.test\n王伟民,m@example.test\n李娜,l@example.test\n李娜,n@example.test",
+    ),
+  )
+  const speakers = ["Ann Lee", "县长 王伟", "王伟民（城关镇）、Ann Lee", "李娜、王伟", "Cy Marsh"]
+  const agenda = { create: speakers.map((speaker, position) => ({ title: "Report", speaker, position })) }
+  await db().meeting.create({ data: { eventId: forum.eventId, title: "Maps", kind: "OTHER", agenda } })
+  await upgrade()
+  const people = await db().participation.findMany({ where: { eventId: forum.eventId }, include: { person: true } })
+  const items = await db().agendaItem.findMany({ orderBy: { position: "asc" } })
+  const nameOf = (id) => people.find((place) => place.id === id).person.name
+  expect(items.map(({ reporterIds }) => reporterIds.map(nameOf).sort())).toEqual([
+    ["Ann Lee"],
+    ["王伟"],
+    ["Ann Lee", "王伟民"],
+    [],
+    [],
+  ])
+  expect(people).toHaveLength(5)
+})
