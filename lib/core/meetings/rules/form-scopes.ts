@@ -2,7 +2,7 @@ import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { MeetingPlan, ScopeItem, ScopeRole } from "../schema"
 import { pickCall } from "./item-calls"
 import { meetingScopes } from "./meeting-scopes"
-import type { ScopeRoster } from "./scope"
+import { parseScope, type ScopeRoster } from "./scope"
 import { plainWord, sameItem } from "./scope-words"
 import { isSignedUp } from "./sign-ups"
 
@@ -68,6 +68,20 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): (Picked & 
 }
 
 /**
+ * True if an unchanged text now reads as an item that it never meant, because a group has been renamed since. Words that meant
+ * nobody then may find their people now.
+ */
+function isMisread(item: ScopeItem, fields: ScopeFields, before: Before, roster: ScopeRoster): boolean {
+  if (item.kind === "PERSON" || isNamedBySignUp(item)) return false
+  if (textFor({ ...before, ...fields }, item.role) !== textFor(before, item.role)) return false
+  const namesGroup = before.scopes.some(({ role, kind }) => role === item.role && kind === "GROUP")
+  const meant = before.scopes.flatMap((old) =>
+    old.kind === "TEXT" ? [old, ...parseScope(old.ref, roster, old.role).items] : old,
+  )
+  return namesGroup && !meant.some((old) => sameItem(old, item))
+}
+
+/**
  * The scope items of a form: those named in its text, people added by hand, and existing items that no text names.
  * Saving loses nothing: a person who need not attend stays optional unless the form changes that.
  */
@@ -79,9 +93,9 @@ export function scopesOfForm(
 ): ScopeItem[] {
   const wasOptional = (item: ScopeItem): boolean =>
     before?.scopes.some((scope) => scope.optional === true && sameItem(scope, item)) ?? false
-  const items = meetingScopes(fields.scopeText, fields.chairText, roster, start).items.map((item) =>
-    wasOptional(item) ? { ...item, optional: true } : item,
-  )
+  const items = meetingScopes(fields.scopeText, fields.chairText, roster, start)
+    .items.filter((item) => !before || !isMisread(item, fields, before, roster))
+    .map((item) => (wasOptional(item) ? { ...item, optional: true } : item))
   for (const { role, participationId, optional = false, moderator } of fields.people) {
     const item: ScopeItem = {
       role,

@@ -43,6 +43,20 @@ export const createGroup = (actor: Actor, input: GroupInput & { eventId: string 
     return accept({ id: group.id })
   })
 
+/** The meetings of a group follow its name, also in the words that say who attends. */
+async function renameInMeetings(tx: Tx, eventId: string, from: string, to: string): Promise<void> {
+  const named = { kind: "GROUP", ref: from }
+  const where = { eventId, scopeText: { contains: from }, scopes: { some: named } }
+  for (const { id, scopeText } of await tx.meeting.findMany({ where, select: { id: true, scopeText: true } })) {
+    const reworded = scopeText
+      .split(/(\s*[;；,，、/\n]\s*)/)
+      .map((item) => (item === from ? to : item))
+      .join("")
+    await tx.meeting.update({ where: { id }, data: { scopeText: reworded, revision: { increment: 1 } } })
+  }
+  await tx.meetingScope.updateMany({ where: { ...named, meeting: { eventId } }, data: { ref: to } })
+}
+
 /** Renames a group, also in the scopes of meetings that name it. Refusals as in createGroup, and no_such_group. */
 export const updateGroup = (actor: Actor, input: GroupInput & { eventId: string; id: string }) =>
   inTransaction<Outcome<{ id: string }, GroupRefusal>>(async (tx) => {
@@ -54,11 +68,7 @@ export const updateGroup = (actor: Actor, input: GroupInput & { eventId: string;
     const after = cleaned({ ...input, kind: before.kind })
     if (await sameNamed(tx, eventId, after, id)) return refuse({ code: "group_name_taken", name: after.name })
     await tx.group.update({ where: { id }, data: after })
-    if (after.name !== before.name)
-      await tx.meetingScope.updateMany({
-        where: { kind: "GROUP", ref: before.name, meeting: { eventId } },
-        data: { ref: after.name },
-      })
+    if (after.name !== before.name) await renameInMeetings(tx, eventId, before.name, after.name)
     await writeAudit(tx, actor, {
       eventId,
       action: "group.update",
