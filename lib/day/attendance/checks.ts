@@ -19,8 +19,7 @@ import {
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { oncePer } from "@/lib/kernel/recent"
-import { badgeMark } from "./rules/badges"
+import { asWearers, badgeMark } from "./rules/badges"
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */
@@ -31,21 +30,21 @@ const CLOSED_WITHIN = 120
 type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly day: DayFacts; readonly list: ListFacts }
 
 /** Nobody, as long as no badges were printed. */
-const withWrongBadge = oncePer((people: readonly Participant[]) =>
-  oncePer(({ badges }: ListFacts) =>
-    Object.keys(badges).length > 0 ? people.filter((person) => badges[person.id] !== badgeMark(person)) : [],
-  ),
-)
+const withWrongBadge = ({ plan, event, list: { badges } }: Part): Participant[] =>
+  Object.keys(badges).length > 0
+    ? asWearers(plan.participants, plan.meetings, event).filter((person) => badges[person.id] !== badgeMark(person))
+    : []
 
 export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event", "now", "day", "list"], {
   badges_outdated: {
     severity: "warning",
     area: "checkIn",
     mendedAt: "badges",
-    find({ plan, event, now, list }) {
+    find(part) {
+      const { plan, event, now } = part
       const presence = presenceOfPlain(plan.said ?? [])
       const rest = occasionsOfEvent(event, plan.meetings, fromMinutes(now))
-      const people = withWrongBadge(plan.participants)(list).filter(({ id }) => isHere(presence, id, rest))
+      const people = withWrongBadge(part).filter(({ id }) => isHere(presence, id, rest))
       return hitForAll(
         people.map(({ name }) => name),
         {},

@@ -1,17 +1,22 @@
 import type { Cover, CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
 import { byId } from "@/lib/kernel/tables/rows"
 import { wordsFor } from "@/lib/platform/messages"
-import { badgeMark } from "../rules/badges"
+import { asWearers, badgeMark } from "../rules/badges"
 
 const say = wordsOf("coverage")
-type Facts = { readonly list: ListFacts; readonly participants: readonly Participant[] }
+type Facts = {
+  readonly list: ListFacts
+  readonly participants: readonly Participant[]
+  readonly meetings: readonly MeetingPlan[]
+}
 
 /** An event of which no badge was printed uses none. */
-function read({ event, locale }: CoverageInput, { list: { badges }, participants }: Facts): Covered {
-  const people = byId(Object.keys(badges).length > 0 ? participants : [])
+function read({ event, locale }: CoverageInput, { list: { badges }, participants, meetings }: Facts): Covered {
+  const people = byId(Object.keys(badges).length > 0 ? asWearers(participants, meetings, event) : [])
   const coverOf = (id: string): Cover => {
     const person = people.get(id)
     return !person ? "none" : badges[id] === badgeMark(person) ? "has" : "hole"

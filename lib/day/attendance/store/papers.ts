@@ -4,6 +4,7 @@ import { linkPath, linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { stillListed } from "@/lib/core/people/rules/entry-kind"
@@ -19,7 +20,7 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { bookFor, headCountsOf, registerWords } from "../queries/book"
 import { readLog } from "../queries/log"
-import { badgeFace, badgeMark } from "../rules/badges"
+import { asWearers, badgeFace, badgeMark } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
 import { headCountPaper, reconciliationTables, rollSubtitle, statisticsPaper } from "../rules/papers"
 import type { attendancePaperInput } from "../schema/inputs"
@@ -32,9 +33,11 @@ async function printBadges(actor: UserActor, eventId: string, only: string, when
   if (!access) return refuse({ code: "no_such_event" })
   const { presence, meetings } = await stateOfEvent(eventId)
   const rest = occasionsOfEvent(access.event, meetings, when.now)
-  const people = stillListed(await groupedPeople(eventId)).filter(({ id }) =>
-    only ? id === only : isHere(presence, id, rest),
-  )
+  const people = asWearers(
+    stillListed(await groupedPeople(eventId)),
+    await meetingPlansOf(eventId),
+    access.event,
+  ).filter(({ id }) => (only ? id === only : isHere(presence, id, rest)))
   if (people.length === 0) return refuse({ code: "nothing_to_print" })
   const ids = people.map(({ id }) => id)
   const links = await linkTokensFor(actor, eventId, ids)

@@ -127,8 +127,10 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
       }
       case "room_changed":
         return ""
-      case "meeting_added":
-        return t("changes.invited", { ...values, role: change.open ? "OPEN" : roleIn(is, id) })
+      case "meeting_added": {
+        const billed = is.moderate?.includes(id) ? "MODERATE" : roleIn(is, id)
+        return t("changes.invited", { ...values, role: change.open ? "OPEN" : billed })
+      }
       case "meeting_removed":
         return t(present ? "changes.excused" : "changes.cancelled", values)
       case "meeting_cancelled":

@@ -173,7 +173,9 @@ export function roleLines(
       const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
       return [
         ...(call ? [withRemark(meeting.title, call.text, locale)] : []),
-        ...(chairs ? [t("published.chairs", { ...values, assembly })] : []),
+        ...(chairs
+          ? [t(meeting.moderate?.includes(id) ? "published.moderates" : "published.chairs", { ...values, assembly })]
+          : []),
         ...(speaks
           ? [t("published.speaks", { ...values, count: items.length, items: speechWords(items, changes, locale) })]
           : []),
