@@ -5,6 +5,7 @@ import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { importSchedule } from "@/lib/core/meetings/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { exportedPlan } from "@/lib/session/itineraries/queries/export"
 import { exportText } from "@/lib/session/itineraries/templates/exports"
 import { calendar, entry } from "@/tests/support/calendar"
@@ -148,7 +149,7 @@ test("what goes out of the draft comes back unchanged; another event's people se
   expect(await exportedPlan(actor, eventId, "published", new Date(0))).toBeNull()
   const held = (await meetingPlansOf(eventId)).filter(({ cancelled }) => !cancelled).length
   for (const format of ["xml", "json", "ics"] as const) {
-    const text = exportText(plan.snapshot, format, { title: "x", version: "草稿" }, plan.stamp)
+    const text = exportText(plan.snapshot, format, { title: "x", version: "草稿", ...entryWords("zh-CN") }, plan.stamp)
     const of = { name: `plan.${format}`, bytes: new TextEncoder().encode(text) }
     const seen = await preview(of)
     expect([format, seen.counts.error, seen.counts.create, seen.counts.update]).toEqual([format, 0, 0, 0])

@@ -5,9 +5,13 @@ import type { FeedSubject } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink } from "@/lib/core/accounts/store/feed-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { db } from "@/lib/platform/db"
-import { accepted, published } from "@/tests/store/workflows/publishing/flow"
+import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
+import { exportedPlan } from "@/lib/session/itineraries/queries/export"
+import { exportText } from "@/lib/session/itineraries/templates/exports"
+import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { seenSchedule } from "@/tests/support/imports/schedule"
 
 freshDatabase()
 
@@ -84,4 +88,19 @@ it("shows a session in the feed of each of its rooms", async () => {
   expect(await read()).not.toContain(session.debate)
   await change(session, { otherRoomIds: [id] })
   expect(await read()).toContain(session.debate)
+})
+
+it.each(["xml", "json", "ics"] as const)("imports an organiser's %s export again without a change", async (format) => {
+  const session = await withSpeaker(format)
+  const { organiser, outsider, eventId } = session
+  const { roomId } = await db().meeting.findUniqueOrThrow({ where: { id: session.opening } })
+  await change(session, { description: "逐条讨论", track: "财政专题", note: "请带文件", otherRoomIds: [roomId] })
+  expect(await exportedPlan(outsider, eventId, "draft", NOW)).toBeNull()
+  const plan = await exportedPlan(organiser, eventId, "draft", NOW)
+  if (!plan) throw new Error("no export")
+  const text = exportText(plan.snapshot, format, { title: "x", version: "1", ...entryWords("zh-CN") }, NOW)
+  expect(text.replaceAll("\r\n ", "")).toMatch(/^(?=.*逐条讨论)(?=.*财政专题)(?=.*王伟)/s)
+  const seen = await seenSchedule(organiser, eventId, { name: `plan.${format}`, bytes: new TextEncoder().encode(text) })
+  expect(seen.rows.flatMap(({ changes = [] }) => changes)).toEqual([])
+  expect(seen.counts).toMatchObject({ unchanged: 2 })
 })

@@ -17,6 +17,7 @@ import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, single
 import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
 import { type Programme, type ProgrammeMeeting, roomNamesOf } from "./programme"
+import { isOwnText } from "./write/own-text"
 
 export type ProgrammeContext = {
   existing: readonly MeetingPlan[]
@@ -118,14 +119,15 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, in
       : before
   const kind = kindFromWords(incoming.kind.slice(0, LIMITS.kind), input.kindNames)
   const wasNoteImported = Boolean(found && input.imported?.get(found.id)?.note)
-  // Our own exports give the note where a session has no description.
-  const isOwnNote = found !== undefined && found.note !== "" && !wasNoteImported && incoming.description === found.note
+  // Our own exports repeat a session's rooms, people and note before its description.
+  const own = found && { ...found, note: wasNoteImported ? "" : found.note }
+  const isOwn = own !== undefined && isOwnText(incoming.description, own, input.rooms, namesInRoster(roster))
   const values: ProgrammeValues = {
     title: incoming.title.slice(0, LIMITS.title),
     kind: keepStoredKind(kind, found?.kind ?? "") || found?.kind || "OTHER",
     // A calendar gives a kind of the office's own as a category, like a track.
     track: (incoming.track === found?.kind ? "" : incoming.track.slice(0, LIMITS.track)) || (found?.track ?? ""),
-    description: isOwnNote ? (found.description ?? "") : incoming.description.slice(0, LIMITS.description),
+    description: isOwn ? (own.description ?? "") : incoming.description.slice(0, LIMITS.description),
     otherRooms: otherRoomsOf(incoming, found, input),
     from: incoming.from,
     to: incoming.to,
