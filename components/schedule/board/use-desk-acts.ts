@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { useCallback, useEffect, useRef } from "react"
 import { useToast } from "@/components/ui/toasts"
-import { draftSlots } from "@/lib/core/meetings/rules/group-slots"
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
+import { parallelGroups } from "@/lib/core/meetings/rules/parallel-groups"
 import { type MeetingPlace, stepTo } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -44,7 +44,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
     if (saved === null) return false
     const made = saved.made?.step
     const undo = made && { label: history("undo"), onSelect: () => latest.current.steps.history.takeBack(made) }
-    const { title } = (slot && draftSlots(plan.meetings).get(meeting.id)) || meeting
+    const { title } = (slot && parallelGroups(plan.meetings).get(meeting.id)) || meeting
     tell(t(spot.from === null ? "shelved" : "moved", { title }), "done", undo)
     return true
   }
@@ -54,7 +54,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
       (other) => other.parentId === meeting.id && other.from !== null && !other.cancelled,
     )
     const movesSlot =
-      draftSlots(plan.meetings).has(meeting.id) && (spot.from !== meeting.from || spot.to !== meeting.to)
+      parallelGroups(plan.meetings).has(meeting.id) && (spot.from !== meeting.from || spot.to !== meeting.to)
     const quiet =
       !above &&
       !movesSlot &&
