@@ -144,6 +144,8 @@ const SHORT_YEAR = rule("(\\d{1,2})([/.-])(\\d{1,2})\\2(\\d{1,2})(?![\\d:])", (m
   return yearFirst ? full(first, n(m, 3), last) : open(first, n(m, 3), last)
 })
 const MONTH_AND_DATE = rule("(\\d{1,2}) ?[/.-] ?(\\d{1,2})(?![\\d:])", (m) => numericShort(n(m, 1), n(m, 2)))
+/** "Monday 23/01": behind a weekday, a number above 12 is the day of the month in every country. */
+const DATE_BEHIND_WEEKDAY = rule("(1[3-9]|[23]\\d)[/.](0?[1-9]|1[0-2])(?![\\d:/.])", (m) => short(n(m, 2), n(m, 1)))
 /** 3/5 14:00 in a column of times. */
 const DATE_BEFORE_CLOCK = rule("(\\d{1,2})/(\\d{1,2})(?= [^:]*\\d:\\d{2})", (m) => numericShort(n(m, 1), n(m, 2)))
 const DATE_ALONE = rule("(\\d{1,2})(?![\\d:.])", (m) => ({ is: "day", day: { kind: "date", date: n(m, 1) } }))
@@ -175,7 +177,8 @@ function looseRules(role: Role, tokens: readonly Token[], rest: string): readonl
   const last = tokens.filter(({ is }) => is !== "weekday" && is !== "remark").at(-1)?.is
   const has = (is: Token["is"]): boolean => tokens.some((token) => token.is === is)
   if (role === "day" && !has("clock")) {
-    if (last === undefined) return [DATE_BEFORE_DATE, SHORT_YEAR, MONTH_AND_DATE]
+    if (last === undefined)
+      return [DATE_BEFORE_DATE, SHORT_YEAR, ...(has("weekday") ? [DATE_BEHIND_WEEKDAY] : []), MONTH_AND_DATE]
     if (has("day") && (last === "to" || last === "and")) return [SHORT_YEAR, MONTH_AND_DATE, DATE_ALONE]
   }
   const hour = last === "to" || last === "half" || last === "next" || /^\d{1,2}(?:-|至|到| ?[ap]\.?m)/i.test(rest)

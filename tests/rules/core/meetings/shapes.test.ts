@@ -110,6 +110,9 @@ describe("grids", () => {
     ["Soil (Ida Roth)", "Soil|Ida Roth"],
     ["Soil and seeds – Ida Roth", "Soil and seeds|Ida Roth"],
     ["Workshop – Advanced Pruning", "Workshop – Advanced Pruning"],
+    ["Soil\nZoe\u0308 Roth", "Soil|Zoe\u0308 Roth"],
+    ["Soil; old and new", "Soil; old and new"],
+    ["**Soil**", "**Soil**"],
     ["Escape room", "Escape room"],
     ["Soil\nbring your boots", "Soil"],
   ])("the cell %j", async (cell, expected) => {
@@ -121,6 +124,33 @@ describe("grids", () => {
     expect(
       await read("Thursday 6 May 2027\nTime,Barn,Yard\n12:00-13:00,Lunch,Lunch\n22:00-23:30,Band,\n00:30-02:00,,Disco"),
     ).toEqual(["Lunch|06 12:00-13:00|Barn+Yard", "Band|06 22:00-23:30|Barn", "Disco|07 00:30-02:00|Yard"])
+  })
+
+  test.each([
+    ["1 - 2 PM", "2 - 3 PM"],
+    ["13-14", "14-15"],
+  ])("the hours %s and %s are no days", async (first, second) => {
+    expect(await read(`6 May 2027\nTime,Room 1,Room 2\n${first},Soil,\n${second},,Bees`)).toEqual([
+      "Soil|06 13:00-14:00|Room 1",
+      "Bees|06 14:00-15:00|Room 2",
+    ])
+  })
+
+  test("a line across the grid is a further day, or a session without a room", async () => {
+    const day = (title: string): string => `${title}\nTime,Room 1,Room 2\n9:00-10:00,Soil,\n12:00-13:00 Lunch\n`
+    expect(await read(day("Thursday 6 May 2027 — Workshops") + day("Friday 7 May 2027 — Talks"))).toEqual([
+      "Soil|06 09:00-10:00|Room 1",
+      "Lunch|06 12:00-13:00",
+      "Soil|07 09:00-10:00|Room 1",
+      "Lunch|07 12:00-13:00",
+    ])
+  })
+
+  test("days may follow their weekdays", async () => {
+    expect(await read("May 2027\nTime,Thursday 13/05,Friday 14/05\n9:00-10:00,Soil,Bees")).toEqual([
+      "Soil|13 09:00-10:00",
+      "Bees|14 09:00-10:00",
+    ])
   })
 
   test("rooms may run down and times across", async () => {
@@ -149,6 +179,13 @@ describe("lists", () => {
       "Band|06 23:00-00:30",
       "Disco|07 00:30-01:00",
       "Stars|07 01:00-02:00",
+    ])
+  })
+
+  test("bare lengths are minutes where one is too large for hours", async () => {
+    expect(await read("Date,Time,Title,Length\n2027-05-06,9:00,Soil,5\n2027-05-06,9:05,Bees,40")).toEqual([
+      "Soil|06 09:00-09:05",
+      "Bees|06 09:05-09:45",
     ])
   })
 

@@ -48,7 +48,7 @@ test("an agenda takes the place of the same note, is taken back, and spares what
   await db().agendaItem.updateMany({ where: { ...ofEvent, title: "乙" }, data: { speaker: "王伟", minutes: 20 } })
   accepted(await take("乙；丁"))
   expect((await state())[0].agenda).toEqual([
-    { title: "乙", speaker: "王伟", minutes: 20 },
+    { title: "乙", speaker: "王伟", minutes: 20, reporterIds: [expect.any(String)] },
     { title: "丁", speaker: "", minutes: null },
   ])
   accepted(await take("请着正装", "备注"))

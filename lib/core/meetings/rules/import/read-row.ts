@@ -212,7 +212,7 @@ export function readScheduleRow(
     to: null,
     roomId: rooms?.[0] ?? null,
     otherRoomIds: rooms?.slice(1) ?? [],
-    track: text("track"),
+    track: text("track").normalize("NFC"),
     description: descriptionIn(record.cells.description, tell),
     layout: text("layout"),
     scopeText,

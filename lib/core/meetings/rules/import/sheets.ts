@@ -4,6 +4,7 @@ import type { Section } from "@/lib/core/imports/rules/sections"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { oncePer } from "@/lib/kernel/recent"
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { roomsIn } from "../places"
@@ -28,6 +29,12 @@ const SPACED_ISO = /^(\d{4}-\d\d-\d\d) (?=\d\d:\d\d:\d\d\+\d\d:\d\d$)/
 const keyOf = ({ sheet, row, block = 0, part = 0 }: Place): string => `${sheet}:${row}:${block}:${part}`
 const isReshaped = ({ source }: ScheduleRow): boolean => source.columns[0]?.isFixed === true
 
+/** Bare numbers in a column of lengths are minutes if one of them is too large for hours. */
+const countsMinutes = oncePer(({ section, columns }: ScheduleRow["source"]): boolean => {
+  const at = columns.findIndex(({ use }) => use === "length")
+  return section.lines.some(({ kind, cells }) => kind === "entry" && Number(textOf(cells[at])) >= 15)
+})
+
 function recordOf(row: ScheduleRow): SheetRecord {
   const { line, source } = row
   const { sheet: _, block, ...place } = line.place
@@ -42,7 +49,8 @@ function recordOf(row: ScheduleRow): SheetRecord {
   if (!("room" in cells) && !isBlank(cells.venue)) Object.assign(cells, { room: cells.venue, venue: null })
   const length = source.section.columns[source.columns.findIndex(({ use }) => use === "length")]
   if (length && /^[\d.]+$/.test(textOf(cells.length)))
-    cells.length = textOf(cells.length) + (remarkOf(length) || (IN_MINUTES.test(length.lower) ? "min" : ""))
+    cells.length =
+      textOf(cells.length) + (remarkOf(length) || (IN_MINUTES.test(length.lower) || countsMinutes(source) ? "min" : ""))
   const filled = line.cells.filter((cell) => !isBlank(cell))
   const alone = filled.length === 1 && !place.cell && !isWanted(row) ? textOf(filled[0]).trim() : undefined
   const { group } = source.section

@@ -40,7 +40,7 @@ export const cellsOf = ({ half, ...parts }: CellMeeting): Record<string, string 
   Object.fromEntries(Object.entries({ ...parts, period: half }).map(([field, text]) => [field, text || null]))
 
 /** 1. 党组会 2. 主任会议; not 1.5 and not 3.2. */
-const NUMBERED = /^(?:\d{1,2}\s*[.．、)）](?!\d)|[（(]\d{1,2}[)）]|[①-⑳]|[-•●▪◆■*]\s*(?=\S))\s*/u
+const NUMBERED = /^(?:\d{1,2}\s*[.．、)）](?!\d)|[（(]\d{1,2}[)）]|[①-⑳]|[-•●▪◆■*]\s*(?=[^\s*]))\s*/u
 const MEETS = /(?:会|会议|例会|大会|培训|学习|座谈|接待|活动|讲座|论坛|调研|考察|视察)$/u
 const BEHIND = /^(.*\S)\s*[（(【[]([^()（）【】[\]]+)[)）】\]]$/su
 /** 党组会 第一会议室, 党组会，第一会议室, 党组会@302. */
@@ -58,9 +58,9 @@ const ROLE_BEHIND = /(参加|出席|参会|陪同|主持)$/u
 /** A cell with more lines is a text. As the title of one meeting it is too long, and refused by name. */
 const MOST_LINES = 200
 
-/** Lines, and what stands between semicolons outside brackets. */
+/** Lines, and what stands between semicolons outside brackets. In an English title, with no time or label, a semicolon is punctuation. */
 const linesOf = (text: string): string[] =>
-  partsOutsideBrackets(text, ";；").flatMap((part) =>
+  (/[\p{sc=Han}:]/u.test(text) ? partsOutsideBrackets(text, ";；") : [text]).flatMap((part) =>
     part
       .split(/[\r\n]+/)
       .map((line) => line.trim())

@@ -20,14 +20,14 @@ export type Label = {
 export type LabelKind = "when" | "place" | "who" | "other"
 
 const LONGEST_LABEL = 40
-/** 8.30 is a time, 3.2 and 3.12 are days. */
-const DOTTED_CLOCK = /^\d{1,2}[.．](?:00|15|30|45)(?!\d)/
+/** 8.30 and "1 - 2 PM" are times, 3.2 and 3.12 are days. */
+const SURELY_CLOCK = /^\d{1,2}[.．](?:00|15|30|45)(?!\d)|^[\d\s.–-]+[ap]\.?m\b/i
 
 /** A day, a part of the day or a time; null for anything else. */
 export function whenLabel(cell: Cell | undefined, read: WhenReader): Label | null {
   const text = textOf(cell).trim()
   if (text === "" || text.length > LONGEST_LABEL || /^\d{1,4}$/.test(text)) return null
-  const written = DOTTED_CLOCK.test(text) ? read(text, "clock") : (read(text, "day") ?? read(text, "clock"))
+  const written = SURELY_CLOCK.test(text) ? read(text, "clock") : (read(text, "day") ?? read(text, "clock"))
   if (!written || written.allDay) return null
   if (written.spans.length > 0) return { clock: text }
   if (written.days.length > 0 || written.weekday !== null) return { day: text }

@@ -4,11 +4,13 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { cellName, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { daysInText } from "@/lib/kernel/when/plain"
 import { beginsTogether, kindOfTitle } from "../../../schema/kinds"
 import { onlyNames } from "../../person-name"
 import { isPlace } from "../../places"
 import type { SheetContext } from "../by-values"
 import type { SheetRecord } from "../schema"
+import { timeBeside } from "../time-first"
 import { type CellMeeting, meetingsIn } from "./cell-text"
 import { type Label, together, whenLabel } from "./labels"
 import { type Grid, gridAt, withoutSize } from "./layout"
@@ -61,7 +63,7 @@ class GridReader {
       const text = this.view.text(row, column)
       if (text === "") return changed ? null : (this.carried[index] ?? null)
       changed = true
-      if (kind === "when") return whenLabel(text, this.read) ?? { clock: text }
+      if (kind === "when") return this.view.when(row, column) ?? { clock: text }
       if (kind === "place") return { place: withoutSize(text) }
       return /^\d{1,2}$/.test(text) ? null : { [kind]: text }
     })
@@ -77,7 +79,15 @@ class GridReader {
     const text = this.view.text(row, only)
     const kind = grid.left.find(({ column }) => column === only)?.kind
     if (kind === undefined && !isRemark(text)) return false
-    const label = whenLabel(text.replace(TITLE_BEHIND, ""), this.read)
+    const [titled, other] = isRemark(text) ? [] : daysInText(text)
+    const label = whenLabel(text.replace(TITLE_BEHIND, ""), this.read) ?? (other ? null : whenLabel(titled, this.read))
+    // "12:00-13:30 Lunch" across the whole grid.
+    const timed = label === null && kind === "when" && !isRemark(text) ? timeBeside(text, this.read) : null
+    if (timed) {
+      const cells = { title: timed.rest, time: timed.time, day: together(this.carried).day ?? this.day ?? null }
+      this.records.push({ row: row + 1, cell: cellName(row, only), cells })
+      return true
+    }
     if (label?.day !== undefined) {
       this.day = label.day
       this.carried = []

@@ -26,6 +26,8 @@ function cellsOf({ rows, merges = [] }: Table): CellAt {
   }
 }
 
+const HOURS = /^(\d{1,2}) ?[-–] ?(\d{1,2})$/
+
 /** How many rows below the head are looked at to tell what a column holds. */
 export const LOOKED_AT = 40
 
@@ -46,7 +48,15 @@ export class SheetView {
   }
 
   when(row: number, column: number): Label | null {
+    if (this.isInChainOfHours(row, column)) return { clock: this.text(row, column) }
     return whenLabel(this.at(row, column).cell, this.context.when)
+  }
+
+  /** 9-10 above 10-11 is an hour, and no day of September. */
+  private isInChainOfHours(row: number, column: number): boolean {
+    const hoursAt = (at: number): number[] => HOURS.exec(this.text(at, column))?.slice(1).map(Number) ?? []
+    const [from, to] = hoursAt(row)
+    return from !== undefined && from !== to && (hoursAt(row + 1)[0] === to || hoursAt(row - 1)[1] === from)
   }
 
   text(row: number, column: number): string {
