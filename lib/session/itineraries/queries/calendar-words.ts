@@ -1,4 +1,4 @@
-import { listed } from "@/lib/kernel/listed"
+import { colonOf, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "../rules/change-words"
@@ -8,11 +8,13 @@ import type { EntryWords } from "../templates/calendar"
 export function entryWords(locale: Locale): EntryWords {
   const t = wordsFor(locale, "delegate")
   const seats = wordsFor(locale, "changes")
+  const papers = wordsFor(locale, "documents")
   return {
     openToAll: t("openToAll"),
     seat: (seat) => t("seatLine", { seat: seatWords(seat, seats) }),
     chair: (chair) => t("chair", { chair }),
-    billed: ({ billing, names }) => t(`billed.${billing}`, { count: names.length, names: listed(names, locale) }),
+    billed: ({ billing, names }) =>
+      papers(`programme.billing.${billing}`, { count: names.length }) + colonOf(locale) + listed(names, locale),
     away: (title, standing) => t(`away.title.${standing}`, { title }),
     cancelled: (title) => wordsFor(locale, "exchange")("feeds.cancelled", { title }),
   }
