@@ -1,8 +1,8 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Interval } from "@/lib/kernel/interval"
 import type { MeetingPlan } from "../schema"
+import { draftSlots } from "./group-slots"
 import { isOpenSession } from "./open-session"
-import { parallelGroups } from "./parallel-groups"
 import { isSignedUp } from "./sign-ups"
 
 /** Parallel meetings, of which a person attends one. */
@@ -10,7 +10,7 @@ type GroupChoice = Interval & { readonly id: string; readonly title: string; rea
 
 /** The slots, and other sessions with sign-ups at the same time. Where a group is open to all, nobody lacks one. */
 export function findGroupChoices(meetings: readonly MeetingPlan[]): GroupChoice[] {
-  const slots = parallelGroups(meetings)
+  const slots = draftSlots(meetings)
   const candidates = meetings.filter(
     ({ id, cancelled, scopes }) => slots.has(id) || (!cancelled && scopes.some(isSignedUp)),
   )
