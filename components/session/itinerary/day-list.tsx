@@ -1,6 +1,7 @@
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { isFloorNumber } from "@/lib/core/venues/rules/floor"
 import { toMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
 import { dayLabel, dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { groupChoices } from "@/lib/session/itineraries/rules/choices"
@@ -88,7 +89,9 @@ function MeetingRow({ view, ...meeting }: OwnMeeting & { view?: SeatView }) {
   const details = [
     placeOf(entry),
     isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor,
-    entry.chairText === "" ? "" : t("chair", { chair: entry.chairText }),
+    ...(entry.details?.people.map(({ billing, names }) =>
+      t(`billed.${billing}`, { count: names.length, names: listed(names, words.locale) }),
+    ) ?? [entry.chairText && t("chair", { chair: entry.chairText })]),
     entry.dress,
     entry.note,
   ]
@@ -99,10 +102,11 @@ function MeetingRow({ view, ...meeting }: OwnMeeting & { view?: SeatView }) {
         {entry.title}
         {phase === "closed" && !byClock ? <span className="text-ink-2"> · {t("closed")}</span> : null}
         {entry.role === "ATTEND" || entry.away ? null : (
-          <span className="text-blue"> · {t(`roles.${entry.role}`)}</span>
+          <span className="text-blue"> · {t(`roles.${entry.moderates ? "MODERATE" : entry.role}`)}</span>
         )}
         {entry.open ? <span className="text-blue"> · {t("openToAll")}</span> : null}
         <small>{details.filter(Boolean).join(" · ")}</small>
+        {entry.details?.description ? <small className="whitespace-pre-line">{entry.details.description}</small> : null}
         {seat ? <strong className="block text-seal">{seatWords(seat, changes)}</strong> : null}
         {lines
           .filter(({ meetingId }) => meetingId === entry.meetingId)

@@ -1,6 +1,7 @@
 import type { MeetingStates } from "@/lib/core/meeting-state/schema"
 import type { Asked } from "@/lib/core/presence/queries/asked"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
+import type { Detailed } from "@/lib/session/itineraries/rules/session-details"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { LeaveLine } from "./leave-line"
 import type { OwnWords } from "./own-words"
@@ -18,7 +19,7 @@ export type OwnMeeting = {
   readonly words: OwnWords
   /** The token of the personal link; "" in a read-only view. */
   readonly link: string
-  readonly entry: ItineraryEntry
+  readonly entry: Detailed<ItineraryEntry>
   readonly zone: string
   readonly now: Date
   readonly stateOf: MeetingStates

@@ -1,3 +1,4 @@
+import { traitsOf } from "@/lib/core/events/rules/assembly"
 import type { EventPeriod } from "@/lib/core/events/rules/under-way"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { PLAN_PART } from "@/lib/core/notices/schema/heard"
@@ -8,9 +9,11 @@ import { scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, PREPARED } from "@/lib/platform/db"
 import { diffItineraries } from "../rules/diff"
+import type { Detailed } from "../rules/session-details"
 import { withPresence } from "../rules/with-presence"
 import type { Change, ItineraryEntry } from "../schema"
 import { changesFormat, entriesFormat } from "../schema/itinerary"
+import { publishedDetails } from "./feeds/details"
 import { storedPlan } from "./stored-plan"
 
 export type OwnPart = {
@@ -22,7 +25,7 @@ export type OwnPart = {
   groupName: string
   /** The published version the page shows; null before the first. */
   version: { id: string; number: number; publishedAt: Date } | null
-  entries: ItineraryEntry[]
+  entries: Detailed<ItineraryEntry>[]
   changes: Change[]
 }
 
@@ -54,6 +57,22 @@ async function publishedGroup(id: string, { versionId, snapshotStamp, isBehind, 
   if (!versionId || !snapshotStamp || !isBehind) return groupName
   const { people } = await storedPlan(db(), { id: versionId, snapshotStamp })
   return people.find((person) => person.id === id)?.groupName ?? groupName
+}
+
+/** A programme's entries with their speakers and descriptions. A congress's plan is large and has none, so it is not opened. */
+async function withSessionDetails(
+  readerId: string,
+  row: Raw,
+  entries: ItineraryEntry[],
+): Promise<Detailed<ItineraryEntry>[]> {
+  const { versionId, snapshotStamp, kind, settings } = row
+  const isProgramme = kind !== "meeting" && traitsOf(eventSettings.parse(settings).eventType).hasOpenSessions
+  if (!versionId || !snapshotStamp || !isProgramme) return entries
+  const sessions = await publishedDetails({ id: versionId, snapshotStamp })
+  return entries.map((entry) => {
+    const details = entry.removed ? undefined : sessions.get(entry.meetingId)
+    return details ? { ...entry, details, moderates: details.moderatorIds.includes(readerId) } : entry
+  })
 }
 
 /**
@@ -95,8 +114,11 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
     represented: mayBeRepresented(category, row),
     groupName: await publishedGroup(participationId, row),
     version: versionId && number && publishedAt ? { id: versionId, number, publishedAt } : null,
-    entries:
+    entries: await withSessionDetails(
+      participationId,
+      row,
       row.entries === null ? [] : withPresence(entriesFormat.open(row.entries), participationId, presence, cameTo),
+    ),
     changes: row.changes === null ? [] : changesFormat.open(row.changes),
   }
 }

@@ -10,7 +10,9 @@ import { participantsOf } from "@/lib/core/people/queries/participants"
 import { participantInput } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { bulkUpdate, createParticipant } from "@/lib/core/people/store/edit"
+import { asWearers } from "@/lib/day/attendance/rules/badges"
 import { db } from "@/lib/platform/db"
+import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -104,6 +106,29 @@ test("a new speaker waits to be told, and is at no other session and in no head 
   expect(snapshot.meetings.find(({ title }) => title === "Dinner").attend).toHaveLength(2)
   const waiting = (await waitingLines(NOW)).map(({ participationId }) => participationId)
   expect(waiting).toContain(await forum.idOf("Cy Marsh"))
+})
+
+test("a programme's people read their roles on their phones and badges", async () => {
+  const forum = await setUp()
+  await forum.importProgramme(`Date,Start,End,Session,Room,Speakers,Moderator,Description
+${THURSDAY},09:00,10:00,Maps,Hall,"Ann Lee, Cy Marsh",Bob Ray,Old maps.`)
+  await forum.publish()
+  const entryOf = async (name) => (await ownPart(await forum.delegateOf(name))).entries[0]
+  expect(await entryOf("Ann Lee")).toMatchObject({ role: "SPEAK", moderates: false })
+  expect(await entryOf("Bob Ray")).toMatchObject({ role: "CHAIR", moderates: true })
+  expect((await entryOf("Cy Marsh")).details).toMatchObject({
+    description: "Old maps.",
+    people: [
+      { billing: "SPEAKER", names: ["Ann Lee", "Cy Marsh"] },
+      { billing: "MODERATOR", names: ["Bob Ray"] },
+    ],
+  })
+  const wearers = asWearers(
+    await participantsOf(forum.eventId),
+    await meetingPlansOf(forum.eventId),
+    await forum.event(),
+  )
+  expect(wearers.map(({ category }) => category)).toEqual(["SPEAKER", "SPEAKER", "SPEAKER"])
 })
 
 test("a new speaker stays out of the other sessions when the event gets another day", async () => {

@@ -6,6 +6,14 @@ import { PLAN_KEY, planAsPublished } from "../stored-plan"
 /** Calendars ask every hour for many events, whose whole plans are too large to keep. */
 const known = new Recent<ReadonlyMap<string, SessionDetails>>(200)
 
+/** The details of the sessions of a published version, by their ids. Callers check permissions. */
+export async function publishedDetails(
+  version: Parameters<typeof planAsPublished>[1],
+): Promise<ReadonlyMap<string, SessionDetails>> {
+  const key = `${version.id} ${version.snapshotStamp}`
+  return known.get(key) ?? known.set(key, sessionDetails(await planAsPublished(db(), version)))
+}
+
 /** Calendar lines of an event with the descriptions, tracks and speakers of its latest published version. Callers check permissions. */
 export async function withPublishedDetails<Line extends Parameters<typeof withDetails>[0][number]>(
   eventId: string,
@@ -17,7 +25,5 @@ export async function withPublishedDetails<Line extends Parameters<typeof withDe
     select: { ...PLAN_KEY, number: true },
   })
   if (!version?.number) return [...lines]
-  const key = `${version.id} ${version.snapshotStamp}`
-  const details = known.get(key) ?? known.set(key, sessionDetails(await planAsPublished(db(), version)))
-  return withDetails(lines, details, version.number)
+  return withDetails(lines, await publishedDetails(version), version.number)
 }
