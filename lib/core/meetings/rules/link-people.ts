@@ -3,7 +3,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import type { AgendaItem, MeetingPlan, ScopeItem } from "../schema"
 import { NAMED_ROLES } from "./named-roles"
-import { isName, namesOnePerson, organisationIn, personIn } from "./person-name"
+import { isName, lacksGivenName, namesOnePerson, organisationIn, personIn } from "./person-name"
 import { resolveScope } from "./resolve"
 import { parseScope, type ScopeRoster } from "./scope"
 import { sameItem } from "./scope-words"
@@ -29,7 +29,12 @@ export const unlinkedTexts = ({ scopes, agenda }: Linkable): string[] => [
 /** 张主任 is probably on the list under a full name. */
 function hasFullName(mention: string): boolean {
   const name = personIn(mention) ?? ""
-  return name.length <= NAME_LIMIT && namesOnePerson(mention) && (isAlphabetic(name) || isName(name))
+  return (
+    name.length <= NAME_LIMIT &&
+    namesOnePerson(mention) &&
+    !lacksGivenName(mention) &&
+    (isAlphabetic(name) || isName(name))
+  )
 }
 
 /** The organisation of a mention, in the case in which it is written. */
@@ -62,7 +67,7 @@ export function readSpeakers(
   return {
     ids: mentions === unknown ? ids : [],
     added: mentions.map((mention) => {
-      const name = personIn(mention)
+      const name = lacksGivenName(mention) ? null : personIn(mention)
       return name ? { name, unit: writtenOrganisation(mention) } : { name: mention, unit: "" }
     }),
   }

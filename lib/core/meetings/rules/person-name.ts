@@ -6,7 +6,7 @@ import { isAlphabetic, isParticle } from "@/lib/core/names/rules/latin-names"
  * True for a personal name: two to four Chinese characters (or capitalised words) that are neither a post nor a group.
  */
 export const isName = (word: string): boolean =>
-  /^(?:\p{Script=Han}(?:·?\p{Script=Han}){1,3}|\p{Lu}[\p{L}.'-]*(?: \p{Lu}[\p{L}.'-]*)+)$/u.test(word) &&
+  /^(?:\p{Script=Han}(?:·?\p{Script=Han}){1,3}|\p{Lu}[\p{L}\p{M}.'-]*(?: \p{Lu}[\p{L}\p{M}.'-]*)+)$/u.test(word) &&
   !/[长员团组会处办局委部院厅科室队站社人任席记者们方]$|代表|书记|同志/.test(word)
 
 /** 张主任: within one office, the surname and the post tell who it is. */
@@ -14,6 +14,9 @@ const BY_POST = new RegExp(`^[${SURNAMES}]${POST}$`, "u")
 
 const LONGEST_MENTION = 200
 const ANY_POST = `(?:${POST}|[\\p{sc=Han}]长|常委|[研视究成事]员|助理|顾问|参事|院士|博士|老师|讲师|律师|专家|总裁|政委|负责人|同志|先生|女士)`
+const SURNAME_AND_POST = new RegExp(`^[${SURNAMES}]副?(?:${ANY_POST}|研究员)$`, "u")
+/** 张主任, 李教授: somebody whose given name is not said. */
+export const lacksGivenName = (mention: string): boolean => SURNAME_AND_POST.test(mention.trim())
 const ENDS_AS_POST = new RegExp(`${ANY_POST}[\\s:：]?$`, "u")
 const BEFORE_POST = new RegExp(`^(?:.{1,30}[局委办部院厅处会校司学\\s])?(\\p{sc=Han}{2,3}?)\\s?${ANY_POST}$`, "u")
 const BEFORE_UNIT = new RegExp(`^(\\p{sc=Han}{2,3})[\\s—-]{1,3}\\S{2,30}${ANY_POST}$`, "u")

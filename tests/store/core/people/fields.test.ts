@@ -28,6 +28,7 @@ const TIES = [
   "groupId",
   "standsForId",
   "imported",
+  "sessionsOnly",
   "unlistedAt",
   "keptFor",
   "formerPosts",

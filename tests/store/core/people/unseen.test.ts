@@ -83,6 +83,7 @@ const JOINS: Readonly<Record<string, Join | string>> = {
   "lib/core/people/store/insert.ts": "its callers choose the person, and are listed here",
   "lib/core/guest-list/store/guests.ts": "a guest is always a new record",
   "lib/core/guest-list/store/newcomer.ts": "who registers or walks in is always a new record",
+  "lib/core/people/store/speakers.ts": "a speaker whom the list lacks is always a new record",
   "lib/core/people/store/placeholders.ts": "a placeholder is always a new record",
   "lib/core/people/store/bring-back.ts": "an undo brings back only who was on this list",
 }
