@@ -28,7 +28,7 @@ export const presenceChecks = detailChecks<PlanPart & EventPart & SaidPart>("pre
           absence.substituteId ? [] : nameOf(absence.participationId),
         )
         const speakers = meeting.agenda
-          .flatMap(({ speaker }) => itemsOf(speaker))
+          .flatMap(({ speaker, reporterIds = [] }) => [...itemsOf(speaker), ...reporterIds.map(nameOf)])
           .filter((name) => listedNames.has(name))
         const coming = new Set(speakers.length > 0 ? comingTo(meeting, roster, presence, SCOPE_ROLES).map(nameOf) : [])
         return hitForAll([...new Set([...away, ...speakers.filter((name) => !coming.has(name))])], { meeting })

@@ -1,10 +1,12 @@
 import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import type { Participant } from "@/lib/core/people/schema"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
+import { enumerated } from "@/lib/kernel/listed"
 import type { AgendaItem, MeetingPlan, ScopeItem } from "../schema"
 import { NAMED_ROLES } from "./named-roles"
 import { isName, lacksGivenName, namesOnePerson, organisationIn, personIn } from "./person-name"
 import { resolveScope } from "./resolve"
+import { listedAs } from "./roster-index"
 import { parseScope, type ScopeRoster } from "./scope"
 import { sameItem } from "./scope-words"
 import { identifyPeople } from "./unlisted"
@@ -79,6 +81,14 @@ export const namedIds = ({ scopes, agenda }: Partial<Linkable>): string[] => [
   ...(agenda ?? []).flatMap(({ reporterIds = [] }) => reporterIds),
 ]
 
+/** The text as it is, unless it spells a listed name in another way, such as Lee, Ann. A later change of speaker rewrites names in it. */
+function spelledAsListed(text: string, roster: Roster): string {
+  const { items } = parseScope(text, roster, "SPEAK")
+  if (items.some(({ kind }) => kind !== "PERSON" && kind !== "TEXT")) return text
+  const names = items.map(({ ref, participationId }) => listedAs(roster.participants, participationId)?.name ?? ref)
+  return names.every((name) => text.includes(name)) ? text : enumerated(names)
+}
+
 /**
  * A session in which the names in texts are linked to people. `created`: by mention, those whom the roster does not have yet.
  * Somebody who reports on an item and would not otherwise be at the session becomes its speaker.
@@ -101,7 +111,7 @@ export function linkPeople(session: Linkable, roster: Roster, created: ReadonlyM
     const reporterIds = lacksReporters(item) ? idsIn(item.speaker) : []
     for (const participationId of reporterIds.filter((id) => !there.has(id)))
       add({ role: "SPEAK", kind: "PERSON", ref: "", participationId })
-    return reporterIds.length > 0 ? { ...item, reporterIds } : item
+    return reporterIds.length > 0 ? { ...item, reporterIds, speaker: spelledAsListed(item.speaker, roster) } : item
   })
   return { scopes, agenda }
 }

@@ -37,6 +37,9 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
   const chairs = resolveScope(meeting.scopes, people, ["CHAIR"])
   const there = resolveScope(meeting.scopes, people, ["ATTEND", "CHAIR"])
   const named = namedFor(meeting, role)
+  const moderates = meeting.scopes.some(
+    (item) => item.role === role && item.moderator && item.participationId === person.id,
+  )
   const free = absence
     .others(meeting)
     .filter((other) => isOpen || other === substitute || there.has(other.id))
@@ -54,7 +57,11 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     personal: true,
     // A session of a conference can go ahead without one of its speakers.
     empty: traits.hasOpenSessions && !isSmallMeeting(event) ? "allowed" : undefined,
-    memo: { inScope: named.includes(person.id), texts: textsOfRole(meeting, role) },
+    memo: {
+      inScope: named.includes(person.id),
+      texts: textsOfRole(meeting, role),
+      ...(moderates && { moderator: true }),
+    },
   }
 }
 

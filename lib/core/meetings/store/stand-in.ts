@@ -48,13 +48,22 @@ export async function standInAt(
     else await tx.meetingScope.updateMany({ where, data: { participationId: to.id } })
   } else if (to && (from && !back ? from.id !== to.id : first.inScope && !named.includes(to.id)))
     await tx.meetingScope.create({
-      data: { meetingId, role, kind: "PERSON", participationId: to.id, position: before.scopes.length },
+      data: {
+        meetingId,
+        role,
+        kind: "PERSON",
+        participationId: to.id,
+        moderator: first.moderator,
+        position: before.scopes.length,
+      },
     })
   const items =
     role === "SPEAK" ? await tx.agendaItem.findMany({ where: { meetingId }, orderBy: { position: "asc" } }) : []
   for (const [at, { id, speaker, reporterIds }] of items.entries()) {
     if (speaker === texts[at]) continue
-    const handed = reporterIds.map((reporterId) => (to && reporterId === from?.id ? to.id : reporterId))
+    const handed = from
+      ? reporterIds.flatMap((reporterId) => (reporterId === from.id ? (to?.id ?? []) : reporterId))
+      : [...new Set([...reporterIds, ...(to ? [to.id] : [])])]
     await tx.agendaItem.update({ where: { id }, data: { speaker: texts[at], reporterIds: handed } })
   }
   const row = await tx.meeting.update({

@@ -46,7 +46,7 @@ export const createGroup = (actor: Actor, input: GroupInput & { eventId: string 
 /** The meetings of a group follow its name, also in the words that say who attends. */
 async function renameInMeetings(tx: Tx, eventId: string, from: string, to: string): Promise<void> {
   const named = { kind: "GROUP", ref: from }
-  const where = { eventId, scopeText: { contains: from }, scopes: { some: named } }
+  const where = { eventId, scopes: { some: named } }
   for (const { id, scopeText } of await tx.meeting.findMany({ where, select: { id: true, scopeText: true } })) {
     const reworded = scopeText
       .split(/(\s*[;；,，、/\n]\s*)/)
