@@ -1,4 +1,5 @@
 import type { Ask } from "@/lib/core/imports/rules/judge"
+import { splitBilledLines } from "@/lib/core/meetings/rules/exchange/billed-lines"
 import type {
   Fault,
   ProgrammeMeeting,
@@ -10,6 +11,8 @@ import { roomNamesOf } from "@/lib/core/meetings/rules/exchange/programme"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { askUnreadKeys } from "@/lib/core/meetings/rules/exchange/unread-keys"
 import { findRoom, roomKey } from "@/lib/core/meetings/rules/import/find-room"
+import { namesOnePerson } from "@/lib/core/meetings/rules/person-name"
+import { mentionsIn, namesIn } from "@/lib/core/meetings/rules/scope"
 import { plainWord } from "@/lib/core/meetings/rules/scope-words"
 import { personNamed } from "@/lib/core/meetings/rules/unlisted"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
@@ -108,6 +111,18 @@ function roomsOf(file: string, meetings: readonly ProgrammeMeeting[], given: Roo
   return { rooms: [...(given?.rooms ?? []), ...rooms.values()], ids, notes }
 }
 
+/** The entry with the speakers and moderators whom its description names. */
+function withBilledNames(meeting: ProgrammeMeeting): ProgrammeMeeting {
+  const { speaker, moderator } = splitBilledLines(meeting.description)
+  const named = (text: string, role: ProgrammePerson["role"]): ProgrammePerson[] =>
+    mentionsIn(text)
+      .filter(namesOnePerson)
+      .flatMap(namesIn)
+      .map((name) => ({ id: name, name, role, optional: false }))
+  const billed = speaker + moderator === "" ? [] : [...named(speaker, "SPEAK"), ...named(moderator, "CHAIR")]
+  return billed.length > 0 ? { ...meeting, people: [...(meeting.people ?? []), ...billed] } : meeting
+}
+
 export type ProgrammePlan = {
   plan: ConflictPlan
   notes: readonly ProgrammeNote[]
@@ -153,7 +168,8 @@ export function programmePlan(file: string, bytes: Uint8Array, given: Given): Pr
     )
   }
   const { left } = programme
-  const meetings = given.ask ? askUnreadKeys(programme, given.ask) : programme.meetings
+  const billed = programme.format === "ics" ? programme.meetings.map(withBilledNames) : programme.meetings
+  const meetings = given.ask ? askUnreadKeys({ ...programme, meetings: billed }, given.ask) : billed
   const { rooms, ids, notes } = roomsOf(file, meetings, house)
   const { participants, scopes } = peopleOf(meetings, given.roster)
   const plans = meetings.map(

@@ -240,6 +240,11 @@ describe("calendars", () => {
     ])
   })
 
+  test("a description may begin with the speakers", async () => {
+    const text = calendar("VERSION:2.0", `${NINE}\nSUMMARY:Soil\nDESCRIPTION:Speakers: Ida Roth and Jan Kern\\nLoam`)
+    expect(await read(text)).toEqual(["Soil|06 09:00-10:00|Ida Roth、Jan Kern"])
+  })
+
   test("entries that are all marked as free are a programme", async () => {
     expect(await read(calendar("VERSION:2.0", `${NINE}\nSUMMARY:Soil\nTRANSP:TRANSPARENT`))).toEqual([
       "Soil|06 09:00-10:00",

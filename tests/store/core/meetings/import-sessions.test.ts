@@ -31,7 +31,7 @@ const FRAB = fileOf(
 const CALENDAR = fileOf(
   "programme.ics",
   "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nDTSTART:20270112T010000Z\nDTEND:20270112T020000Z\nSUMMARY:Old maps",
-  "LOCATION:第一会议室；第二会议室\nCATEGORIES:Paper,Workshop\nDESCRIPTION:One\\nTwo\nEND:VEVENT\nEND:VCALENDAR",
+  "LOCATION:第一会议室；第二会议室\nCATEGORIES:Paper,Workshop\nDESCRIPTION:Speakers: Dr Ada Quill\\, Ben Rook\\nModerator: Cy Marsh\\nOne\\nTwo\nEND:VEVENT\nEND:VCALENDAR",
 )
 
 async function stage() {
@@ -60,7 +60,7 @@ const BILLED = [...SPEAKERS, "MODERATOR Cy Marsh", "CHAIR Di Fenn"]
 test.each([
   [SHEET, [{ ...FIELDS, rooms: 2, people: BILLED, chairText: "Di Fenn" }, { freeSeating: true }]],
   [FRAB, [{ ...FIELDS, rooms: 1, people: SPEAKERS, chairText: "" }]],
-  [CALENDAR, [{ ...FIELDS, rooms: 2, people: [] }]],
+  [CALENDAR, [{ ...FIELDS, rooms: 2, people: BILLED.slice(0, 3), chairText: "" }]],
 ])("$name fills a session's fields, and importing it again keeps what was entered by hand", async (file, expected) => {
   const { eventId, take, sessions, counts } = await stage()
   await take(file)

@@ -12,7 +12,9 @@ import { isFromEarlierRelease, keepStoredKind, withoutRoomsOfCopies } from "../i
 import type { FieldChange } from "../import/schema"
 import { roomIdsOf } from "../rooms"
 import { indexRoster, type RosterIndex } from "../roster-index"
+import type { ScopeRoster } from "../scope"
 import { timeWords } from "../summary"
+import { splitBilledLines, withBilledPeople } from "./billed-lines"
 import { matchPeople, type NameIndex, nameIndex, namesInRoster, ROLES_OF, singleNames } from "./match-people"
 import { type AskedRoom, matchedRoomId, matchedRoomTitle, matchRooms, type RoomMatch } from "./match-rooms"
 import { ownFeed } from "./own-feed"
@@ -85,6 +87,7 @@ type Input = ProgrammeContext & {
   programme: Programme
   names: NameIndex
   roster: RosterIndex
+  named: ScopeRoster
   meant: ReadonlyMap<string, RoomMatch>
 }
 
@@ -122,17 +125,22 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, in
   // Our own exports repeat a session's rooms, people and note before its description.
   const own = found && { ...found, note: wasNoteImported ? "" : found.note }
   const isOwn = own !== undefined && isOwnText(incoming.description, own, input.rooms, namesInRoster(roster))
+  const { description } = incoming
+  const billed = format === "ics" ? splitBilledLines(description) : { speaker: "", moderator: "", description }
   const values: ProgrammeValues = {
     title: incoming.title.slice(0, LIMITS.title),
     kind: keepStoredKind(kind, found?.kind ?? "") || found?.kind || "OTHER",
     // A calendar gives a kind of the office's own as a category, like a track.
     track: (incoming.track === found?.kind ? "" : incoming.track.slice(0, LIMITS.track)) || (found?.track ?? ""),
-    description: isOwn ? (own.description ?? "") : incoming.description.slice(0, LIMITS.description),
+    description: isOwn ? (own.description ?? "") : billed.description.slice(0, LIMITS.description),
     otherRooms: otherRoomsOf(incoming, found, input),
     from: incoming.from,
     to: incoming.to,
     room: roomOf(incoming, found, meant),
-    scopes: people.scopes,
+    scopes:
+      isOwn && incoming.people === null
+        ? people.scopes
+        : withBilledPeople(people.scopes, billed, found?.scopes ?? [], input.named, namesInRoster(roster)),
     scopeText: words("ATTEND", found?.scopeText ?? ""),
     chairText: words("CHAIR", found?.chairText ?? ""),
     note: incoming.note.slice(0, LIMITS.note) || (wasNoteImported ? "" : (found?.note ?? "")),
@@ -243,6 +251,7 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     programme,
     names: nameIndex(participants),
     roster: indexRoster(participants),
+    named: { groups: [], participants },
     meant,
   }
   const byExternal = new Map(existing.flatMap((meeting) => (meeting.externalId ? [[meeting.externalId, meeting]] : [])))
