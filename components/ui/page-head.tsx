@@ -21,7 +21,7 @@ export function PageHead({
         </h1>
         {lead ? <div className="mt-1 text-[14px] text-ink-2">{lead}</div> : null}
       </div>
-      {actions ? <div className="no-print flex flex-wrap gap-2">{actions}</div> : null}
+      {actions ? <div className="no-print flex max-w-full flex-wrap gap-2">{actions}</div> : null}
     </header>
   )
 }

@@ -50,7 +50,7 @@ export function DayList({ scene }: { scene: Scene }): ReactNode {
           )
         })}
       </ul>
-      <TrackLegend colours={scene.trackColours} />
+      <TrackLegend colours={scene.trackColours} sessions={meetings} />
     </>
   )
 }

@@ -8,7 +8,7 @@ import { blocksPublishing } from "@/lib/kernel/severity"
 import type { Scene, View } from "./scene"
 
 /** A longer event shows the selected day with its neighbours, and all days in a dropdown. */
-const MOST_TABS = 4
+const MOST_TABS = { wide: 4, narrow: 3 }
 
 /** The days, marked if they have conflicts. A meeting can be dropped on a day. */
 export function DayTabs({ scene, view }: { scene: Scene; view: View }) {
@@ -23,8 +23,9 @@ export function DayTabs({ scene, view }: { scene: Scene; view: View }) {
       ),
     [findings, days],
   )
-  const start = Math.max(0, Math.min(days.indexOf(today) - 1, days.length - MOST_TABS + 1))
-  const shown = days.length > MOST_TABS ? days.slice(start, start + MOST_TABS - 1) : days
+  const most = MOST_TABS[scene.narrow ? "narrow" : "wide"]
+  const start = Math.max(0, Math.min(days.indexOf(today) - 1, days.length - most + 1))
+  const shown = days.length > most ? days.slice(start, start + most - 1) : days
   return (
     <>
       <div className="relative max-w-full overflow-x-auto">
@@ -38,7 +39,7 @@ export function DayTabs({ scene, view }: { scene: Scene; view: View }) {
               aria-pressed={day.iso === today.iso}
               onClick={() => scene.show(day.iso, view)}
               className={classNames(
-                "min-h-8 whitespace-nowrap border-0 border-line border-r px-3 py-1.5 text-base first:rounded-l-md last:rounded-r-md last:border-r-0",
+                "min-h-8 whitespace-nowrap border-0 border-line border-r px-2 py-1.5 text-sm md:px-3 md:text-base first:rounded-l-md last:rounded-r-md last:border-r-0",
                 day.iso === today.iso ? "bg-ink text-white" : "bg-transparent text-ink hover:bg-paper-2",
               )}
             >

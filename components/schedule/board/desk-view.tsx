@@ -14,6 +14,7 @@ import { WeekGrid } from "./week-grid"
 /** Renders the selected view of the schedule. Dialogs, announcements and the undo buttons do not render it again. */
 export const DeskView = memo(function SelectedView({ view, ...scene }: Scene & { view: View }): ReactNode {
   const t = useTranslations("schedule")
+  const board = useTranslations("board")
   const onOpen = (meetingId: string) => scene.open({ what: "panel", meetingId })
   const isEmpty = scene.plan.meetings.length === 0
   // An empty calendar is where the first session is drawn.
@@ -22,7 +23,7 @@ export const DeskView = memo(function SelectedView({ view, ...scene }: Scene & {
       <>
         {isEmpty ? (
           <p className="mt-0 mb-3 flex flex-wrap items-center gap-3">
-            <strong>{t("none")}</strong> {t("noneBody")}
+            <strong>{t("none")}</strong> {board("dragToAdd")}
             <LinkButton size="sm" href={`/events/${scene.eventId}/schedule/import`}>
               {t("import")}
             </LinkButton>

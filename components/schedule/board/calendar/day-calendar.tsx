@@ -58,7 +58,7 @@ export function DayCalendar({ scene }: { scene: Scene }): ReactNode {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
         tabIndex={0}
         data-board="calendar"
-        className="calendar-box isolate overflow-auto rounded-lg border border-line bg-white"
+        className={`calendar-box isolate overflow-auto rounded-lg border border-line bg-white ${scene.editable ? "calendar-editable" : ""}`}
       >
         <CalendarGrid
           hours={hours}
@@ -85,7 +85,7 @@ export function DayCalendar({ scene }: { scene: Scene }): ReactNode {
         </CalendarGrid>
       </section>
       <div className="mt-2 flex flex-wrap items-center gap-x-4 gap-y-2">
-        <TrackLegend colours={scene.trackColours} />
+        <TrackLegend colours={scene.trackColours} sessions={sessions.map(({ meeting }) => meeting)} />
         {scene.editable ? <p className="m-0 ml-auto text-ink-2 text-sm">{t("dragToAdd")}</p> : null}
         {scene.editable ? <AddRoom scene={scene} columns={columns} onAdd={addColumn} /> : null}
       </div>

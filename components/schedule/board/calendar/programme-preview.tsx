@@ -67,7 +67,7 @@ export function ProgrammePreview({ zone, rooms, sessions }: Props): ReactNode {
                   )}
                   renderCard={({ session: { title, from, to, time, people, track = "" } }, place) => (
                     <div className={CARD} style={{ ...place, ...cardColours(colours.get(track)) }}>
-                      <CardFace title={title} minutes={to - from} details={[time, people]} />
+                      <CardFace title={title} minutes={to - from} time={time} details={[people]} />
                     </div>
                   )}
                 />
@@ -76,7 +76,7 @@ export function ProgrammePreview({ zone, rooms, sessions }: Props): ReactNode {
           )
         },
       )}
-      <TrackLegend colours={colours} />
+      <TrackLegend colours={colours} sessions={sessions} />
     </div>
   )
 }

@@ -55,8 +55,8 @@ export function SessionCard({ scene, meeting, isBand, marks, words, place }: Pro
           </>
         }
         minutes={to - from}
+        time={`${scene.timeAt(from)}–${scene.timeAt(to)}`}
         details={[
-          `${scene.timeAt(from)}–${scene.timeAt(to)}`,
           isBand ? (scene.words.prepared.rooms.get(meeting.roomId ?? "")?.name ?? "") : "",
           words.billing(meeting),
         ]}

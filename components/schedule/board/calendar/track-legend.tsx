@@ -3,12 +3,17 @@ import type { ReactNode } from "react"
 import type { TrackColour } from "@/lib/core/meetings/rules/tracks"
 import { cardColours } from "./card-face"
 
-export function TrackLegend({ colours }: { colours: ReadonlyMap<string, TrackColour> }): ReactNode {
+type Props = { colours: ReadonlyMap<string, TrackColour>; sessions: readonly { track?: string }[] }
+
+/** The colours of the tracks of these sessions. */
+export function TrackLegend({ colours, sessions }: Props): ReactNode {
   const t = useTranslations("board")
-  if (colours.size === 0) return null
+  const used = new Set(sessions.map(({ track }) => track))
+  const shown = [...colours].filter(([track]) => used.has(track))
+  if (shown.length === 0) return null
   return (
     <ul aria-label={t("tracks")} className="m-0 flex list-none flex-wrap gap-1 p-0">
-      {Array.from(colours, ([track, colour]) => (
+      {shown.map(([track, colour]) => (
         <li key={track} className="rounded-sm border-l-4 px-2 text-ink text-sm" style={cardColours(colour)}>
           {track}
         </li>

@@ -87,7 +87,13 @@ export function spotAt(
   const dayName = over.closest<HTMLElement>("[data-day]")?.dataset.day
   if (dayName !== undefined) {
     const day = context.days.find((candidate) => candidate.iso === dayName)
-    const start = timed ?? { ...now, from: context.today.from + 9 * 60, to: context.today.from + 9 * 60 + length }
+    // The way to a day leads over other rooms and times, which are not meant.
+    const own = placeOfMeeting(meeting)
+    const start = (isTimed(own) ? own : timed) ?? {
+      ...now,
+      from: context.today.from + 9 * 60,
+      to: context.today.from + 9 * 60 + length,
+    }
     const old = context.days.find((candidate) => start.from >= candidate.from && start.from < candidate.to)
     return day ? onDay(start, day, old, context.zone) : now
   }
