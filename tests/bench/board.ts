@@ -1,7 +1,7 @@
 import { requiredBrowser } from "../support/chromium"
 import { freePort } from "../support/free-port"
 import { heardAfter } from "./board/colleague"
-import { dragFrames, type Paint, paintTimes, watchForBoard } from "./board/in-page"
+import { type Dragged, dragFrames, type Paint, paintTimes, watchForBoard } from "./board/in-page"
 import { stage } from "./board/stage"
 import type { BenchLine } from "./line"
 import { median } from "./merge"
@@ -29,7 +29,7 @@ export async function bench(): Promise<BenchLine[]> {
     await paintTimes(page, ready.made)
     const loads: Paint[] = []
     for (let n = 0; n < LOADS; n++) loads.push(await paintTimes(page, ready.made))
-    const drags: { frames: number; slowest: number; moves: number }[] = []
+    const drags: Dragged[] = []
     for (let n = 0; n < DRAGS; n++) drags.push(await dragFrames(page, SECONDS))
     const other = await context.newPage()
     await watchForBoard(other)

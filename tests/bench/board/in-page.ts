@@ -44,11 +44,14 @@ export async function paintTimes(page: Page, address: string): Promise<Paint> {
   })
 }
 
+/** `lengths`: of each frame, in milliseconds. */
+export type Dragged = { frames: number; slowest: number; moves: number; lengths: number[] }
+
 /**
  * Frames a second while a meeting is dragged over the board with an event in every frame, through rooms and times; and the longest
  * script of one move (judging, ghost, hints).
  */
-export const dragFrames = (page: Page, seconds: number): Promise<{ frames: number; slowest: number; moves: number }> =>
+export const dragFrames = (page: Page, seconds: number): Promise<Dragged> =>
   page.evaluate(
     (length) =>
       new Promise((resolve, reject) => {
@@ -58,6 +61,7 @@ export const dragFrames = (page: Page, seconds: number): Promise<{ frames: numbe
           reject(new Error("no board"))
           return
         }
+        block.scrollIntoView({ block: "nearest", inline: "nearest" })
         const start = block.getBoundingClientRect()
         const area = board.getBoundingClientRect()
         const x = start.left + 20
@@ -85,8 +89,10 @@ export const dragFrames = (page: Page, seconds: number): Promise<{ frames: numbe
           frames.push(now)
           const passed = (now - (frames[0] ?? now)) / 1000
           if (passed >= length) {
+            if (!document.querySelector("[data-card]")) reject(new Error("nothing was dragged"))
+            const lengths = frames.slice(1).map((time, at) => time - (frames[at] ?? time))
             document.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }))
-            resolve({ frames: (frames.length - 1) / passed, slowest, moves })
+            resolve({ frames: (frames.length - 1) / passed, slowest, moves, lengths })
             return
           }
           const began = performance.now()

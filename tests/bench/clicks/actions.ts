@@ -2,7 +2,7 @@ import type { Page } from "playwright-core"
 import { type ClickTimes, makeStopwatch, openHydrated } from "./in-page"
 import type { StagedEvent } from "./stage"
 
-type Round = (round: number) => Promise<ClickTimes>
+export type Round = (round: number) => Promise<ClickTimes>
 /** Opens its page, and returns the function that does and times the action once. */
 export type ClickAction = (page: Page, event: StagedEvent) => Promise<Round>
 
@@ -13,20 +13,25 @@ const [QUIET, SEATS_QUIET] = [400, 1400] as const
 
 const arrowKey = (round: number): string => (round % 2 === 0 ? "ArrowRight" : "ArrowLeft")
 
-async function followTab(page: Page, from: string, to: string): Promise<Round> {
+/** Follows a link of the page `from`, until the element `arrived` is painted. */
+export async function followLink(page: Page, from: string, link: string, arrived: string): Promise<Round> {
   const time = makeStopwatch(page, QUIET)
-  const tab = `main > nav a[href="${to}"]`
-  const done = { selector: `${tab}[aria-current]` }
-  await openHydrated(page, from, tab)
+  const done = { selector: arrived }
+  await openHydrated(page, from, link)
   return async () => {
-    const times = await time({ heard: BAR, done }, () => page.locator(tab).first().click())
+    const times = await time({ heard: BAR, done }, () => page.locator(link).first().click())
     await page.goBack()
     await page.locator(done.selector).first().waitFor({ state: "detached" })
     return times
   }
 }
 
-export const openEmptyPage: ClickAction = (page) => followTab(page, "/today", "/my-tasks")
+function followTab(page: Page, from: string, to: string): Promise<Round> {
+  const tab = `main > nav a[href="${to}"]`
+  return followLink(page, from, tab, `${tab}[aria-current]`)
+}
+
+export const openEmptyPage = (page: Page): Promise<Round> => followTab(page, "/today", "/my-tasks")
 
 export const openNotices: ClickAction = (page, { base }) => followTab(page, `${base}/publish`, `${base}/notices`)
 
@@ -35,10 +40,12 @@ export const moveOnBoard: ClickAction = async (page, { base, draftId }) => {
   const tile = `[data-board] [data-meeting="${draftId}"]`
   const heard = { selector: "[data-saving]", text: "正在保存" }
   await openHydrated(page, `${base}/schedule?day=2027-01-12`, tile)
+  const isCalendar = (await page.locator("[data-board=calendar]").count()) > 0
+  const [later, earlier] = isCalendar ? ["ArrowDown", "ArrowUp"] : ["ArrowRight", "ArrowLeft"]
   return async (round) => {
     await page.locator(tile).focus()
     await page.keyboard.press("Enter")
-    await page.keyboard.press(arrowKey(round))
+    await page.keyboard.press(round % 2 === 0 ? later : earlier)
     const times = await time({ heard, done: { selector: TOAST, text: "已移动" } }, () => page.keyboard.press("Enter"))
     await page.evaluate((toast) => document.querySelector<HTMLElement>(`${toast} > [aria-label]`)?.click(), TOAST)
     return times
