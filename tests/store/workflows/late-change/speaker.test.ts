@@ -28,14 +28,15 @@ test("a speaker who drops out without a reason leaves the programme, and the und
   const session = async () => (await latestPublished(db(), eventId)).snapshot.meetings[0]
   const { draftRevision } = await event()
   accepted(await publishDraft(admin, { eventId, draftRevision, number: 1, answerBy: null }, MONDAY))
-  const { chair, chairText } = await session()
+  const { speak } = await session()
+  expect(speak).toHaveLength(2)
   const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "Tom Reed" } } })
 
   const change = changeInput.parse({ eventId, happened: { what: "leave", who, scope: "event" } })
   const { lines } = await tryChange(admin, change, MONDAY)
   expect(JSON.stringify(lines.answers.find(({ by }) => by === "meetings.roles"))).toContain("Eve Hill")
   const { changeId } = accepted(await makeChange(admin, change, MONDAY))
-  expect(await session()).toMatchObject({ chairText: "Ann Young", chair: chair.filter((id) => id !== who) })
+  expect(await session()).toMatchObject({ speak: speak.filter((id) => id !== who) })
   accepted(await undoAndReview(admin, { eventId, changeId }, MONDAY))
-  expect(await session()).toMatchObject({ chairText, chair })
+  expect(await session()).toMatchObject({ speak })
 })

@@ -32,7 +32,7 @@ beforeEach(() => void vi.spyOn(clock, "now").mockImplementation(() => now))
 afterEach(() => void vi.restoreAllMocks())
 
 const PEOPLE = "Name,Email,Organisation\nAnn Young,ann@example.org,Acme\nTom Reed,tom@example.org,Acme\nEve Hill,,Acme"
-const PROGRAMME = `Date,Start,End,Session,Room,Speaker,Participants
+const PROGRAMME = `Date,Start,End,Session,Room,Chair,Participants
 2027-03-09,09:00,10:00,Maps,Studio,Ann Young; Prof Ruth Adler,Ann Young; Tom Reed; Eve Hill
 2027-03-09,11:00,12:00,Rivers,Studio,,Ann Young; Tom Reed
 2027-03-09,14:00,15:00,Beavers,Studio,,Eve Hill`
