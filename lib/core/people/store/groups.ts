@@ -49,8 +49,8 @@ async function renameInMeetings(tx: Tx, eventId: string, from: string, to: strin
   const where = { eventId, scopes: { some: named } }
   for (const { id, scopeText } of await tx.meeting.findMany({ where, select: { id: true, scopeText: true } })) {
     const reworded = scopeText
-      .split(/(\s*[;；,，、/\n]\s*)/)
-      .map((item) => (item === from ? to : item))
+      .split(/([;；,，、/\n])/)
+      .map((item) => (item.trim() === from ? item.replace(from, () => to) : item))
       .join("")
     await tx.meeting.update({ where: { id }, data: { scopeText: reworded, revision: { increment: 1 } } })
   }
