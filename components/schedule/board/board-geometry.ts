@@ -55,6 +55,13 @@ export function dayWindow(meetings: readonly Interval[], dayFrom: number, dayTo:
   return { from: Math.max(dayFrom, from), to: Math.min(dayTo, to) }
 }
 
+/** Pixels per minute of the timeline. A day of short sessions is stretched in whole steps, so that their titles have room. */
+export function timelineScale(meetings: readonly Interval[]): number {
+  const lengths = meetings.map(({ from, to }) => to - from).sort((a, b) => a - b)
+  const usual = lengths[Math.floor(lengths.length / 2)] ?? 60
+  return 1.4 * (usual <= 30 ? 4 : usual < 60 ? 2 : 1)
+}
+
 export type Laned = { meeting: ScheduledMeeting; lane: number }
 
 /** Meetings that overlap are placed one below another. */

@@ -5,7 +5,7 @@ import { Fragment } from "react"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { OutsideHold } from "@/lib/schedule/conflicts/schema"
 import { closedHours, type Laned, NO_ROOM } from "./board-geometry"
-import { RowHint } from "./hand/row-hint"
+import { RowHint, RowVeil } from "./hand/row-hint"
 import { MeetingTile } from "./meeting-tile"
 import { NewInRoom } from "./new-in-room"
 import type { Scene } from "./scene"
@@ -65,7 +65,11 @@ export function BoardRow({
   return (
     <div className="board-row flex border-line-2 border-b" data-room={room?.id ?? NO_ROOM}>
       <RoomName row={row} sheet={sheet} scene={scene} />
-      <div data-hours className="board-hours relative flex-1" style={{ minHeight: lanes * lane }}>
+      <div
+        data-hours
+        className="board-hours relative flex-1"
+        style={{ minHeight: lanes * lane, backgroundSize: 60 * sheet.scale }}
+      >
         {(room ? closedHours(room, scene.today, scene.plan.zone) : []).map((closed) => (
           <Strip key={closed.from} sheet={sheet} className="board-closed" {...closed} />
         ))}
@@ -80,7 +84,7 @@ export function BoardRow({
           />
         ))}
         <Blocks row={row} sheet={sheet} scene={scene} marksOf={marksOf} />
-        {room ? <RowHint scene={scene} roomId={room.id} /> : null}
+        {room ? <RowVeil scene={scene} roomId={room.id} /> : null}
       </div>
     </div>
   )
@@ -98,6 +102,7 @@ function RoomName({ row, sheet, scene }: { row: Row; sheet: Sheet; scene: Scene 
     >
       <div className="truncate font-medium text-[14px]">{room?.name ?? t("noRoom")}</div>
       {room ? <NewInRoom scene={scene} room={room} /> : null}
+      {room ? <RowHint scene={scene} roomId={room.id} className="top-3 left-full ml-2 whitespace-nowrap" /> : null}
       {room ? (
         <div className="truncate text-[13px] text-ink-2">
           {t("seats", { seats: room.capacity, layout: room.layouts[0]?.layout ?? "" })}

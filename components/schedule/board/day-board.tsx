@@ -5,14 +5,13 @@ import { Fragment, type RefObject, useLayoutEffect, useMemo, useRef } from "reac
 import { useAssembly } from "@/components/core/events/assembly"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { roomIdsOf } from "@/lib/core/meetings/rules/rooms"
-import { dayWindow, lanesOf, ofDay, outsideHoldsOf } from "./board-geometry"
+import { dayWindow, lanesOf, ofDay, outsideHoldsOf, timelineScale } from "./board-geometry"
 import { BoardRow, type Row, type Sheet } from "./board-row"
 import { HandGhost } from "./hand/hand-ghost"
 import type { Scene } from "./scene"
 import { useMarks } from "./use-marks"
 
-/** Pixels per minute, height of a lane, width of the names. */
-const SCALE = 1.4
+/** Height of a lane and width of the names, in pixels. */
 const LANE = 54
 const NAMES = 176
 /** Room for the label of the hour before the first meeting, in pixels. */
@@ -30,8 +29,8 @@ function useInitialScroll(
     if (keepsOfficeHours || !board.current || openedDay.current === sheet.dayFrom) return
     openedDay.current = sheet.dayFrom
     if (meetings.length === 0) return
-    const left = (Math.min(...meetings.map(({ from }) => from)) - sheet.from) * SCALE
-    const right = (Math.max(...meetings.map(({ to }) => to)) - sheet.from) * SCALE
+    const left = (Math.min(...meetings.map(({ from }) => from)) - sheet.from) * sheet.scale
+    const right = (Math.max(...meetings.map(({ to }) => to)) - sheet.from) * sheet.scale
     board.current.scrollLeft = NAMES + right > board.current.clientWidth ? left - MARGIN : 0
   }, [keepsOfficeHours, meetings, sheet])
   return board
@@ -49,7 +48,7 @@ export function DayBoard({ scene }: { scene: Scene }) {
     () => ({
       ...dayWindow(meetings, today.from, today.to),
       dayFrom: today.from,
-      scale: SCALE,
+      scale: timelineScale(meetings),
       names: NAMES,
       lane: LANE,
     }),
@@ -83,11 +82,11 @@ export function DayBoard({ scene }: { scene: Scene }) {
       <div
         data-sheet
         data-from={sheet.from}
-        data-scale={SCALE}
+        data-scale={sheet.scale}
         data-names={NAMES}
         data-lane={LANE}
         className="relative"
-        style={{ width: NAMES + (sheet.to - sheet.from) * SCALE + 16 }}
+        style={{ width: NAMES + (sheet.to - sheet.from) * sheet.scale + 16 }}
       >
         <div className="sticky top-0 z-30 flex border-line border-b bg-paper-2 text-[13px] text-ink-2">
           <div
@@ -102,7 +101,7 @@ export function DayBoard({ scene }: { scene: Scene }) {
                 key={minute}
                 className="absolute top-1.5"
                 style={{
-                  left: (minute - sheet.from) * SCALE,
+                  left: (minute - sheet.from) * sheet.scale,
                   transform: minute === sheet.from ? undefined : "translateX(-50%)",
                 }}
               >

@@ -56,7 +56,6 @@ export const MeetingTile = memo(
         aria-describedby={editable ? "board-help" : undefined}
         className={classNames(
           "board-block absolute rounded-md border px-2 py-1 text-left text-[13px] leading-snug",
-          beside === 0 && "overflow-hidden",
           blocked
             ? "board-hatch border-seal bg-seal-soft text-seal"
             : plenary

@@ -4,6 +4,7 @@ import {
   type CalendarColumn,
   type CalendarSession,
   layOutCalendar,
+  MOST_COLUMNS,
   rowTicks,
 } from "@/lib/core/meetings/rules/calendar-layout"
 import type { Interval } from "@/lib/kernel/interval"
@@ -12,8 +13,14 @@ import { NO_ROOM } from "../board-geometry"
 /** The least height of a minute and the width of the hours, in pixels. */
 const MINUTE = 4 / 3
 const GUTTER = 60
-/** The least width of a lane, in columns. That of a column depends on the language, and is set in globals.css. */
+/** The least width of a lane, in columns. */
 const LANE = 0.9
+
+/** The least width of a column. Chinese wraps anywhere, words need more room, and very many columns scroll anyway. */
+function columnWidth(columns: number, sessions: readonly { title: string }[]): number {
+  if (columns > MOST_COLUMNS) return 220
+  return sessions.some(({ title }) => /\p{Script=Latin}{7}/u.test(title)) ? 124 : 90
+}
 
 type Props<Session> = {
   hours: Interval
@@ -32,7 +39,7 @@ type Props<Session> = {
  * One day with time running down and rooms across. Rows grow until every card holds its text, so minutes differ in height:
  * hand/axis.ts measures them.
  */
-export function CalendarGrid<Session extends CalendarSession>(props: Props<Session>): ReactNode {
+export function CalendarGrid<Session extends CalendarSession & { title: string }>(props: Props<Session>): ReactNode {
   const { hours, columns, sessions, timeAt, renderHead, renderCard, renderGround, children } = props
   const cards = layOutCalendar(sessions, columns)
   const ticks = rowTicks(hours, sessions)
@@ -43,10 +50,11 @@ export function CalendarGrid<Session extends CalendarSession>(props: Props<Sessi
   const mostLanes = columns.map((_, at) =>
     Math.max(1, ...cards.filter(({ column }) => column === at).map(({ lanes }) => lanes)),
   )
-  const widths = mostLanes.map((lanes) => Math.max(1, lanes * LANE))
+  const least = columnWidth(columns.length, sessions)
+  const widths = mostLanes.map((lanes) => Math.round(least * Math.max(1, lanes * LANE)))
   const gridTemplateColumns = [
     `${GUTTER}px`,
-    ...mostLanes.map((lanes, at) => `minmax(calc(${widths[at]} * var(--column)), ${(lanes + 1) / 2}fr)`),
+    ...mostLanes.map((lanes, at) => `minmax(${widths[at]}px, ${(lanes + 1) / 2}fr)`),
   ].join(" ")
   const gridTemplateRows = ticks
     .slice(1)
@@ -59,7 +67,7 @@ export function CalendarGrid<Session extends CalendarSession>(props: Props<Sessi
       data-sheet
       data-names={GUTTER}
       className="relative"
-      style={{ minWidth: `calc(${GUTTER}px + ${widths.reduce((a, b) => a + b, 0)} * var(--column))` }}
+      style={{ minWidth: widths.reduce((a, b) => a + b, GUTTER) }}
     >
       <div className="sticky top-0 z-30 grid border-line-2 border-b bg-white" style={{ gridTemplateColumns }}>
         <div className="sticky left-0 z-10 bg-white" />

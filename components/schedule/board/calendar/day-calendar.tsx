@@ -9,7 +9,7 @@ import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
 import { closedHours, dayWindow, outsideHoldsOf } from "../board-geometry"
 import { ALL_ROOMS, measureAxis } from "../hand/axis"
 import { HandGhost } from "../hand/hand-ghost"
-import { RowHint } from "../hand/row-hint"
+import { RowHint, RowVeil } from "../hand/row-hint"
 import { NewInRoom } from "../new-in-room"
 import type { Scene } from "../scene"
 import { useMarks } from "../use-marks"
@@ -103,6 +103,7 @@ function RoomHead({ scene, room, hasTwin }: { scene: Scene; room: RoomDto; hasTw
       </span>{" "}
       <span className="whitespace-nowrap text-ink-2 text-sm">{t("capacity", { seats: room.capacity })}</span>
       <NewInRoom scene={scene} room={room} />
+      <RowHint scene={scene} roomId={room.id} className="top-full right-1 left-1 mt-1 break-words" />
     </>
   )
 }
@@ -132,7 +133,7 @@ function RoomGround({ scene, room, hours, place }: GroundProps): ReactNode {
           </span>
         ))}
       <div className="pointer-events-none relative" style={place(hours)}>
-        <RowHint scene={scene} roomId={room.id} isColumn />
+        <RowVeil scene={scene} roomId={room.id} />
       </div>
     </>
   )

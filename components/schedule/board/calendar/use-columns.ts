@@ -4,6 +4,7 @@ import { useMemo, useState } from "react"
 import {
   type CalendarColumn,
   type CalendarSession,
+  MOST_COLUMNS,
   neededColumns,
   offeredColumns,
 } from "@/lib/core/meetings/rules/calendar-layout"
@@ -13,12 +14,12 @@ import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { type BoardDay, ofDay, type ScheduledMeeting } from "../board-geometry"
 import type { Layout, Scene } from "../scene"
 
-export type DaySession = CalendarSession & { meeting: ScheduledMeeting }
+type DaySession = CalendarSession & { title: string; meeting: ScheduledMeeting }
 
 export const sessionsOf = ({ meetings }: ConflictPlan, day: BoardDay): DaySession[] =>
   ofDay(meetings, day.from, day.to).map((meeting) => {
-    const { id, from, to } = meeting
-    return { id, from, to, roomIds: roomIdsOf(meeting), isPause: isPause(meeting), meeting }
+    const { id, title, from, to } = meeting
+    return { id, title, from, to, roomIds: roomIdsOf(meeting), isPause: isPause(meeting), meeting }
   })
 
 /** The columns of the day. A room keeps its column when its last session is dragged away, so that nothing jumps. */
@@ -37,9 +38,6 @@ export function useColumns(scene: Scene): { columns: CalendarColumn[]; addColumn
   const columns = editable || used.length === 0 ? offeredColumns([...used, ...added], ofEvent, roomIds) : needed
   return { columns, addColumn: (roomId) => setAdded((ids) => [...ids, roomId]) }
 }
-
-/** With more rooms than this, columns are too narrow to read, and a day is shown as a timeline. */
-const MOST_COLUMNS = 12
 
 export function usualLayout(plan: ConflictPlan, day: BoardDay): Layout {
   const roomIds = plan.rooms.map(({ id }) => id)

@@ -76,7 +76,7 @@ function dragOf(
       hand.point(at)
       const inHand = hand.get()
       if (!inHand) return
-      const over = grip === "move" ? dropUnder(at) : null
+      const over = grip === "move" ? dropUnder(root, at) : null
       const iso = over?.closest<HTMLElement>("[data-day]")?.dataset.day ?? ""
       if (spring?.iso !== iso) {
         clearTimeout(spring?.timer)

@@ -33,11 +33,17 @@ export function freeTimeUnder(root: HTMLElement, event: MouseEvent): { roomId: s
 /** Up to this distance outside the board (pixels) the pointer counts as being at its edge, where the board scrolls. */
 const BEYOND = 90
 
-/** The drop target at this point, even under a toast. */
-export function dropUnder({ x, y }: Point): Element | null {
-  return (
-    document.elementsFromPoint(x, y).find((element) => element.closest("[data-day], [data-tray], [data-room]")) ?? null
-  )
+/** The drop target at this point, even under a toast. Comparing rectangles is much quicker than asking the browser. */
+export function dropUnder(root: HTMLElement, { x, y }: Point): Element | null {
+  const find = (parent: Element, selector: string): Element | undefined =>
+    Array.from(parent.querySelectorAll(selector)).find((element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect()
+      return x >= left && x < right && y >= top && y < bottom
+    })
+  const area = find(root, "[data-day], [data-tray], [data-board]")
+  if (!area?.matches("[data-board]")) return area ?? null
+  const room = find(area, "[data-room]")
+  return room ? (find(room, "[data-room-name]") ?? room) : null
 }
 
 /**
@@ -45,7 +51,7 @@ export function dropUnder({ x, y }: Point): Element | null {
  * there. Null: not a drop target.
  */
 function groundUnder(root: HTMLElement, { x, y }: Point): { over: Element; at: Point } | null {
-  const over = dropUnder({ x, y })
+  const over = dropUnder(root, { x, y })
   if (over) return { over, at: { x, y } }
   const box = root.querySelector<HTMLElement>("[data-board]")?.getBoundingClientRect()
   if (!box || x < box.left - BEYOND || x > box.right + BEYOND || y < box.top - BEYOND || y > box.bottom + BEYOND)
@@ -53,7 +59,7 @@ function groundUnder(root: HTMLElement, { x, y }: Point): { over: Element; at: P
   const inside = (value: number, from: number, to: number): number => Math.max(from + 2, Math.min(to - 18, value))
   const hours = root.querySelector<HTMLElement>("[data-board=calendar] [data-sheet]")?.dataset.names ?? 0
   const at = { x: inside(x, box.left + Number(hours), box.right), y: inside(y, box.top + 34, box.bottom) }
-  const edge = dropUnder(at)
+  const edge = dropUnder(root, at)
   return edge ? { over: edge, at } : null
 }
 

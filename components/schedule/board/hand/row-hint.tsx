@@ -1,43 +1,52 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useSyncExternalStore } from "react"
+import { type ReactNode, useSyncExternalStore } from "react"
 import type { Scene } from "../scene"
 import type { Hint } from "./judgement"
 import { useFitWords } from "./use-fit-words"
 
-const nothing = (): Hint | null => null
+type Props = { scene: Scene; roomId: string }
 
-/**
- * Shown in a room's row or column while dragging: why the room is unsuitable at that time, or which condition it misses slightly.
- */
-export function RowHint({ scene, roomId, isColumn }: { scene: Scene; roomId: string; isColumn?: boolean }) {
-  // Re-renders only when the hint changes, because equal hints are the same object.
-  const hintNow = () => {
-    const inHand = scene.hand.get()
-    return inHand && inHand.spot.roomId !== roomId ? scene.judgement.hint(inHand, roomId) : null
-  }
-  const hint = useSyncExternalStore(scene.hand.subscribe, hintNow, nothing)
-  return hint && <Said scene={scene} hint={hint} isColumn={isColumn} />
+function hintNow({ scene, roomId }: Props): Hint | null {
+  const inHand = scene.hand.get()
+  return inHand && inHand.spot.roomId !== roomId ? scene.judgement.hint(inHand, roomId) : null
 }
 
-function Said({ scene, hint, isColumn }: { scene: Scene; hint: Hint; isColumn?: boolean }) {
+/** Pales a room's row or column while it is unsuitable for the dragged meeting. */
+export function RowVeil(props: Props): ReactNode {
+  const isUnfit = useSyncExternalStore(
+    props.scene.hand.subscribe,
+    () => (hintNow(props)?.verdict ?? "near") !== "near",
+    () => false,
+  )
+  return isUnfit ? <span className="board-veil" /> : null
+}
+
+/**
+ * Says while dragging why a room is unsuitable at that time, or which condition it misses slightly. It hangs on the room's name,
+ * which stays in view: a sticky element of its own in every row would slow each frame.
+ */
+export function RowHint({ className, ...props }: Props & { className: string }): ReactNode {
+  // Re-renders only when the hint changes, because equal hints are the same object.
+  const hint = useSyncExternalStore(
+    props.scene.hand.subscribe,
+    () => hintNow(props),
+    () => null,
+  )
+  return hint && <Said scene={props.scene} hint={hint} className={className} />
+}
+
+function Said({ scene, hint, className }: { scene: Scene; hint: Hint; className: string }): ReactNode {
   const t = useTranslations("board")
   const words = useFitWords(scene)
-  const reasons = hint.against.map(words.against)
   const near = hint.verdict === "near"
   return (
-    <div
+    <span
       aria-hidden="true"
-      className={`absolute inset-0 z-10 flex ${isColumn ? "items-start justify-center" : "items-center justify-end"}`}
-      style={{ pointerEvents: "none" }}
+      className={`pointer-events-none absolute rounded-sm border border-line bg-white px-2 py-0.5 text-sm ${near ? "text-amber" : "text-ink-2"} ${className}`}
     >
-      {near ? null : <span className="absolute inset-0 bg-paper" style={{ opacity: isColumn ? 0.5 : 0.8 }} />}
-      <span
-        className={`sticky ${isColumn ? "top-16 mx-1 min-w-0 border border-line" : "right-2"} z-10 rounded-sm bg-white px-2 py-0.5 text-[13px] ${near ? "text-amber" : "text-ink-2"}`}
-      >
-        {t(near ? "fit.nearly" : "fit.unfit", { reasons: reasons.join(t("fit.semicolon")) })}
-      </span>
-    </div>
+      {t(near ? "fit.nearly" : "fit.unfit", { reasons: hint.against.map(words.against).join(t("fit.semicolon")) })}
+    </span>
   )
 }

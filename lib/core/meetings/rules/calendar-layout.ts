@@ -21,6 +21,9 @@ export type CalendarCard<Session> = {
   isBand: boolean
 }
 
+/** More columns than this do not fit a screen, and such a day opens as a timeline. */
+export const MOST_COLUMNS = 12
+
 const columnsOf = ({ roomIds }: CalendarSession): readonly CalendarColumn[] => (roomIds.length > 0 ? roomIds : [null])
 
 /** A pause beside which nothing runs is drawn across the whole day, and needs no column. */

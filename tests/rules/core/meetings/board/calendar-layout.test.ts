@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { timelineScale } from "@/components/schedule/board/board-geometry"
 import { placeCallout } from "@/components/schedule/board/calendar/callout-place"
 import { interpolate } from "@/components/schedule/board/hand/axis"
 import { sketched } from "@/components/schedule/board/hand/spots"
@@ -118,6 +119,15 @@ test.each([
   ["hardly at all", 547, 546, 540, 555],
 ])("a session drawn %s covers whole quarters of an hour", (_, pressed, released, from, to) => {
   expect(sketched(pressed, released)).toEqual({ from, to })
+})
+
+test.each([
+  [[], 1.4],
+  [[10, 90, 120], 1.4],
+  [[45, 45, 120], 2.8],
+  [[25, 25, 480], 5.6],
+])("a timeline of sessions that last %j minutes has %d pixels a minute", (lengths, scale) => {
+  expect(timelineScale(lengths.map((to) => ({ from: 0, to })))).toBe(scale)
 })
 
 describe("the note about a conflict", () => {
