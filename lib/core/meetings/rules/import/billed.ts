@@ -13,7 +13,7 @@ export function namesById(participants: readonly { id: string; name: string }[])
 }
 
 export const PEOPLE_PARTS = ["scope", "chair", "speaker", "moderator"] as const
-export type PeoplePart = (typeof PEOPLE_PARTS)[number]
+type PeoplePart = (typeof PEOPLE_PARTS)[number]
 
 const PART_OF_BILLING = { SPEAKER: "speaker", MODERATOR: "moderator", CHAIR: "chair" } as const
 

@@ -8,7 +8,7 @@ import { peoplePartOf } from "./billed"
 import type { Tell } from "./row-reader"
 
 /** The cells of a row that name people. */
-export type PeopleTexts = Readonly<Record<"scope" | "chair" | "speaker" | "moderator", string>>
+type PeopleTexts = Readonly<Record<"scope" | "chair" | "speaker" | "moderator", string>>
 type Choose = (namesakes: ScopeRoster["participants"]) => string | undefined
 
 const knownScopes = oncePer((_: ScopeRoster) => new Recent<MeetingScopes>(2000))
