@@ -28,7 +28,13 @@ function givenBack(tables: FileTables, standIn: StandIn, people: readonly Listed
       role === "CHAIR" && row.id === meetingId ? { ...row, chairText: reworded(row.chairText, 0) } : row,
     ),
     AgendaItem: tables.AgendaItem.map((item) =>
-      items.includes(item) ? { ...item, speaker: reworded(item.speaker, items.indexOf(item)) } : item,
+      items.includes(item)
+        ? {
+            ...item,
+            speaker: reworded(item.speaker, items.indexOf(item)),
+            reporterIds: item.reporterIds.map((id) => (id === second.id ? first.id : id)),
+          }
+        : item,
     ),
   }
 }

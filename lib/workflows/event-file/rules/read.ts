@@ -16,6 +16,7 @@ import { NOUNS } from "@/lib/workflows/nouns/list"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { FILE_TABLES, type FileTables, TABLE_SCHEMAS, tablesSchema } from "../schema/tables"
 import { COMMAND_LIMITS } from "./bulk"
+import { withFreeSeating } from "./free-seating"
 
 export const rowsIn = (tables: AnyRows, table: string): readonly AnyRow[] => tables[table] ?? []
 
@@ -130,5 +131,7 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   // JSON has no other way to write a character that cannot be stored, and looking at every value takes long.
   const [badCharacter] = /\\u(?:0000|d[89a-f])/i.test(text) ? unstorable(read.data.tables) : []
   const wrong = badCharacter ?? repeatedKey(read.data.tables) ?? impossible(read.data.tables)
-  return wrong ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` }) : accept(read.data)
+  return wrong
+    ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` })
+    : accept(withFreeSeating(read.data, heading.tables))
 }

@@ -2,6 +2,8 @@ import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { proposeFreeSeating } from "@/lib/core/meetings/rules/propose"
 import { db } from "@/lib/platform/db"
+import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
+import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { conference } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { asOwner, freshDatabase } from "@/tests/support/database"
@@ -79,4 +81,20 @@ test("the upgrade links the speakers whom an agenda named plainly, and creates n
     [],
   ])
   expect(people).toHaveLength(5)
+})
+
+test("an event file without the field gets free seating as the database does, and one with it keeps the choice", async () => {
+  const { actor, eventId } = await conference()
+  await db().meeting.createMany({
+    data: ["Lunch", "Keynote"].map((title, position) => ({ eventId, title, position, kind: "OTHER" })),
+  })
+  const { bytes } = await exportEvent(actor, eventId, { personalData: true, packed: false }, startsAt)
+  const file = JSON.parse(Buffer.from(bytes).toString())
+  const seating = () =>
+    Object.fromEntries(
+      accepted(parseEventFile(JSON.stringify(file))).tables.Meeting.map((row) => [row.title, row.freeSeating]),
+    )
+  expect(seating()).toEqual({ Lunch: false, Keynote: false })
+  for (const row of file.tables.Meeting) delete row.freeSeating
+  expect(seating()).toEqual({ Lunch: true, Keynote: false })
 })
