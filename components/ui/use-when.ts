@@ -25,6 +25,8 @@ export type WhenValue = {
   endField?: string
   /** For a day and a time: accepts a date without a time, and says what it means. */
   dateAlone?: DateAlone
+  /** For a time: 2:15 is the afternoon, and the night is typed as 02:15. */
+  isDaytime?: boolean
   /** Why the value, though readable, must not be submitted. */
   invalid?: string
 }
@@ -83,7 +85,7 @@ export function useWhen(kind: WhenKind, field: WhenValue) {
     const known = (kind !== "time" && (before.current.from || min)?.slice(0, 10)) || today
     // The field's own value may be in the wrong year, which the user is about to correct.
     const near = usualDays ? ([usualDays.startsOn, known, usualDays.endsOn].sort()[1] ?? known) : known
-    return readTyped(kind, text.current?.value ?? "", { today, near, dateAlone })
+    return readTyped(kind, text.current?.value ?? "", { today, near, dateAlone, isDaytime: field.isDaytime })
   }
   const check = (): void => {
     const typed = text.current?.value.trim() ? read() : ""

@@ -15,13 +15,21 @@ export type WhenKind = "day" | "time" | "dayAndTime"
 const DATE_ALONE = { startOfDay: "00:00", endOfDay: "23:59" } as const
 export type DateAlone = keyof typeof DATE_ALONE
 
-/** `near`: a day without a year is the one nearest to this day. Without `dateAlone`, a day and a time needs both. */
-type Around = { readonly today: string; readonly near: string; readonly dateAlone?: DateAlone }
+/** `near`: a day without a year is the one nearest to this day. Without `dateAlone`, a day and a time needs both. `isDaytime`: 2:15 is the afternoon. */
+type Around = {
+  readonly today: string
+  readonly near: string
+  readonly dateAlone?: DateAlone
+  readonly isDaytime?: boolean
+}
 
 /** 9, 930 and 0930. */
 const DIGITS = /^(\d{1,2}?)(\d\d)?$/
 /** 3点 and 三点半 are spoken, and an office means the afternoon by them. 03点 is not. */
 const SPOKEN = /(?:(?<!\d)\d|[一二两三四五六]) ?点/
+
+/** 2:15 and 215, but not 02:15. */
+const UNPADDED = /^[1-6](?:[:.]?\d\d)?$/
 
 /** The text with a leading 明天 or 下周三 as a date. A weekday without its week is the next such day, today included. */
 function withDate(typed: string, today: string): string {
@@ -44,21 +52,22 @@ function dayIn({ days: [day, ...more] }: Written, near: string): string | null {
   return found !== null && (weekday === null || weekdayOf(found) === weekday) ? found : null
 }
 
-function timeIn({ spans: [span, ...more] }: Written, text: string): string | null {
+function timeIn({ spans: [span, ...more] }: Written, text: string, isDaytime = false): string | null {
   if (!span || span.to || more.length > 0 || span.from.next || span.from.offset !== null) return null
   const { hour, minute } = span.from
-  const half = span.from.half ?? (hour >= 1 && hour <= 6 && SPOKEN.test(text) ? "afternoon" : null)
+  const meansAfternoon = SPOKEN.test(text) || (isDaytime && UNPADDED.test(text))
+  const half = span.from.half ?? (hour >= 1 && hour <= 6 && meansAfternoon ? "afternoon" : null)
   const minutes = (half ? (hourOf(hour, half) ?? Number.NaN) : hour) * 60 + minute
   return minutes < DAY && minute < 60 ? clockText(minutes) : null
 }
 
 /** What was typed into a field, as the field holds it. Null when it is no day or time, or could be several. */
-export function readTyped(kind: WhenKind, typed: string, { today, near, dateAlone }: Around): string | null {
+export function readTyped(kind: WhenKind, typed: string, { today, near, dateAlone, isDaytime }: Around): string | null {
   const text = withDate(typed.normalize("NFKC").trim(), today)
   if (kind === "time") {
     const [, hour, minute = "00"] = (text.length === 2 ? [text, text] : DIGITS.exec(text)) ?? []
     const written = readWritten(hour && /^\d+$/.test(hour) ? `${hour}:${minute}` : text, "clock")
-    return written?.days.length === 0 ? timeIn(written, text) : null
+    return written?.days.length === 0 ? timeIn(written, text, isDaytime) : null
   }
   const written = readWritten(text, "day")
   const day = written && dayIn(written, near)

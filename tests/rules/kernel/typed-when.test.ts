@@ -90,3 +90,15 @@ test.each([
 ] as const)("%s, where a date alone means %s, is %s", (typed, dateAlone, expected) => {
   expect(readTyped("dayAndTime", typed, { ...around, dateAlone })).toBe(expected)
 })
+
+test.each([
+  ["2:15", "14:15"],
+  ["1", "13:00"],
+  ["630", "18:30"],
+  ["7:30", "07:30"],
+  ["02:15", "02:15"],
+  ["2:15 am", "02:15"],
+  ["12:00", "12:00"],
+])("in a field for the daytime, %s is %s", (typed, time) => {
+  expect(readTyped("time", typed, { today: "2027-01-04", near: "2027-01-04", isDaytime: true })).toBe(time)
+})

@@ -39,6 +39,7 @@ export function PlaceFields({
       <ZonedTimeField
         day={fields.day}
         zone={scene.plan.zone}
+        isDaytime
         endField="to"
         label={t("form.from")}
         value={fields.from}
@@ -48,6 +49,7 @@ export function PlaceFields({
       <ZonedTimeField
         day={fields.endDay || fields.day}
         zone={scene.plan.zone}
+        isDaytime
         name="to"
         label={t("form.to")}
         value={fields.to}
