@@ -78,6 +78,7 @@ export async function loadSessionOpenings(
     const { request, wanted } = requestTo(id, locale) ?? {}
     const details: Opening["details"] = () => {
       const next = nextEntry(entriesOf(id), now)
+      const beginsWithOpen = opening?.open === true && (opening.startsAt ?? "") < (next?.startsAt ?? "")
       const hasEarlier = next !== nextEntry(entriesOf(id), new Date(0))
       const namesNext = next && !eventTraits(event).mailsSchedule && (isLate || next.meetingId !== opening?.id)
       const essentials = [dates, ...(namesNext ? firstMeetingLines(next, hasEarlier, event.zone, locale, t) : [])]
@@ -95,14 +96,15 @@ export async function loadSessionOpenings(
       return {
         essentials,
         lines: lines.filter((line) => !essentials.includes(line)),
-        short: next?.room
-          ? {
-              kind: "plan",
-              at: new Date(next.startsAt),
-              where: placeOf(next),
-              gist: request ?? t(hasEarlier ? "published.next" : "published.begins", { title: next.title }),
-            }
-          : { kind: "notice", gist: request ?? dates },
+        short:
+          next?.room && !beginsWithOpen
+            ? {
+                kind: "plan",
+                at: new Date(next.startsAt),
+                where: placeOf(next),
+                gist: request ?? t(hasEarlier ? "published.next" : "published.begins", { title: next.title }),
+              }
+            : { kind: "notice", gist: request ?? dates },
       }
     }
     const comes = replies.get(id) === "COMING"

@@ -142,7 +142,9 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
       case "note_changed":
         return t("changes.note", { ...values, note: change.note || "none" })
       case "role_changed":
-        return t("changes.role", { ...values, role: change.role, before: change.before })
+        return is.open && change.role === "ATTEND"
+          ? t("changes.roleEnded", { ...values, before: change.before })
+          : t("changes.role", { ...values, role: change.role, before: change.before })
       case "seat_given":
       case "seat_changed":
         return t("changes.seat", { ...values, seat: seatWords(change.seat, wording.changes), news: change.code })

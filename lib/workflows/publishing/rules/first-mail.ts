@@ -15,12 +15,12 @@ import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import type { ItineraryEntry, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { placeIn } from "./meeting-notice"
 
-/** Where an event begins for most: the first meeting that is more than half as large as the largest. None once that has begun. */
+/** Where an event begins for most: the first meeting that is open to all, or more than half as large as the largest. None once that has begun. */
 export function openingOf({ meetings }: PlanSnapshot, now: Date): SnapshotMeeting | undefined {
   const timed = meetings.filter(({ startsAt, cancelled }) => startsAt && !cancelled)
   const largest = Math.max(...timed.map(({ attend }) => attend.length))
   const [first] = timed
-    .filter(({ attend }) => 2 * attend.length > largest)
+    .filter(({ attend, open }) => largest > 0 && (open || 2 * attend.length > largest))
     .sort((a, b) => (a.startsAt ?? "").localeCompare(b.startsAt ?? ""))
   return first?.startsAt && new Date(first.startsAt) > now ? first : undefined
 }

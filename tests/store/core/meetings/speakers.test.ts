@@ -6,6 +6,7 @@ import { createMeetingInput, updateMeetingInput } from "@/lib/core/meetings/sche
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
+import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { participantInput } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
@@ -17,6 +18,7 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
+import { switchOn } from "@/tests/store/core/channels/sending"
 import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -129,6 +131,26 @@ ${THURSDAY},09:00,10:00,Maps,Hall,"Ann Lee, Cy Marsh",Bob Ray,Old maps.`)
     await forum.event(),
   )
   expect(wearers.map(({ category }) => category)).toEqual(["SPEAKER", "SPEAKER", "SPEAKER"])
+})
+
+test("the first notice names an open session as the beginning, and a replaced speaker is not called to it", async () => {
+  const forum = await setUp()
+  await switchOn({ kind: "mail", url: "smtp://mail.invalid", sign: "office@example.test" })
+  const speaker = async (name) => ({ people: [{ role: "SPEAK", participationId: await forum.idOf(name) }] })
+  const mailsToAnn = async () =>
+    (await db().outboxMessage.findMany())
+      .map(({ payload }) => JSON.stringify(payload))
+      .filter((text) => text.includes("ann@"))
+      .join()
+  await forum.create(await speaker("Ann Lee"))
+  await forum.create({ title: "Closing", day: FRIDAY, scopeText: "Everyone" })
+  await forum.publish()
+  expect(await mailsToAnn()).toContain("begins on Thu 14 Jan 09:00")
+  await drainOutbox(() => new Date(+NOW + 3_600_000), { send: async () => ({ sent: true }), close() {} })
+  accepted(await forum.update(await speaker("Bob Ray")))
+  await forum.publish()
+  expect(await mailsToAnn()).toContain("You are no longer speaking at Maps")
+  expect(await mailsToAnn()).not.toContain("Please attend")
 })
 
 test("a new speaker stays out of the other sessions when the event gets another day", async () => {

@@ -33,7 +33,7 @@ afterEach(() => void vi.restoreAllMocks())
 
 const PEOPLE = "Name,Email,Organisation\nAnn Young,ann@example.org,Acme\nTom Reed,tom@example.org,Acme\nEve Hill,,Acme"
 const PROGRAMME = `Date,Start,End,Session,Room,Chair,Participants
-2027-03-09,09:00,10:00,Maps,Studio,Ann Young; Prof Ruth Adler,Ann Young; Tom Reed; Eve Hill
+2027-03-09,09:00,10:00,Maps,Studio,Ann Young,Ann Young; Tom Reed; Eve Hill
 2027-03-09,11:00,12:00,Rivers,Studio,,Ann Young; Tom Reed
 2027-03-09,14:00,15:00,Beavers,Studio,,Eve Hill`
 
@@ -82,6 +82,13 @@ async function forum() {
     (await db().participation.findFirstOrThrow({ where: { eventId, person: { name } } })).id
   await list(PEOPLE)
   await schedule(PROGRAMME)
+  // As releases up to 0.5 stored a speaker who is not on the list.
+  const { id } = await db().meeting.findFirstOrThrow({ where: { title: "Maps" } })
+  const unlisted = { role: "CHAIR", kind: "TEXT", ref: "Prof Ruth Adler", position: 9 }
+  await db().meeting.update({
+    where: { id },
+    data: { chairText: "Ann Young; Prof Ruth Adler", scopes: { create: unlisted } },
+  })
   accepted(await publish())
   await sent()
   return { admin, eventId, list, schedule, publish, question, change, move, idOf }
