@@ -27,24 +27,24 @@
   },
 )
 
-#show heading: it => block(width: 100%, above: 16pt, below: 0pt, sticky: true, fill: rgb("#f3efe7"), inset: 6pt, text(size: 12pt, it.body))
+#let row(slot, at, session) = grid.cell(
+  breakable: is-long(session),
+  stroke: (top: if at == 0 { hair }),
+  inset: (top: if at == 0 { 6pt } else { 2pt }, bottom: 6pt),
+  grid(
+    columns: (18mm, 1fr),
+    if at == 0 { pad(top: 2pt, left: 6pt, text(size: 11pt, weight: "bold", number-width: "tabular", slot.time)) },
+    entry(session),
+  ),
+)
+
+#show heading: it => block(width: 100%, fill: rgb("#f3efe7"), inset: 6pt, text(size: 12pt, it.body))
 #for day in data.days {
-  heading(day.title)
-  for slot in day.slots {
-    for (at, session) in slot.sessions.enumerate() {
-      block(
-        width: 100%,
-        spacing: 0pt,
-        breakable: is-long(session),
-        stroke: (top: if at == 0 { hair }),
-        inset: (top: if at == 0 { 6pt } else { 2pt }, bottom: 6pt),
-        grid(
-          columns: (18mm, 1fr),
-          if at == 0 { pad(top: 2pt, left: 6pt, text(size: 11pt, weight: "bold", number-width: "tabular", slot.time)) },
-          entry(session),
-        ),
-      )
-    }
-  }
+  block(above: 16pt, below: 0pt, grid(
+    columns: 1fr,
+    // A header is repeated on every page of its day.
+    grid.header(heading(day.title)),
+    ..day.slots.map(slot => slot.sessions.enumerate().map(((at, session)) => row(slot, at, session))).flatten(),
+  ))
 }
 ]
