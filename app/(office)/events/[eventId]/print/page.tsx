@@ -10,6 +10,7 @@ import { WholeEvent } from "@/components/session/documents/whole-event"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
@@ -43,6 +44,19 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const small = isSmallMeeting(pageData.event)
   const whole = pageData.version === null ? "draft" : String(pageData.version)
   const version = sheet?.release ? `release:${sheet.release.number}` : whole
+  const isProgrammeFirst = !small && !eventTraits(pageData.event).followsCongressRules
+  const wholeEvent = sheet ? (
+    <WholeEvent
+      eventId={eventId}
+      version={whole}
+      small={small}
+      offersAgenda={pageData.offersAgenda}
+      offersBadges={pageData.offersBadges}
+      programmePapers={pageData.programmePapers}
+    >
+      <SchedulePictures actor={actor} eventId={eventId} />
+    </WholeEvent>
+  ) : null
   return (
     <>
       <PageHead title={t("desk.title")} lead={t(small ? "desk.smallLead" : "desk.lead")} />
@@ -86,6 +100,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
           </Callout>
         ))}
         <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} />
+        {isProgrammeFirst ? wholeEvent : null}
         {sheet ? (
           <>
             <StalePanel eventId={eventId} zone={zone} version={version} sheet={sheet} small={small} />
@@ -120,18 +135,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             <EmptyState title={t("desk.nothing")}>{t("desk.nothingHint")}</EmptyState>
           </Panel>
         )}
-        {sheet ? (
-          <WholeEvent
-            eventId={eventId}
-            version={whole}
-            small={small}
-            offersAgenda={pageData.offersAgenda}
-            offersBadges={pageData.offersBadges}
-            programmePapers={pageData.programmePapers}
-          >
-            <SchedulePictures actor={actor} eventId={eventId} />
-          </WholeEvent>
-        ) : null}
+        {isProgrammeFirst ? null : wholeEvent}
         <OtherPrints
           actor={actor}
           eventId={eventId}
