@@ -30,7 +30,15 @@ export type ProgrammeList = {
 }
 
 /** Covers the rows from `top` up to `bottom` and the columns from `left` up to `right`, each without the last. */
-export type GridCell = { top: number; bottom: number; left: number; right: number; card: SessionCard }
+type GridCell = {
+  top: number
+  bottom: number
+  left: number
+  right: number
+  card: SessionCard
+  /** The rooms of a meal or break that spans all columns, otherwise "". */
+  place: string
+}
 export type GridPage = {
   day: string
   /** Which of the day's rooms it has, or "" for all. */
@@ -51,10 +59,12 @@ export type RoomSigns = {
 
 export type SessionLists = {
   head: DocumentHead
-  columns: { name: string; post: string; remark: string }
+  columns: { name: string; post: string; signature: string; remark: string }
   lists: readonly {
     title: string
     lines: readonly string[]
     rows: readonly { name: string; post: string; remark: string }[]
+    /** Lines on which people write their names. A list that has some is signed instead of ticked. */
+    blankLines: number
   }[]
 }

@@ -3,14 +3,14 @@
 #let inset = (x: 5pt, y: 4pt)
 #let sizes = (10pt, 9pt, 8pt)
 
-#let card-of(card, size, comma) = {
+#let card-of(card, place, size, comma) = {
   set text(size: size - 1pt)
   set par(leading: 0.45em)
   // Only a word that may be wider than its column is hyphenated.
   show regex("\\p{Latin}{17,}"): set text(hyphenate: true)
   as-lines((
     text(size: size, title-of(card)),
-    box(text(fill: soft, card.time)) + if card.track != "" { [ · ] + box(track-of(card)) },
+    box(text(fill: soft, card.time)) + if place != "" { text(fill: soft, [ · ] + place) } + if card.track != "" { [ · ] + box(track-of(card)) },
     ..card.people.map(line => billed(line, comma)),
   ))
 }
@@ -91,7 +91,7 @@
     })
     let room = page.width - margin.top - margin.bottom - measure(top).height - 2pt
     let measured(size) = day.cells.map(cell => {
-      let body = card-of(cell.card, size, data.comma)
+      let body = card-of(cell.card, cell.place, size, data.comma)
       let outer = block(width: column * (cell.right - cell.left) - 4pt, inset: inset, body)
       (..cell, body: body, height: measure(outer).height + 3pt)
     })

@@ -1,96 +1,100 @@
+import { type CalendarColumn, layOutCalendar, neededColumns } from "@/lib/core/meetings/rules/calendar-layout"
+import { isPause } from "@/lib/core/meetings/schema/kinds"
 import { timeOf } from "@/lib/kernel/zoned"
-import type { GridCell, GridPage, ProgrammeGrid } from "../../schema/programme"
+import type { GridPage, ProgrammeGrid } from "../../schema/programme"
 import { headOf, type Paper } from "../paper"
-import { cardMaker, programmeDays, roomWords, soleVenue, type TimedSession } from "./sessions"
+import { cardMaker, programmeDays, roomsWords, roomWords, soleVenue, type TimedSession } from "./sessions"
 
 /** With more columns on a landscape sheet, long words no longer fit. */
 const MOST_COLUMNS = 8
 
-/** `roomId` is null for sessions without a room. No two sessions of a column overlap. */
-type Column = { roomId: string | null; sessions: TimedSession[] }
+/** The columns from `left` up to `right`, without the last. */
+type Range = { left: number; right: number }
+type DayLayout = {
+  rooms: readonly (Range & { name: string })[]
+  cells: readonly (Range & { session: TimedSession; isBand: boolean })[]
+}
 
-const overlap = (a: TimedSession, b: TimedSession): boolean => a !== b && a.from < b.to && b.from < a.to
-
-/** A room has as many columns as it has sessions at once. A session that overlaps no other takes all of them. */
-function columnsOf(roomId: string | null, sessions: readonly TimedSession[]): Column[] {
-  const alone = sessions.filter((session) => !sessions.some((other) => overlap(session, other)))
-  const lanes: TimedSession[][] = sessions.length > 0 ? [[]] : []
-  for (const session of sessions.filter((other) => !alone.includes(other))) {
-    const free = lanes.find((lane) => !lane.some((other) => overlap(session, other)))
-    if (free) free.push(session)
-    else lanes.push([session])
+/** The calendar's layout in columns of equal width. A room has as many as it has sessions at once. */
+function layOutDay(paper: Paper, timed: readonly TimedSession[]): DayLayout {
+  const sessions = timed.map((session) => ({ ...session, id: session.meeting.id, isPause: isPause(session.meeting) }))
+  const needed = neededColumns(
+    sessions,
+    paper.plan.rooms.map(({ id }) => id),
+  )
+  const nameOf = (id: CalendarColumn): string => (id === null ? paper.t("programme.noRoom") : roomWords(paper, id))
+  // A day of only meals and breaks needs no room, and gets one column without a name.
+  const names = needed.length > 0 ? needed.map(nameOf) : [""]
+  const cards = layOutCalendar(sessions, needed.length > 0 ? needed : [null])
+  const widths = names.map((_, at) =>
+    Math.max(1, ...cards.filter(({ column }) => column === at).map(({ lanes }) => lanes)),
+  )
+  const edge = (column: number): number => widths.slice(0, column).reduce((sum, width) => sum + width, 0)
+  return {
+    rooms: names.map((name, at) => ({ name, left: edge(at), right: edge(at + 1) })),
+    cells: cards.map(({ session, column, span, lane, lanes, isBand }) => {
+      const laneEdge = (at: number): number =>
+        edge(column) + Math.floor(((edge(column + span) - edge(column)) * at) / lanes)
+      return { session, isBand, left: laneEdge(lane), right: laneEdge(lane + 1) }
+    }),
   }
-  return lanes.map((lane) => ({ roomId, sessions: [...lane, ...alone] }))
 }
 
 /** Pages with about the same number of columns each. A room's columns stay together, unless they are more than a page has. */
-function inPages(rooms: readonly Column[][]): Column[][] {
-  const count = rooms.flat().length
+function inPages(rooms: readonly Range[]): Range[] {
+  const count = rooms.at(-1)?.right ?? 0
   const even = Math.ceil(count / Math.ceil(count / MOST_COLUMNS))
-  const pages: Column[][] = []
+  const pages: Range[] = []
   for (const room of rooms)
-    for (let at = 0; at < room.length; at += MOST_COLUMNS) {
-      const columns = room.slice(at, at + MOST_COLUMNS)
+    for (let left = room.left; left < room.right; left += MOST_COLUMNS) {
+      const right = Math.min(room.right, left + MOST_COLUMNS)
       const last = pages.at(-1)
-      if (last && last.length < even && last.length + columns.length <= MOST_COLUMNS) last.push(...columns)
-      else pages.push(columns)
+      if (last && last.right - last.left < even && right - last.left <= MOST_COLUMNS) last.right = right
+      else pages.push({ left, right })
     }
   return pages
 }
 
-/** The runs of neighbouring columns that pass the test. */
-function runsOf(columns: readonly Column[], test: (column: Column) => boolean): Pick<GridCell, "left" | "right">[] {
-  const runs: { left: number; right: number }[] = []
-  for (const [at, column] of columns.entries()) {
-    if (!test(column)) continue
-    const last = runs.at(-1)
-    if (last?.right === at) last.right++
-    else runs.push({ left: at, right: at + 1 })
-  }
-  return runs
-}
+/** The parts of `items` that lie on a page, counted from its first column. */
+const clipTo = <Item extends Range>({ left, right }: Range, items: readonly Item[]): Item[] =>
+  items
+    .filter((item) => item.left < right && item.right > left)
+    .map((item) => ({ ...item, left: Math.max(item.left, left) - left, right: Math.min(item.right, right) - left }))
 
 /**
- * The programme with time running down and rooms across, a day to a page. A session in several rooms is one cell where they are
- * neighbours, and is repeated where they are not. Cancelled sessions are left out. Null when no session has a time on that `day`.
+ * The programme with time running down and rooms across, a day to a page, laid out as the calendar on screen is. Cancelled
+ * sessions are left out. Null when no session has a time on that `day`.
  */
 export function programmeGrid(paper: Paper, day?: string): ProgrammeGrid | null {
   const { plan, t } = paper
   const cardOf = cardMaker(paper)
-  const tableOf = (columns: readonly Column[]): Pick<GridPage, "rooms" | "rows" | "cells"> => {
-    const sessions = [...new Set(columns.flatMap((column) => column.sessions))]
-    const edges = [...new Set(sessions.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
+  const tableOf = (layout: DayLayout, page: Range): Pick<GridPage, "rooms" | "rows" | "cells"> => {
+    const cells = clipTo(page, layout.cells)
+    const edges = [...new Set(cells.flatMap(({ session }) => [session.from, session.to]))].sort((a, b) => a - b)
     return {
-      rooms: [...new Set(columns.map(({ roomId }) => roomId))].map((id) => ({
-        name: id === null ? t("programme.noRoom") : roomWords(paper, id),
-        columns: columns.filter(({ roomId }) => roomId === id).length,
-      })),
+      rooms: clipTo(page, layout.rooms).map(({ name, left, right }) => ({ name, columns: right - left })),
       rows: edges.slice(0, -1).map((from, at) => ({
         time: timeOf(new Date(from), plan.event.zone),
         minutes: ((edges[at + 1] ?? from) - from) / 60_000,
       })),
-      cells: sessions.flatMap((session) =>
-        runsOf(columns, (column) => column.sessions.includes(session)).map((run) => ({
-          ...run,
-          top: edges.indexOf(session.from),
-          bottom: edges.indexOf(session.to),
-          card: cardOf(session.meeting),
-        })),
-      ),
+      cells: cells.map(({ session, isBand, left, right }) => ({
+        left,
+        right,
+        top: edges.indexOf(session.from),
+        bottom: edges.indexOf(session.to),
+        card: cardOf(session.meeting),
+        place: isBand ? roomsWords(paper, session.meeting) : "",
+      })),
     }
   }
   const pages = programmeDays(paper, day).flatMap(({ title, sessions }) => {
     const scheduled = sessions.filter(({ meeting, from, to }) => !meeting.cancelled && from < to)
-    const rooms = [...plan.rooms.map(({ id }) => id), null].map((id) =>
-      columnsOf(
-        id,
-        scheduled.filter(({ roomIds }) => (id === null ? roomIds.length === 0 : roomIds.includes(id))),
-      ),
-    )
-    return inPages(rooms).map((own, at, all) => ({
+    if (scheduled.length === 0) return []
+    const layout = layOutDay(paper, scheduled)
+    return inPages(layout.rooms).map((page, at, all) => ({
       day: title,
       part: all.length > 1 ? t("programme.part", { number: at + 1, count: all.length }) : "",
-      ...tableOf(own),
+      ...tableOf(layout, page),
     }))
   })
   const head = headOf(paper, t("title.programmeGrid", { event: plan.event.title }), soleVenue(paper))
