@@ -107,25 +107,26 @@ export function papersOf(sheet: PrintSheet, t: Translator<"documents">): PaperKi
       formats: ["pdf"],
     },
   ]
-  const lists: PaperKind[] = [
-    {
-      kind: "sign-in",
-      options: [choice("turn", ["portrait", "landscape"], (value) => t(`choice.turn.${value}`))],
-      formats: ["pdf", "xlsx"],
-    },
-    {
-      kind: "photo",
-      options: [
-        choice("rows", PHOTO_ROWS, (value) =>
-          value === "0" ? t("choice.rows.auto") : t("choice.rows.count", { count: Number(value) }),
-        ),
-      ],
-      formats: ["pdf"],
-    },
-  ]
-  return [...(sheet.seated > 0 ? seated : []), ...(sheet.meeting.expected > 0 ? lists : [])].filter(
-    ({ kind }) => followsCongressRules || kind !== "read-aloud",
-  )
+  const signIn: PaperKind = {
+    kind: "sign-in",
+    options: [choice("turn", ["portrait", "landscape"], (value) => t(`choice.turn.${value}`))],
+    formats: ["pdf", "xlsx"],
+  }
+  const photo: PaperKind = {
+    kind: "photo",
+    options: [
+      choice("rows", PHOTO_ROWS, (value) =>
+        value === "0" ? t("choice.rows.auto") : t("choice.rows.count", { count: Number(value) }),
+      ),
+    ],
+    formats: ["pdf"],
+  }
+  const { expected, isOpen } = sheet.meeting
+  return [
+    ...(sheet.seated > 0 ? seated : []),
+    ...(expected > 0 || isOpen ? [signIn] : []),
+    ...(expected > 0 ? [photo] : []),
+  ].filter(({ kind }) => followsCongressRules || kind !== "read-aloud")
 }
 
 const tilesOf = (value: string): { columns: number; rows: number } => {

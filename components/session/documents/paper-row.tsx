@@ -122,5 +122,6 @@ function sentence(
     const how = messageOfData(t, `cards.hint.${chosen.cards}`)
     return t("about.name-cards", { count: cards + Number(chosen.spares ?? 0), how })
   }
+  if (kind === "sign-in" && meeting.isOpen) return t("signIn.aboutOpen")
   return t(`about.${kind}`, { count: kind === "sign-in" || kind === "photo" ? meeting.expected : seated, assembly })
 }

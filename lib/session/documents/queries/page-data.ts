@@ -11,6 +11,7 @@ import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
+import { hasNameList } from "../rules/programme/session-lists"
 import type { DocumentInput, DocumentKind } from "../schema"
 import type { PrintedRecord, StalePrints } from "../schema/printed"
 import { type StaleCatering, staleCateringLists } from "./catering"
@@ -99,7 +100,7 @@ function programmePapers({ meetings }: PlanSnapshot, isSmall: boolean): Document
   const offered: [DocumentKind, boolean][] = [
     ["programme-grid", !isSmall && scheduled.length > 0],
     ["room-signs", scheduled.some(({ roomId }) => roomId !== null)],
-    ["session-lists", !isSmall && scheduled.some(({ attend }) => attend.length > 0)],
+    ["session-lists", !isSmall && scheduled.some(hasNameList)],
   ]
   return offered.filter(([, isOffered]) => isOffered).map(([kind]) => kind)
 }
@@ -116,6 +117,7 @@ function meetingsOf(plan: PlanSnapshot, countsAbsent: boolean): PrintMeeting[] {
       expected: [...seatedPeople(meeting)].filter(
         (id) => countsAbsent || !meeting.away?.some(({ participationId }) => participationId === id),
       ).length,
+      isOpen: meeting.open,
     }))
     .sort((a, b) => ((a.startsAt ?? "") < (b.startsAt ?? "") ? -1 : 1))
 }

@@ -25,6 +25,8 @@ export type PrintMeeting = {
   startsAt: string | null
   seated: number
   expected: number
+  /** True if it is open to all. */
+  isOpen?: boolean
 }
 
 export type PrintSheet = {

@@ -9,6 +9,7 @@ import { paperSheet } from "@/lib/kernel/paper-size"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
 import { areMostlyLatin } from "../rules/latin-names"
 import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
+import { countBlankLines } from "./blank-lines"
 import { columnSize, isSetAsLatin } from "./fit"
 import {
   absencesOf,
@@ -38,13 +39,26 @@ const NAME_SIZE = 11.5
 const POST_SIZE = 8.5
 const SMALL_POST = 7.5
 const LONG_POST = 30
+/** The sheet of an open session has a line for each person of the event, within these limits. */
+const OPEN_LINES = { fewest: 20, most: 200 }
+const BLANK_ROW = {
+  name: "",
+  nameSize: NAME_SIZE,
+  duty: "",
+  post: "",
+  postSize: POST_SIZE,
+  seat: "",
+  seatLines: [],
+  remark: "",
+  remarkParts: [],
+}
 
 const partedAt = (text: string, name: string | undefined): string[] =>
   name ? text.split(name).flatMap((part, at) => (at === 0 ? part : [name, part])) : [text]
 
 /**
  * 签到表 of one meeting: one sheet per delegation, then one per other category. Columns in which nobody
- * has an entry (duty, post, seat) are left out.
+ * has an entry (duty, post, seat) are left out. A session that is open to all has one sheet, with blank lines.
  */
 export function signInDocument(
   paper: Paper,
@@ -60,7 +74,9 @@ export function signInDocument(
   )
   const widths = {
     ...SHEETS[turn],
-    ...(expected.some(({ name }) => isSetAsLatin(name, paper.assembly)) ? LATIN_COLUMNS : {}),
+    ...((meeting.open ? plan.people : expected).some(({ name }) => isSetAsLatin(name, paper.assembly))
+      ? LATIN_COLUMNS
+      : {}),
   }
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
@@ -102,23 +118,29 @@ export function signInDocument(
   const isAttached = attachedAmong(ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules ? plan.people : [])
   const grouped = (person: Participant) =>
     !isAttached(person) && delegations.some((group) => group.id === person.groupId)
-  const sheets = [
-    ...delegations.map((group) =>
-      sheetOf(
-        group.name,
-        expected.filter((person) => person.groupId === group.id && !isAttached(person)),
+  const listedSheets = (): SignInSheet[] =>
+    [
+      ...delegations.map((group) =>
+        sheetOf(
+          group.name,
+          expected.filter((person) => person.groupId === group.id && !isAttached(person)),
+        ),
       ),
-    ),
-    ...(["DEPUTY", "SPEAKER", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>
-      sheetOf(
-        categoryWords(paper, category),
-        expected.filter((person) => person.category === category && !grouped(person)),
+      ...(["DEPUTY", "SPEAKER", "OBSERVER", "INVITED", "AUDITOR", "STAFF", "PRESS"] as const).map((category) =>
+        sheetOf(
+          categoryWords(paper, category),
+          expected.filter((person) => person.category === category && !grouped(person)),
+        ),
       ),
-    ),
-  ].filter((sheet) => sheet.rows.length > 0)
+    ].filter((sheet) => sheet.rows.length > 0)
+  const sheets = meeting.open ? [withBlankLines(paper, sheetOf(t("openToAll"), expected))] : listedSheets()
   if (sheets.length === 0) return null
   const rows = sheets.flatMap((sheet) => sheet.rows)
-  const filled = { duty: rows.some((row) => row.duty), post: rows.some((row) => row.post), seat: seats.size > 0 }
+  const filled = {
+    duty: rows.some((row) => row.duty),
+    post: meeting.open || rows.some((row) => row.post),
+    seat: seats.size > 0,
+  }
   const columns = (["number", "name", "duty", "post", "seat", "signature", "time", "remark"] as const)
     .filter((kind) => !(kind in filled) || filled[kind as keyof typeof filled])
     .map((kind) => ({ kind, title: t(`column.${kind}`, assemblyOn(paper)) }))
@@ -130,6 +152,16 @@ export function signInDocument(
     widths: widthsOf(columns, turn, widths),
     sheets,
   }
+}
+
+/** Nobody is expected at an open session, so its total only counts those present. */
+function withBlankLines({ plan, t }: Paper, { title, rows }: SignInSheet): SignInSheet {
+  const lines = Math.min(Math.max(plan.people.length, OPEN_LINES.fewest), OPEN_LINES.most)
+  const blank = Array.from({ length: countBlankLines(rows.length, lines) }, (_, at) => ({
+    ...BLANK_ROW,
+    number: rows.length + at + 1,
+  }))
+  return { title, rows: [...rows, ...blank], total: t("signIn.totalOpen") }
 }
 
 /**
