@@ -6,14 +6,16 @@ import type { StalePrints } from "@/lib/session/documents/schema/printed"
 
 type Props = { eventId: string; stale: readonly StalePrints[]; whole: StaleWhole }
 
-/** The schedule and all meetings with outdated prints, and one link that prints everything again. */
+/** The outdated papers of the event and of its meetings, and one link that prints everything again. */
 export async function StaleEvent({ eventId, stale, whole }: Props) {
-  if (stale.length === 0 && !whole.schedule && whole.slips.size === 0) return null
+  if (stale.length === 0 && whole.programme.length === 0 && whole.slips.size === 0) return null
   const t = await getTranslations("documents")
   return (
     <Callout tone="amber" title={t("reprint.event")}>
       <ul className="mt-0 mb-2 list-none p-0">
-        {whole.schedule ? <li>{t("kind.schedule")}</li> : null}
+        {whole.programme.map((kind) => (
+          <li key={kind}>{t(`kind.${kind}`)}</li>
+        ))}
         {whole.slips.size > 0 ? <li>{t("reprint.slips", { count: whole.slips.size })}</li> : null}
         {stale.map(({ meetingId, title, cards, sheets }) => (
           <li key={meetingId}>{t("reprint.meeting", { title, cards, sheets })}</li>

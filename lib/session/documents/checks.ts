@@ -2,6 +2,7 @@ import { detailChecks } from "@/lib/core/findings/rules/details"
 import { defineChecks } from "@/lib/core/findings/rules/find"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { type StagePart, stagesWithin } from "@/lib/seating/checks"
+import type { ProgrammeKind } from "./rules/printed/outdated"
 import type { StalePrints } from "./schema/printed"
 
 /** Printed cards and lists that differ from the latest approved or published plan. Lists alone are a warning. */
@@ -24,12 +25,12 @@ export const printChecks = defineChecks({
     })),
 })
 
-/** `withCards`: meetings whose cards were printed. The others: whether the printed schedule is outdated, and how many slips. */
+/** `withCards`: meetings whose cards were printed. The others: which papers of the programme are outdated, and how many slips. */
 export type PaperFacts = {
   readonly withCards: readonly string[]
   /** Those on the rostrum of one of these meetings, as it is now, for whom no card was printed. */
   readonly withoutCard: readonly { readonly meetingId: string; readonly id: string }[]
-  readonly schedule: boolean
+  readonly programme: readonly ProgrammeKind[]
   readonly slips: number
 }
 
@@ -50,8 +51,12 @@ export const paperChecks = detailChecks<StagePart & { readonly papers: PaperFact
       severity: "warning",
       area: "materials",
       mendedAt: "papers",
-      find: ({ papers: { schedule, slips } }) =>
-        schedule || slips > 0 ? [{ values: { schedule: String(schedule), slips } }] : [],
+      find: ({ papers: { programme, slips } }) => {
+        if (programme.length === 0 && slips === 0) return []
+        const has = (kind: ProgrammeKind): string => String(programme.includes(kind))
+        const papers = { grid: has("programme-grid"), signs: has("room-signs"), lists: has("session-lists") }
+        return [{ values: { schedule: has("schedule"), slips, ...papers } }]
+      },
     },
   },
 )

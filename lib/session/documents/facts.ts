@@ -12,7 +12,7 @@ import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import type { itineraryTables } from "@/lib/session/itineraries/tables"
 import type { PaperFacts } from "./checks"
 import type { DocumentWords } from "./rules/paper"
-import { countedStale, staleAmong, staleSince } from "./rules/printed/outdated"
+import { COMPARED_KINDS, countedStale, staleAmong, staleSince } from "./rules/printed/outdated"
 import { printedFormat, type StalePrints } from "./schema/printed"
 import type { documentTables } from "./tables"
 
@@ -28,15 +28,15 @@ export type WordsPart = { readonly documentWords: DocumentWords }
 const newestFirst = ({ PrintRecord }: PrintRows): PrintRows["PrintRecord"] =>
   sortedBy(PrintRecord, ({ createdAt, id }) => [millisecondsOf(createdAt), id]).reverse()
 
-/** The newest version if anything was printed, and older ones from which the schedule and the slips were printed last. */
-export function comparedVersions(rows: PrintRows): Record<"newest" | "schedule" | "slips", Version | undefined> {
+/** The newest version if anything was printed, and for each of `COMPARED_KINDS` the older one from which it was printed last. */
+export function comparedVersions(rows: PrintRows): Record<string, Version | undefined> {
   const records = newestFirst(rows)
   const newest = records.length > 0 ? sortedBy(rows.PlanVersion, ({ number }) => [number]).at(-1) : undefined
   const printedFrom = (kind: string): Version | undefined => {
     const last = records.find((record) => record.kind === kind && record.versionNumber !== null)
     return rows.PlanVersion.find((version) => version.number === last?.versionNumber && version !== newest)
   }
-  return { newest, schedule: printedFrom("schedule"), slips: printedFrom("slips") }
+  return { newest, ...Object.fromEntries(COMPARED_KINDS.map((kind) => [kind, printedFrom(kind)])) }
 }
 
 const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.open(snapshot))
@@ -60,9 +60,9 @@ function facts(
     contents: row.contents === null ? null : printedFormat.open(row.contents),
   }))
   const planOf = (version: Version): PlanSnapshot => plans?.get(version.number) ?? planInRow(version)
-  const { newest, schedule, slips } = comparedVersions(rows)
+  const { newest, ...older } = comparedVersions(rows)
   const published = newest ? { ...dated(newest, "publishedAt"), plan: planOf(newest) } : null
-  const printed = { schedule: schedule ? planOf(schedule) : null, slips: slips ? planOf(slips) : null }
+  const printed = (kind: string): PlanSnapshot | undefined => older[kind] && planOf(older[kind])
   const whole = published && staleSince(printed, published.plan, documentWords, assemblyOf(event))
   const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
   const withoutCard = stages.flatMap(({ meetingId, rostrum }) => {
@@ -81,7 +81,7 @@ function facts(
     papers: {
       withCards: [...new Set(cards)],
       withoutCard,
-      schedule: whole?.schedule ?? false,
+      programme: whole?.programme ?? [],
       slips: whole?.slips.size ?? 0,
     },
   }

@@ -5,12 +5,12 @@ import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import { type StaleWhole, staleSince } from "../rules/printed/outdated"
+import { COMPARED_KINDS, type StaleWhole, staleSince } from "../rules/printed/outdated"
 
-/** Compares the newest published version with those from which schedule and slips were last printed. */
+/** Compares the newest published version with those from which the programme and the slips were last printed. */
 export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleWhole> {
   const prints = await tx.printRecord.findMany({
-    where: { eventId, kind: { in: ["schedule", "slips"] }, versionNumber: { not: null } },
+    where: { eventId, kind: { in: [...COMPARED_KINDS] }, versionNumber: { not: null } },
     orderBy: [{ kind: "asc" }, { createdAt: "desc" }],
     distinct: ["kind"],
     select: { kind: true, versionNumber: true },
@@ -20,18 +20,21 @@ export async function staleWhole(eventId: string, tx: Tx = db()): Promise<StaleW
     orderBy: { number: "desc" },
     select: { number: true, ...PLAN_KEY },
   })
-  const before = async (kind: string): Promise<PlanSnapshot | null> => {
-    const number = prints.find((print) => print.kind === kind)?.versionNumber
-    if (!number || !newest || number === newest.number) return null
-    return publishedPlan(tx, eventId, number)
+  const older = new Map<string, PlanSnapshot>()
+  for (const { kind, versionNumber } of prints) {
+    const plan = versionNumber && versionNumber !== newest?.number && (await publishedPlan(tx, eventId, versionNumber))
+    if (plan) older.set(kind, plan)
   }
-  const schedule = await before("schedule")
-  const slips = await before("slips")
-  if (!newest || (!schedule && !slips)) return { schedule: false, slips: new Set() }
+  if (!newest || older.size === 0) return { programme: [], slips: new Set() }
   const { kind, settings } = await tx.event.findUniqueOrThrow({
     where: { id: eventId },
     select: { kind: true, settings: true },
   })
   const assembly = assemblyOf({ kind, settings: eventSettings.parse(settings) })
-  return staleSince({ schedule, slips }, await storedPlan(tx, newest), wordsFor("zh-CN", "documents"), assembly)
+  return staleSince(
+    (printed) => older.get(printed),
+    await storedPlan(tx, newest),
+    wordsFor("zh-CN", "documents"),
+    assembly,
+  )
 }

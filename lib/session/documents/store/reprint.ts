@@ -45,7 +45,7 @@ export async function reprintStale(
   const files: PrintedFile[] = []
   const whole = await staleWhole(eventId)
   const asks = [
-    ...(whole.schedule ? [documentInput.parse({ kind: "schedule" })] : []),
+    ...whole.programme.map((kind) => documentInput.parse({ kind })),
     ...(whole.slips.size > 0 ? [documentInput.parse({ kind: "slips", only: "changed" })] : []),
     ...(await staleMeetings(access.event)).flatMap(asksOf),
   ]

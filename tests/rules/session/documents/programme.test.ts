@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest"
+import { MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
@@ -8,10 +9,12 @@ import { programmeGrid } from "@/lib/session/documents/rules/programme/grid"
 import { programmeList } from "@/lib/session/documents/rules/programme/list"
 import { roomSigns } from "@/lib/session/documents/rules/programme/room-signs"
 import { sessionLists } from "@/lib/session/documents/rules/programme/session-lists"
+import { signInDocument } from "@/lib/session/documents/rules/sign-in"
 import { buildSpreadsheet } from "@/lib/session/documents/rules/spreadsheet"
 import { type DocumentKind, documentInput } from "@/lib/session/documents/schema"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { conferencePlan, session } from "@/tests/support/conference-plan"
+import { person } from "@/tests/support/paper-plan"
 import { collisions, type TextPage, textOf } from "@/tests/support/pdf-text"
 
 const t = wordsFor("en", "documents")
@@ -30,8 +33,8 @@ const SIGN_UP = {
   live: { optionIds: ["budgets"], signedUp: ["dan"], named: [] },
 }
 
-async function pagesOf(paper: Paper, kind: DocumentKind): Promise<TextPage[]> {
-  const built = buildDocument(paper, documentInput.parse({ kind }), new Map())
+async function pagesOf(paper: Paper, kind: DocumentKind, meeting?: string): Promise<TextPage[]> {
+  const built = buildDocument(paper, documentInput.parse({ kind, meeting }), new Map())
   if (!built) throw new Error(`nothing to print: ${kind}`)
   return textOf(renderPdf(built.template, built.data, { tags: false }))
 }
@@ -69,6 +72,24 @@ describe("the grid", () => {
       ["B", "No room set"],
       ["a 0-1 1-2", "b 0-1 0-1"],
     ],
+    [
+      "breaks and meals beside which nothing runs span all rooms",
+      [
+        session("a", "09:00-10:00", ["A"]),
+        session("b", "09:00-10:00", ["B"]),
+        session("c", "10:00-10:30", [], { kind: "BREAK" }),
+        session("d", "10:30-11:30", ["C"], { kind: "MEAL" }),
+      ],
+      ["A", "B"],
+      ["a 0-1 0-1", "b 0-1 1-2", "c 1-2 0-2", "d 2-3 0-2"],
+    ],
+    [
+      "a break beside a session keeps its column",
+      [session("a", "09:00-10:00", ["A"]), session("b", "09:00-10:00", ["B"], { kind: "BREAK" })],
+      ["A", "B"],
+      ["a 0-1 0-1", "b 0-1 1-2"],
+    ],
+    ["a day with only a meal is printed", [session("a", "19:00-21:00", ["A"], { kind: "MEAL" })], [""], ["a 0-1 0-1"]],
   ])("%s", (_, meetings, rooms, cells) => {
     const [page] = programmeGrid(paperOf(...meetings))?.pages ?? []
     expect(page?.rooms.map(({ name }) => name)).toEqual(rooms)
@@ -82,6 +103,18 @@ describe("the grid", () => {
   ])("spreads %i rooms over pages of %j", (count, sizes) => {
     const meetings = Array.from({ length: count }, (_, n) => session(`s${n}`, "09:00-10:00", [`Room ${n}`]))
     expect(programmeGrid(paperOf(...meetings))?.pages.map(({ rooms }) => rooms.length)).toEqual(sizes)
+  })
+
+  it("repeats a meal on each page of its day, and names its room", async () => {
+    const talks = Array.from({ length: 9 }, (_, n) => session(`s${n}`, "09:00-10:00", [`Room ${n}`]))
+    const paper = paperOf(...talks, session("Lunch", "12:00-13:00", ["Canteen"], { kind: "MEAL" }))
+    const pages = await pagesOf(paper, "programme-grid")
+    expect(pages.map((page) => /Lunch.*Canteen/.test(wordsOn(page)))).toEqual([true, true])
+  })
+
+  it("spreads twenty sessions at once in one room over pages, each session once", () => {
+    const meetings = Array.from({ length: 20 }, (_, n) => session(`s${n}`, "09:00-10:00", ["A"]))
+    expect(programmeGrid(paperOf(...meetings))?.pages.map(({ cells }) => cells.length)).toEqual([8, 8, 4])
   })
 
   it("has a page for each day, or for the day that is asked for", () => {
@@ -168,17 +201,29 @@ describe("the list", () => {
     expect(buildDocument(paper, documentInput.parse({ kind: "schedule" }), new Map())?.template).toBe(template)
   })
 
-  it.each<[Partial<SnapshotMeeting>, boolean]>([
-    [{ description: "New" }, true],
-    [{ track: "New" }, true],
-    [{ speak: ["ann"] }, true],
-    [{ serve: ["ann"] }, false],
-  ])("after the change %j, a printed list is outdated: %s", (change, isOutdated) => {
-    const planWith = (more: Partial<SnapshotMeeting>) => conferencePlan([session("a", "09:00-10:00", ["A"], more)])
-    expect(staleSince({ schedule: planWith({}), slips: null }, planWith(change), t, "ordinary").schedule).toBe(
-      isOutdated,
+  it("names the day above the first session of every page", async () => {
+    const days = [{}, NEXT_DAY].flatMap((day, at) =>
+      Array.from({ length: 30 }, (_, n) => session(`Talk${at}-${n}`, "09:00-10:00", ["A"], day)),
     )
+    const pages = (await pagesOf(paperOf(...days), "schedule")).map(wordsOn)
+    const tops = pages.map((words) => /(?:(Thu|Fri)\dMay2027.*?)?Talk(\d)/.exec(words)?.slice(1).join())
+    expect(pages.length).toBeGreaterThan(2)
+    expect([...new Set(tops)]).toEqual(["Thu,0", "Fri,1"])
   })
+})
+
+it.each<[Partial<SnapshotMeeting>, string[]]>([
+  [{ description: "New" }, ["schedule"]],
+  [{ track: "New" }, ["schedule", "programme-grid", "room-signs"]],
+  [{ speak: ["ann"] }, ["schedule", "programme-grid", "room-signs", "session-lists"]],
+  [{ cancelled: true }, ["schedule", "programme-grid", "room-signs", "session-lists"]],
+  [{ attend: ["bob", "dan"] }, ["session-lists"]],
+  [{ serve: ["ann"] }, []],
+])("the change %j outdates %j", (change, outdated) => {
+  const planWith = (more: Partial<SnapshotMeeting>) =>
+    conferencePlan([session("a", "09:00-10:00", ["A"], { attend: ["bob"], ...more })])
+  const before = planWith({})
+  expect(staleSince(() => before, planWith(change), t, "ordinary").programme).toEqual(outdated)
 })
 
 describe("room signs", () => {
@@ -211,7 +256,6 @@ it("lists the names of each session that has attendees on a page of its own, spe
   const paper = paperOf(
     session("Second", "11:00-12:00", ["A"], { attend: ["bob", "eve"], speak: ["dan"], away }),
     session("First", "09:00-10:00", ["A"], { attend: ["cara"] }),
-    session("Open", "10:00-11:00", ["A"], { open: true, speak: ["ann"] }),
     session("Dropped", "13:00-14:00", ["A"], { attend: ["cara"], cancelled: true }),
   )
   const lists = sessionLists(paper)?.lists ?? []
@@ -225,6 +269,49 @@ it("lists the names of each session that has attendees on a page of its own, spe
     "First",
     "Second",
   ])
+})
+
+describe("a session that is open to all", () => {
+  const keynote = (more: Partial<SnapshotMeeting>) => session("Keynote", "09:00-10:00", ["A"], { open: true, ...more })
+
+  it.each([[["ann"]], [[]]])("has a sign-in sheet with its speakers %j, then blank lines", async (speak) => {
+    const paper = paperOf(keynote({ speak }))
+    const names = signInDocument(paper, "Keynote")?.sheets.map(({ rows }) => rows.map(({ name }) => name))
+    expect(names).toEqual([[...speak.map(() => "Ann van der Meer"), ...Array(20 - speak.length).fill("")]])
+    const pages = (await pagesOf(paper, "sign-in", "Keynote")).map(wordsOn)
+    expect(pages).toEqual([expect.stringContaining("Opentoall")])
+    expect(pages.join()).not.toMatch(/expected/i)
+  })
+
+  it.each([
+    [60, 60],
+    [3000, 200],
+  ])("at an event of %i people has %i lines to sign", (count, lines) => {
+    const paper = paperOf(keynote({}))
+    const people = Array.from({ length: count }, (_, n) => person(`p${n}`, `Guest ${n}`))
+    expect(signInDocument({ ...paper, plan: { ...paper.plan, people } }, "Keynote")?.sheets[0]?.rows).toHaveLength(
+      lines,
+    )
+  })
+
+  it("has one page among the lists of names, with its speakers and blank lines", async () => {
+    const paper = paperOf(keynote({ speak: ["ann"] }))
+    expect(sessionLists(paper)?.lists).toMatchObject([{ rows: [{ name: "Ann van der Meer" }], blankLines: 23 }])
+    const pages = (await pagesOf(paper, "session-lists")).map(wordsOn)
+    expect(pages).toEqual([expect.stringMatching(/Opentoall.*Signature.*AnnvanderMeer.*2324/)])
+    expect(pages.join()).not.toMatch(/expected/i)
+  })
+
+  it("is left out of the lists of names if it is a break, a meal or registration", () => {
+    const open = MEETING_KINDS.map((kind) => session(kind, "09:00-10:00", ["A"], { kind, open: true }))
+    const dinner = session("Dinner", "19:00-21:00", ["A"], { kind: "MEAL", attend: ["ann"] })
+    const listed = sessionLists(paperOf(...open, dinner))?.lists.map(({ title }) => title) ?? []
+    expect([...MEETING_KINDS, "Dinner"].filter((title) => !listed.includes(title))).toEqual([
+      "REGISTRATION",
+      "BREAK",
+      "MEAL",
+    ])
+  })
 })
 
 it.each(["schedule", "programme-grid", "room-signs"] as const)(

@@ -119,7 +119,7 @@ export function cleanEvent() {
         soundTask(id + area, { meetingId: id, area }),
       ),
     ),
-    papers: { withCards: plenaries.map(({ id }) => id), withoutCard: [], schedule: false, slips: 0 },
+    papers: { withCards: plenaries.map(({ id }) => id), withoutCard: [], programme: [], slips: 0 },
     day: { mandates: [], open: [] },
   }
   return {

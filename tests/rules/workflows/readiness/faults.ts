@@ -114,7 +114,8 @@ const ofPlan: Record<string, Fault> = {
     stage.rostrum = [...stage.rostrum, { ...deputy(event, n), confirmedAt: NINE - 130 }]
   },
   cards_not_printed: ({ papers }, n) => papers.withCards.splice(n % 6, 1),
-  handouts_outdated: ({ papers }, n) => Object.assign(papers, { slips: n % 9, schedule: n % 3 === 0 }),
+  handouts_outdated: ({ papers }, n) =>
+    Object.assign(papers, { slips: n % 9, programme: n % 3 === 0 ? ["schedule"] : [] }),
 }
 
 const ofPeople: Record<string, Fault> = {

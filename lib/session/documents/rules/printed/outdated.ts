@@ -1,10 +1,15 @@
 import { ASSEMBLIES, type Assembly } from "@/lib/core/events/rules/assembly"
+import { fingerprint } from "@/lib/kernel/fingerprint"
+import { oncePer } from "@/lib/kernel/recent"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
 import type { PrintedRecord, StalePrints } from "../../schema/printed"
-import type { DocumentWords, Paper } from "../paper"
+import { assemblyOn, type DocumentWords, type Paper } from "../paper"
+import { programmeGrid } from "../programme/grid"
 import { programmeList } from "../programme/list"
+import { roomSigns } from "../programme/room-signs"
+import { sessionLists } from "../programme/session-lists"
 import { planOfRelease } from "../release-plan"
 import { scheduleDocument } from "../schedule"
 import { changedSlips } from "../slips"
@@ -79,28 +84,55 @@ export const countedStale = ({ meetingId, title, ...stale }: StaleMeeting): Stal
   ...staleCounts(stale),
 })
 
+const PROGRAMME_KINDS = ["schedule", "programme-grid", "room-signs", "session-lists"] as const
+export type ProgrammeKind = (typeof PROGRAMME_KINDS)[number]
+
+/** The documents of a whole event whose last print is compared with the newest version. */
+export const COMPARED_KINDS = [...PROGRAMME_KINDS, "slips"] as const
+
+/** What each paper of the programme says, without its version and time of printing. */
+const CONTENTS: Record<ProgrammeKind, (paper: Paper) => unknown> = {
+  schedule: (paper) => {
+    if (!ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules) return programmeList(paper).days
+    const { days, rooms } = scheduleDocument(paper)
+    return [days, rooms]
+  },
+  "programme-grid": (paper) => programmeGrid(paper)?.pages,
+  "room-signs": (paper) => roomSigns(paper)?.signs,
+  "session-lists": (paper) => sessionLists(paper)?.lists,
+}
+
+/** The checks compare the same plans again after every change to the draft, and long lists of names are slow to sort. */
+const knownFingerprints = oncePer<PlanSnapshot, Map<string, string>>(() => new Map())
+
+function fingerprintContents(kind: ProgrammeKind, paper: Paper): string {
+  const known = knownFingerprints(paper.plan)
+  const key = `${kind} ${paper.assembly}`
+  const print = known.get(key) ?? fingerprint(JSON.stringify(CONTENTS[kind](paper) ?? null))
+  known.set(key, print)
+  return print
+}
+
 /** What changed in the documents of a whole event since they were last printed. */
 export type StaleWhole = {
-  schedule: boolean
+  /** The outdated papers of the programme. */
+  programme: readonly ProgrammeKind[]
   /** Participation ids of the people whose slips are outdated. */
   slips: ReadonlySet<string>
 }
 
-/** Compares the plan `now` with those from which schedule and slips were last printed; null: from none, or from this one. */
+/** Compares the plan `now` with the one from which each document was last printed; undefined: from none, or from this one. */
 export function staleSince(
-  { schedule, slips }: Record<keyof StaleWhole, PlanSnapshot | null>,
+  printedFrom: (kind: (typeof COMPARED_KINDS)[number]) => PlanSnapshot | undefined,
   now: PlanSnapshot,
   t: DocumentWords,
   assembly: Assembly,
 ): StaleWhole {
-  const scheduleText = (plan: PlanSnapshot): string => {
-    if (!ASSEMBLIES[assembly].followsCongressRules)
-      return JSON.stringify(programmeList({ ...paperOf(plan, t), assembly }).days)
-    const { days, rooms } = scheduleDocument(paperOf(plan, t))
-    return JSON.stringify([days, rooms])
+  const isOutdated = (kind: ProgrammeKind): boolean => {
+    const before = printedFrom(kind)
+    const contentsIn = (plan: PlanSnapshot): string => fingerprintContents(kind, { ...paperOf(plan, t), assembly })
+    return before !== undefined && contentsIn(before) !== contentsIn(now)
   }
-  return {
-    schedule: schedule !== null && scheduleText(schedule) !== scheduleText(now),
-    slips: slips ? changedSlips(slips, now) : new Set(),
-  }
+  const slips = printedFrom("slips")
+  return { programme: PROGRAMME_KINDS.filter(isOutdated), slips: slips ? changedSlips(slips, now) : new Set() }
 }
