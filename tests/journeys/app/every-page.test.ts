@@ -10,6 +10,7 @@ import { product } from "@/tests/support/product"
 import { ALL_ROUNDS } from "@/tests/support/rounds"
 import { addressOf } from "@/tests/support/routes/page-addresses"
 import { pageRoutes } from "@/tests/support/routes/page-routes"
+import { expectWholeTitles, LAPTOP } from "../steps/calendar"
 import { doorOf } from "../steps/door"
 import { lookAt, seeText } from "../steps/look"
 import { fitsWidth, signedIn } from "../steps/sign-in"
@@ -144,4 +145,8 @@ test("the page at a door speaks the language of its tablet, on screens of any wi
       await fitsWidth(page)
     }
   }
+})
+
+test("no title in the calendar of the demo's session is cut", async () => {
+  await expectWholeTitles(await signedIn("zuzhi", "/today", LAPTOP), "calendar")
 })

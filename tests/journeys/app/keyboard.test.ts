@@ -43,9 +43,9 @@ test("the day board: Enter picks up, arrows move, Escape puts back, Enter asks, 
 
   await page.keyboard.press("Enter")
   await spoken.filter({ hasText: "已选取“总结用餐”" }).waitFor()
-  await page.keyboard.press("ArrowRight")
+  await page.keyboard.press("ArrowDown")
   await spoken.filter({ hasText: "12:05–" }).waitFor()
-  await page.keyboard.press("Shift+ArrowRight")
+  await page.keyboard.press("Shift+ArrowDown")
   await spoken.filter({ hasText: "12:20–" }).waitFor()
   await page.keyboard.press("Escape")
   await spoken.filter({ hasText: "放回原处" }).waitFor()
@@ -53,7 +53,7 @@ test("the day board: Enter picks up, arrows move, Escape puts back, Enter asks, 
   expect(await block.textContent()).toContain("12:00")
 
   await page.keyboard.press("Enter")
-  await page.keyboard.press("ArrowRight")
+  await page.keyboard.press("ArrowDown")
   await page.keyboard.press("Enter")
   const dialog = page.getByRole("dialog", { name: "移动“总结用餐”" })
   await dialog.waitFor()
@@ -65,7 +65,7 @@ test("the day board: Enter picks up, arrows move, Escape puts back, Enter asks, 
   await page.waitForFunction(() => document.activeElement?.textContent?.includes("总结用餐"))
 
   await page.keyboard.press("Enter")
-  await page.keyboard.press("ArrowRight")
+  await page.keyboard.press("ArrowDown")
   await page.keyboard.press("Enter")
   await dialog.waitFor()
   await tabUntil(page, /^移动$/, 20)

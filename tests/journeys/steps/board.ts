@@ -5,9 +5,13 @@ import { sample } from "./database"
 import { openMoreFields } from "./more"
 import { signedIn } from "./sign-in"
 
-/** The schedule of the sample session, on a day's board that answers the hand. */
+/** The schedule of the sample session, on a day's timeline that answers the hand. */
 export async function boardOf(loginName: string, day: string, options?: Parameters<typeof signedIn>[2]): Promise<Page> {
-  const page = await signedIn(loginName, `/events/${await sample.eventId()}/schedule?day=${day}`, options)
+  const page = await signedIn(
+    loginName,
+    `/events/${await sample.eventId()}/schedule?day=${day}&layout=timeline`,
+    options,
+  )
   await alive(page)
   return page
 }

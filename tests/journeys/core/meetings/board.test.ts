@@ -370,8 +370,14 @@ test("by finger: a long press picks up, a short one scrolls", async () => {
   await deleteMeeting(page, title)
 })
 
-test("on a phone: room by room, everything by menu", async () => {
+test("on a phone: by time, everything by menu", async () => {
   const page = await boardOf("zuzhi", "2027-01-15", { viewport: PHONE, hasTouch: true })
+  await page.locator("[data-day-list]").waitFor()
+  expect(await page.locator("[data-day-list] [data-title]").allTextContents()).toEqual([
+    expect.stringContaining("第三次全体会议"),
+    expect.stringContaining("主席团"),
+    expect.stringContaining("总结用餐"),
+  ])
   await fitsWidth(page)
   await axe(page)
   await page.getByRole("button", { name: "安排总结用餐" }).tap()

@@ -79,7 +79,7 @@ test("a meeting, a seat and a person are changed; after everything is loaded ane
   await saved(page, () => page.keyboard.press("Control+z"))
   await sitsThere(page, A, name)
 
-  await page.goto(`/events/${eventId}/schedule?day=2027-01-12`)
+  await page.goto(`/events/${eventId}/schedule?day=2027-01-12&layout=timeline`)
   await blockIn(page, "第二会议室", title).focus()
   await turned(page, () => page.keyboard.press("Control+z"))
   await block.waitFor()
