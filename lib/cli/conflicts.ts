@@ -82,9 +82,11 @@ export async function run(argv: string[]): Promise<number> {
     const { prepared, findings: all } = conflictsOf(plan)
     const findings = all.filter(({ kind }) => judged.has(kind))
     const advised = new Set(findings.slice(0, MOST_ADVISED))
+    // Scripts read the offers for an assembly by their position.
+    const byMeeting = !prepared.plan.settings?.hasOpenSessions
     // Rooms known only by name are not offered, because their size is unknown.
     const offersOf: OffersOf = (finding) =>
-      advised.has(finding) ? solvingMoves(finding, prepared, 3, asked.rooms !== null) : []
+      advised.has(finding) ? solvingMoves(finding, prepared, 3, asked.rooms !== null, byMeeting) : []
     const others = findAll(
       CHECKS.filter(({ noun }) => noun !== "occupancy"),
       { plan },
