@@ -141,8 +141,8 @@ export function programmeImporter(
       row.settle(action === "skip" ? "skipped" : action === "error" ? "waiting" : action, changes.map(changeOf))
     }
     const notes = programme.notes.slice(0, NOTES).map(({ code, ...data }) => ({ code: `exchange.notes.${code}`, data }))
-    const held = plan.items.map(({ values }) => values).filter(({ cancelled }) => !cancelled)
-    const rooms = held.flatMap(({ room, otherRooms }) => [room, ...otherRooms])
+    const sessions = plan.items.map(({ values }) => values).filter(({ cancelled }) => !cancelled)
+    const rooms = sessions.flatMap(({ room, otherRooms }) => [room, ...otherRooms])
     const titles = new Map(
       [...groupedBy(rooms, (room) => matchedRoomId(room) ?? "")].map(([id, [room]]) => [
         id,
@@ -151,7 +151,7 @@ export function programmeImporter(
     )
     return {
       timetable: timetableOf(
-        held.map((values) => toldOf(values)),
+        sessions.map((values) => toldOf(values)),
         titles,
         context.event.zone,
         namesById(context.participants),

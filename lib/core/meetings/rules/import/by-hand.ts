@@ -46,9 +46,9 @@ export type Told = Pick<
 const BETWEEN_ROOMS = "\t"
 
 /** What a file said, with the ids of the rooms that were made for it in place of their keys. */
-export function withMadeRooms(said: ImportedMeeting, made: ReadonlyMap<string, string>): ImportedMeeting {
-  const ids = said.room?.split(BETWEEN_ROOMS).map((id) => made.get(id) ?? id)
-  return ids ? { ...said, room: ids.join(BETWEEN_ROOMS) } : said
+export function withMadeRooms(imported: ImportedMeeting, made: ReadonlyMap<string, string>): ImportedMeeting {
+  const ids = imported.room?.split(BETWEEN_ROOMS).map((id) => made.get(id) ?? id)
+  return ids ? { ...imported, room: ids.join(BETWEEN_ROOMS) } : imported
 }
 
 /** What a file said, as plain text that stays comparable, whatever rooms and kinds are called later. */

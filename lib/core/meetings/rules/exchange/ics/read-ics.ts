@@ -95,7 +95,7 @@ function roomOfCalendar(calendar: Component, { isRoom, ofOnePerson }: ReadInput)
   const name = textValue((property(calendar, "NAME") ?? property(calendar, "X-WR-CALNAME"))?.value ?? "").trim()
   if (name === "" || ofOnePerson) return ""
   const bare = name.replace(
-    /^(?:calendar|bookings?)\W+|\W+(?:calendar|bookings?|schedule)$|的?(?:日历|日程|预[订约])$/giu,
+    /^(?:calendar|bookings?)\W{1,5}|\W{1,5}(?:calendar|bookings?|schedule)$|的?(?:日历|日程|预[订约])$/giu,
     "",
   )
   return [name, bare].find((text) => isRoom?.(text)) ?? (!isRoom && isPlace(bare) ? bare : "")

@@ -80,6 +80,33 @@ const isLatin = (text: string): boolean => !/\p{sc=Han}/u.test(text)
 /** Wax seals (Ben Rook), Wax seals – Ben Rook, Wax seals by Ben Rook. */
 const SPEAKER_BEHIND = /^(.*\S)(?: \(([^()]+)\)| (?:[-–—|/]|by) (.+))$/su
 
+/** Among words in title case a name does not stand out: "Workshop – Advanced Git" stays whole. */
+function withoutSpeaker(text: string, into: CellMeeting, { isSpeaker }: Around): string {
+  const [, title = "", inBrackets, behind] = SPEAKER_BEHIND.exec(text.length > 400 ? "" : text) ?? []
+  const name = inBrackets ?? (/ \p{Ll}{4}/u.test(title) ? behind : undefined)
+  if (name === undefined || !isSpeaker?.(name)) return text
+  into.speaker = name
+  return title
+}
+
+function isTime(text: string, when: WhenReader): boolean {
+  // 301 is a room, and 开会（301） no time.
+  const written = /\d\s*(?:[:：∶.．点时h]|[-–—~～至到]\s*\d)/i.test(text) ? when(text, "clock") : null
+  return written !== null && written.spans.length > 0
+}
+
+/** 9:00 党组会, 上午党组会, 全天 培训 → the time, and the rest. */
+function splitTime(text: string, when: WhenReader, around: Around): { time: string; half: string; rest: string } {
+  if (isTime(text, when)) return { time: text, half: "", rest: "" }
+  const clock = timeBeside(text, when)
+  if (clock) return { ...clock, half: "" }
+  if (around.isTimed) return { time: "", half: "", rest: text }
+  const [, time = "", whole = ""] = ALL_DAY.exec(text) ?? []
+  if (time !== "") return { time, half: "", rest: whole }
+  const [, half = "", rest = text] = HALF_FIRST.exec(text) ?? []
+  return { time: "", half, rest }
+}
+
 class CellReader {
   readonly all: CellMeeting[] = []
   private current: CellMeeting | null = null
@@ -98,24 +125,6 @@ class CellReader {
     return this.current
   }
 
-  isTime(text: string): boolean {
-    // 301 is a room, and 开会（301） no time.
-    const written = /\d\s*(?:[:：∶.．点时h]|[-–—~～至到]\s*\d)/i.test(text) ? this.when(text, "clock") : null
-    return written !== null && written.spans.length > 0
-  }
-
-  /** 9:00 党组会, 上午党组会, 全天 培训 → the time, and the rest. */
-  timeOf(text: string): { time: string; half: string; rest: string } {
-    if (this.isTime(text)) return { time: text, half: "", rest: "" }
-    const clock = timeBeside(text, this.when)
-    if (clock) return { ...clock, half: "" }
-    if (this.around.isTimed) return { time: "", half: "", rest: text }
-    const [, time = "", whole = ""] = ALL_DAY.exec(text) ?? []
-    if (time !== "") return { time, half: "", rest: whole }
-    const [, half = "", rest = text] = HALF_FIRST.exec(text) ?? []
-    return { time: "", half, rest }
-  }
-
   isWhere(text: string): boolean {
     if (this.isRoom(text)) return true
     return !(this.around.isPlaced && isLatin(text)) && (isPlace(text) || isOnline(text))
@@ -123,7 +132,7 @@ class CellReader {
 
   /** Which part of a meeting a text in brackets is: 301会议室, 9:00, 张伟、李娜参加. */
   private partOf(text: string): "time" | "room" | "scope" | "chair" | null {
-    if (this.isTime(text)) return "time"
+    if (isTime(text, this.when)) return "time"
     if (this.isWhere(text)) return "room"
     const role = ROLE_BEHIND.exec(text)?.[1]
     return onlyNames(text.replace(ROLE_BEHIND, "").trimEnd()) ? (role === "主持" ? "chair" : "scope") : null
@@ -156,16 +165,7 @@ class CellReader {
     // "Escape room" and "Tour of the Library" are titles.
     const isLastWord = isLatin(bare) && /^\p{L}+$/u.test(place) && bare === `${title} ${place}`
     if (place !== "" && !isLastWord && this.isWhere(place) && !this.isWhere(title)) into.room = place
-    into.title = this.withoutSpeaker(into.room === place && place !== "" ? title : bare, into)
-  }
-
-  /** Among words in title case a name does not stand out: "Workshop – Advanced Git" stays whole. */
-  private withoutSpeaker(text: string, into: CellMeeting): string {
-    const [, title = "", inBrackets, behind] = SPEAKER_BEHIND.exec(text.length > 400 ? "" : text) ?? []
-    const name = inBrackets ?? (/ \p{Ll}{4}/u.test(title) ? behind : undefined)
-    if (name === undefined || !this.around.isSpeaker?.(name)) return text
-    into.speaker = name
-    return title
+    into.title = withoutSpeaker(into.room === place && place !== "" ? title : bare, into, this.around)
   }
 
   line(written: string): void {
@@ -182,7 +182,7 @@ class CellReader {
       else into[part] = clauses([into[part], labelled.text], officeLocale())
       return
     }
-    const { time, half, rest } = this.timeOf(text)
+    const { time, half, rest } = splitTime(text, this.when, this.around)
     const timed = time + half !== ""
     if (this.all.length === 0 && timed) this.timesLead = true
     const { current } = this

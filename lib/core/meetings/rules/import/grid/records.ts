@@ -38,6 +38,25 @@ const FREE = /^(?:空闲?|闲置|可用|可预[订约]|未(?:预订|使用|占�
 /** 3月6日（周六）会议安排 above the meetings of that day. */
 const TITLE_BEHIND = /(?:会议)?(?:安排|日程)(?:表)?$/
 
+/**
+ * A place may stand in a cell of its own, beside its meeting under one heading, or below it in the same line of the grid. False
+ * when it belongs to none.
+ */
+function isPlaceOfOther(pieces: Piece[], text: string, row: number, column: number, label: Label): boolean {
+  if (!isPlace(text)) return false
+  const same = JSON.stringify(label)
+  // Pieces stand in the order of their rows: those further up are not looked at.
+  let index = pieces.length - 1
+  const isNext = (neighbour: Piece): boolean =>
+    (neighbour.row === row && neighbour.column === column - 1) ||
+    (neighbour.row === row - 1 && neighbour.column === column)
+  while ((pieces[index]?.row ?? -1) >= row - 1 && !isNext(pieces[index] as Piece)) index -= 1
+  const other = (pieces[index]?.row ?? -1) >= row - 1 ? pieces[index] : undefined
+  if (!other || other.places.length > 0 || JSON.stringify(other.label) !== same) return false
+  pieces[index] = { ...other, places: [text] }
+  return true
+}
+
 class GridReader {
   readonly view: SheetView
   readonly records: SheetRecord[] = []
@@ -113,25 +132,6 @@ class GridReader {
     return { lines, next: null }
   }
 
-  /**
-   * A place may stand in a cell of its own, beside its meeting under one heading, or below it in the same line of the grid. False
-   * when it belongs to none.
-   */
-  private isPlaceOfOther(text: string, row: number, column: number, label: Label): boolean {
-    if (!isPlace(text)) return false
-    const same = JSON.stringify(label)
-    // Pieces stand in the order of their rows: those further up are not looked at.
-    let index = this.pieces.length - 1
-    const isNext = (neighbour: Piece): boolean =>
-      (neighbour.row === row && neighbour.column === column - 1) ||
-      (neighbour.row === row - 1 && neighbour.column === column)
-    while ((this.pieces[index]?.row ?? -1) >= row - 1 && !isNext(this.pieces[index] as Piece)) index -= 1
-    const other = (this.pieces[index]?.row ?? -1) >= row - 1 ? this.pieces[index] : undefined
-    if (!other || other.places.length > 0 || JSON.stringify(other.label) !== same) return false
-    this.pieces[index] = { ...other, places: [text] }
-    return true
-  }
-
   readGrid(grid: Grid): Grid | null {
     const { lines, next } = this.linesOf(grid)
     const cells = lines.flatMap(({ row, label }) =>
@@ -150,7 +150,7 @@ class GridReader {
       const around = { isPlaced: label.place !== undefined, isSpeaker: this.isSpeaker }
       const own = isFormula(cell) ? [] : meetingsIn(text, this.read, this.context.isRoom, around)
       if (isFormula(cell)) this.records.push({ row: row + 1, cells: { title: cell }, cell: cellName(row, column) })
-      if (this.isPlaceOfOther(text, row, column, label)) continue
+      if (isPlaceOfOther(this.pieces, text, row, column, label)) continue
       for (const meeting of own)
         this.pieces.push({
           ...meeting,
