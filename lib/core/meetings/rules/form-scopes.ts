@@ -74,7 +74,8 @@ export function pickedOf(before: Before | null, roster: ScopeRoster): (Picked & 
 function isMisread(item: ScopeItem, fields: ScopeFields, before: Before, roster: ScopeRoster): boolean {
   if (item.kind === "PERSON" || isNamedBySignUp(item)) return false
   if (textFor({ ...before, ...fields }, item.role) !== textFor(before, item.role)) return false
-  const namesGroup = before.scopes.some(({ role, kind }) => role === item.role && kind === "GROUP")
+  const groups = before.scopes.filter(({ role, kind }) => role === item.role && kind === "GROUP")
+  const namesGroup = groups.length > 0 && groups.every(({ ref }) => roster.groups.some(({ name }) => name === ref))
   const meant = before.scopes.flatMap((old) =>
     old.kind === "TEXT" ? [old, ...parseScope(old.ref, roster, old.role).items] : old,
   )
