@@ -46,6 +46,8 @@ export type RealRules = {
   order: readonly { before: number; after: number; gapGrains: number; gapDays: number }[]
   /** Pairs that may share people or a room because one is inside the other. */
   related: readonly (readonly [number, number])[]
+  /** Pairs that share the audience of an open session. It counts as one required person. */
+  rivals?: readonly (readonly [number, number])[]
   /** Travel time from room r to room s in grains: `travel[r][s]`. */
   travel: readonly (readonly number[])[]
   /** Set-up and clear-away of a room in grains. */

@@ -5,7 +5,7 @@ import { HARD } from "./packed"
  * The people shared by every pair of meetings: `required` at both, `wished` when only preferred at one. Related pairs
  * share nobody. `partners`: the meetings with shared people; `sharing`: how many, packed.
  */
-export function sharedCounts({ meetings }: Problem, related: readonly Int32Array[]) {
+export function sharedCounts({ meetings, real }: Problem, related: readonly Int32Array[]) {
   const count = meetings.length
   const required = new Int32Array(count * count)
   const wished = new Int32Array(count * count)
@@ -29,6 +29,10 @@ export function sharedCounts({ meetings }: Problem, related: readonly Int32Array
         add(need === "required" ? required : wished, meeting, own?.required ?? [])
         add(wished, meeting, own?.preferred ?? [])
       }
+  for (const [a, b] of real?.rivals ?? []) {
+    add(required, a, [b])
+    add(required, b, [a])
+  }
   for (const [a, others] of related.entries()) {
     for (const b of others) {
       required[a * count + b] = 0

@@ -46,6 +46,7 @@ export function realScore(problem: Problem, real: RealRules, assignments: readon
   const sideBySide = weights.sideBySide ?? 10
   const days = daySpans(problem)
   const related = new Set(real.related.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]))
+  const rivals = new Set(real.rivals?.map(([a, b]) => `${a} ${b}`))
   const total = { hard: 0, medium: 0, soft: 0 }
   for (const [i, at] of assignments.entries()) {
     const meeting = problem.meetings[i]
@@ -82,6 +83,7 @@ export function realScore(problem: Problem, real: RealRules, assignments: readon
       const rest = sameDay && gap >= 0 ? Math.max(0, real.breakGrains - gap) : 0
       if (together === 0 && way === 0 && rest === 0) continue
       const shared = sharedPeople(meeting, other)
+      if (rivals.size > 0 && (rivals.has(`${j} ${i}`) || rivals.has(`${i} ${j}`))) shared.required += 1
       total.hard += together * shared.required
       total.medium += together * shared.wished
       total.soft += (shared.required + shared.wished) * (weights.travel * way + weights.breaks * rest)

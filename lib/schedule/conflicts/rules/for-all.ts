@@ -1,16 +1,23 @@
-import { isPlenary, kindRules } from "@/lib/core/meetings/schema/kinds"
+import { isPause, isPlenary, kindRules } from "@/lib/core/meetings/schema/kinds"
 import { overlaps } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
 import { isOpenIn } from "./open"
 import type { Prepared, Slot } from "./prepare"
 
-/** A desk or an exhibition that stays open while sessions come and go. It keeps nobody from them. */
-function isBackdrop(slot: Slot, beside: readonly Slot[], { plan }: Prepared): boolean {
-  if (!slot.meeting || beside.length === 0) return false
-  if (kindRules(slot.meeting.kind).meal === "dropIn") return true
+/** An exhibition that stays open while sessions come and go. */
+function outlasts(slot: Slot, beside: readonly Slot[], { plan }: Prepared): boolean {
   const inside = beside.filter(({ from, to }) => slot.from <= from && to <= slot.to)
   const firstEnd = inside.reduce((end, { to }) => Math.min(end, to), slot.to)
-  return isOpenIn(plan, slot.meeting) && inside.some(({ from }) => from >= firstEnd)
+  return slot.meeting !== null && isOpenIn(plan, slot.meeting) && inside.some(({ from }) => from >= firstEnd)
+}
+
+/** Exhibitions, and desks or breaks beside other sessions. They keep nobody from a session. */
+function backdropsIn(beside: ReadonlyMap<Slot, readonly Slot[]>, prepared: Prepared): Set<Slot> {
+  const lasting = new Set([...beside].flatMap(([slot, others]) => (outlasts(slot, others, prepared) ? slot : [])))
+  const dropIns = [...beside].flatMap(([slot, others]) =>
+    kindRules(slot.meeting?.kind ?? "").meal === "dropIn" && others.some((other) => !lasting.has(other)) ? slot : [],
+  )
+  return new Set([...lasting, ...dropIns])
 }
 
 /** The sessions that take their audience's time, each with those of them that overlap it. */
@@ -24,9 +31,7 @@ const parallelSessions = oncePer((prepared: Prepared): Map<Slot, Slot[]> => {
     beside.set(slot, others)
     running.push(slot)
   }
-  const backdrops = new Set(
-    [...beside].filter(([slot, others]) => isBackdrop(slot, others, prepared)).map(([slot]) => slot),
-  )
+  const backdrops = backdropsIn(beside, prepared)
   for (const slot of backdrops) beside.delete(slot)
   for (const [slot, others] of beside)
     beside.set(
@@ -54,17 +59,26 @@ export const sessionsForAll = oncePer((prepared: Prepared): ReadonlySet<string> 
   return ids
 })
 
-/** Looks up, for any time of this meeting, a session that must not run beside it because one of the two is for all. */
+/** Tells whether two meetings must not run side by side: one is for all, or is a break or meal that runs alone. */
+export const rivalryIn = oncePer((prepared: Prepared): ((a: string, b: string) => boolean) => {
+  if (!prepared.plan.settings?.hasOpenSessions) return () => false
+  const exclusive = new Set(sessionsForAll(prepared))
+  const backdrops = new Set(prepared.slots.map(({ id }) => id))
+  for (const [{ id, meeting }, others] of parallelSessions(prepared)) {
+    backdrops.delete(id)
+    if (meeting && isPause(meeting) && others.length === 0) exclusive.add(id)
+  }
+  return (a, b) =>
+    a !== b &&
+    (exclusive.has(a) || exclusive.has(b)) &&
+    !backdrops.has(a) &&
+    !backdrops.has(b) &&
+    !prepared.tree.related(a, b)
+})
+
+/** Looks up, for any time of this meeting, a session that must not run beside it. */
 export function rivalsOf(meetingId: string, prepared: Prepared): (from: number, to: number) => Slot | undefined {
-  const forAll = sessionsForAll(prepared)
-  const sessions = forAll.size > 0 ? [...parallelSessions(prepared).keys()] : []
-  const isBackdropItself =
-    prepared.meetings.get(meetingId)?.from !== null && sessions.every(({ id }) => id !== meetingId)
-  const rivals = isBackdropItself
-    ? []
-    : sessions.filter(
-        ({ id }) =>
-          id !== meetingId && (forAll.has(id) || forAll.has(meetingId)) && !prepared.tree.related(id, meetingId),
-      )
+  const areRivals = rivalryIn(prepared)
+  const rivals = prepared.slots.filter(({ id, meeting }) => meeting && areRivals(meetingId, id))
   return (from, to) => rivals.find((rival) => overlaps(rival, { from, to }))
 }

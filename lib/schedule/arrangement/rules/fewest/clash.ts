@@ -53,6 +53,8 @@ export function clashes(context: ClashContext, i: number, a: Spot, j: number, b:
   }
   if (tie === null) return false
   if (tooLate(tie.before, a, aEnd, b) || tooLate(tie.after, b, bEnd, a)) return true
+  if (tie.rivals && a.from < bEnd && b.from < aEnd && (a.from !== piece.now.from || b.from !== other.now.from))
+    return true
   if (context.strict && tie.inStep && a.from !== b.from) return true
   if (!(context.strict ? tie.shared : tie.hard)) return false
   if (tie.inside === 1) return sticksOut(a, aEnd, b, bEnd)

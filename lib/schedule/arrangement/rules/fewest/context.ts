@@ -10,10 +10,11 @@ import type { ClashContext } from "./clash"
 import type { FewestInput } from "./input"
 import type { Piece } from "./pieces"
 import { type Places, placesIn } from "./places"
+import { preferredPlaces } from "./preferred-places"
 import { tiesOf } from "./ties"
 
 /** Everything the search for the fewest moves looks up, created once per plan. */
-export function groundOf(input: FewestInput): { ground: ClashContext; places: Places } {
+export function groundOf(input: FewestInput): { ground: ClashContext; places: Places; preferred: Places[] } {
   const { plan, wishes } = input
   const { zone, rooms } = plan
   const prepared = prepare(plan)
@@ -63,5 +64,6 @@ export function groundOf(input: FewestInput): { ground: ClashContext; places: Pl
     ),
     strict: true,
   }
-  return { ground, places: placesIn(input, { prepared, pieces, days, venueOf }) }
+  const places = placesIn(input, { prepared, pieces, days, venueOf })
+  return { ground, places, preferred: preferredPlaces(places, pieces, prepared) }
 }

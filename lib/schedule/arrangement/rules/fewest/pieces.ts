@@ -22,6 +22,8 @@ export type Tie = {
   /** They share people; `hard`: some are required at both. */
   shared: boolean
   hard: boolean
+  /** One is for all, so neither may get a new time beside the other. */
+  rivals: boolean
   /** 1: the first belongs inside the second (会中会); −1: the second inside the first. */
   inside: -1 | 0 | 1
   /** The people of the inner one are all among those of the outer one, so that they can share a room. */

@@ -5,6 +5,7 @@ import { dayOff } from "@/lib/schedule/conflicts/rules/day-off"
 import { expectedPeople } from "@/lib/schedule/conflicts/rules/fit"
 import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import { keepsPeople } from "../from-plan/audience"
 import { fitFor, holdsAsOtherRoom } from "../from-plan/rooms"
 import { daysOf } from "../from-plan/starts"
 import type { FewestInput } from "./input"
@@ -74,6 +75,11 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: P
     return days.flatMap(({ iso }, at) => (wanted.includes(iso) ? [at] : []))
   })
 
+  const keepsPeopleAt = once((index): ((from: number) => boolean) => {
+    const { meeting } = (pieces[index] as Piece).slot
+    return meeting ? keepsPeople(meeting, prepared) : () => true
+  })
+
   const opens = days.map((day) => atClock(day.from, wishes.dayFrom, zone))
   const closes = days.map((day) => atClock(day.from, wishes.dayTo, zone))
 
@@ -85,6 +91,7 @@ export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: P
     // A meeting that only changes its room keeps its time, whatever the hours are.
     const on = day ?? (from === now.from ? now.day : -1)
     if (on < 0 || from < notBefore || !roomsFor(index).includes(room) || !isOpen(room, from, from + length)) return null
+    if (!keepsPeopleAt(index)(from)) return null
     return { from, day: on, room, venue: venueOf[room] ?? -1 }
   }
   return {

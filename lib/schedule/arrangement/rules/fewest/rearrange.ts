@@ -49,7 +49,7 @@ export function rearrange(input: FewestInput & { allowed: ReadonlySet<string>; p
     .filter((finding) => !CONFLICT_CHECKS[finding.kind].solvedBy.includes("time"))
     .map((finding) => finding.a)
   const tolerated = found.filter((finding) => allowed.has(finding.id)).map(({ a, b }) => `${a} ${b}`)
-  const { ground, places } = groundOf({ ...input, unfit: new Set(unfit), tolerated: new Set(tolerated) })
+  const { ground, places, preferred } = groundOf({ ...input, unfit: new Set(unfit), tolerated: new Set(tolerated) })
   const { pieces } = ground
   const at = new Map(pieces.map((piece, index) => [piece.id, index]))
   const { fixed, ...tasks } = toSolve(unwelcome, pieces, at)
@@ -62,6 +62,7 @@ export function rearrange(input: FewestInput & { allowed: ReadonlySet<string>; p
         const roomId = plan.rooms[spot.room]?.id ?? null
         return { meetingId: id, revision: slot.meeting?.revision ?? 0, roomId, from: spot.from, to: spot.from + length }
       })
+  const attempts = [true, false].flatMap((sameDay) => preferred.map((some) => ({ sameDay, places: some })))
   for (const strict of [true, false]) {
     const troubleIn = (placed: readonly PlacedPiece[]): number[] | null => {
       const left = findConflicts(planAfter(plan, movesOf(placed)), undefined, false)
@@ -70,8 +71,8 @@ export function rearrange(input: FewestInput & { allowed: ReadonlySet<string>; p
       )
       return worse ? [at.get(worse.a) ?? -1, at.get(worse.b ?? "") ?? -1] : null
     }
-    for (const sameDay of [true, false]) {
-      const about = { ground: { ...ground, strict }, places, ...tasks, keeps: prefer, troubleIn, sameDay }
+    for (const attempt of attempts) {
+      const about = { ground: { ...ground, strict }, ...attempt, ...tasks, keeps: prefer, troubleIn }
       const placed = findFewest({ ...about, nearest: false, most: MOST_LOOKS })
       if (!placed) continue
       const nearer = findFewest({ ...about, nearest: true, most: MOST_LOOKS })

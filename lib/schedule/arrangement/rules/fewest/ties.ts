@@ -1,4 +1,5 @@
 import { isSubset } from "@/lib/core/meetings/rules/holds"
+import { rivalryIn } from "@/lib/schedule/conflicts/rules/for-all"
 import type { OrderPair } from "@/lib/schedule/conflicts/rules/order/order-pairs"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { tooLate } from "./clash"
@@ -32,9 +33,11 @@ function sharing({ slot: a }: Piece, { slot: b }: Piece): Pick<Tie, "shared" | "
 export function tiesOf(
   pieces: readonly Piece[],
   orders: readonly OrderPair[],
-  { tree, peopleOf }: Prepared,
+  prepared: Prepared,
   tolerated: ReadonlySet<string> = new Set(),
 ): (i: number, j: number) => Tie | null {
+  const { tree, peopleOf } = prepared
+  const areRivals = rivalryIn(prepared)
   const order = new Map(orders.map((pair) => [`${pair.before} ${pair.after}`, pair]))
   const known: (Tie | null | undefined)[] = new Array(pieces.length ** 2)
   const covered = (inner: string, outer: string): boolean =>
@@ -52,13 +55,14 @@ export function tiesOf(
     const siblings = x !== null && y !== null && x.parentId !== null && x.parentId === y.parentId
     const tie: Tie = {
       ...(loose ? { shared: false, hard: false } : sharing(a, b)),
+      rivals: x !== null && y !== null && areRivals(a.id, b.id),
       inside,
       covered: inside !== 0 && (inside === 1 ? covered(a.id, b.id) : covered(b.id, a.id)),
       before: orderOf(a, b, loose),
       after: orderOf(b, a, loose),
       inStep: siblings && a.now.from === b.now.from && a.length === b.length,
     }
-    return tie.shared || inside !== 0 || tie.before || tie.after || tie.inStep ? tie : null
+    return tie.shared || tie.rivals || inside !== 0 || tie.before || tie.after || tie.inStep ? tie : null
   }
   return (i, j) => {
     const at = i * pieces.length + j

@@ -61,10 +61,11 @@ export function askedBy(form: ArrangeForm, plan: ConflictPlan, findings: readonl
   }
 }
 
-/** The working hours of the plan: eight to seven, extended for earlier or later meetings. */
+/** The working hours of the plan: eight (with open sessions, nine) to seven, extended for earlier or later meetings. */
 export function usualHours(plan: ConflictPlan, minuteOfDay: (minute: number) => number): { from: number; to: number } {
   const timed = plan.meetings.filter((meeting) => !meeting.cancelled && meeting.from !== null && meeting.to !== null)
   const starts = timed.map((meeting) => Math.floor(minuteOfDay(meeting.from as number) / 30) * 30)
   const ends = timed.map((meeting) => Math.ceil(minuteOfDay(meeting.to as number) / 30) * 30)
-  return { from: Math.min(8 * 60, ...starts), to: Math.max(19 * 60, ...ends) }
+  const opens = plan.settings?.hasOpenSessions ? 9 * 60 : 8 * 60
+  return { from: Math.min(opens, ...starts), to: Math.max(19 * 60, ...ends) }
 }

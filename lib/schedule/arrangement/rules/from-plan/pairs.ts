@@ -2,6 +2,8 @@ import { hasTime } from "@/lib/core/meetings/rules/timed"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { overlaps } from "@/lib/kernel/interval"
+import { rivalryIn } from "@/lib/schedule/conflicts/rules/for-all"
+import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 
 /** Pairs that may share people or a room: one inside the other, or two that do not move and are in conflict already. */
@@ -21,6 +23,21 @@ export function relatedPairs(plan: ConflictPlan, meetings: readonly MeetingPlan[
     }
   })
   return pairs
+}
+
+/** Pairs that must not come to run side by side, of which at least one can move. */
+export function rivalPairs(
+  meetings: readonly MeetingPlan[],
+  movable: readonly boolean[],
+  prepared: Prepared,
+): [number, number][] {
+  const areRivals = rivalryIn(prepared)
+  return meetings.flatMap((a, i) =>
+    meetings.flatMap((b, j): [number, number][] => {
+      const isPair = i < j && (movable[i] || movable[j]) && areRivals(a.id, b.id)
+      return isPair && !(hasTime(a) && hasTime(b) && overlaps(a, b)) ? [[i, j]] : []
+    }),
+  )
 }
 
 /** Groups the meetings of each delegation. Returns one number per delegation. */

@@ -5,6 +5,7 @@ import { expectedPeople } from "@/lib/schedule/conflicts/rules/fit"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { ArrangeWishes, PlanGrid, Stuck } from "../../schema/wishes"
+import { keepsPeople, rivalAmong } from "./audience"
 import { dayIndex, span } from "./grid"
 import { mealStretches } from "./meals"
 import { fitFor, freeGrains } from "./rooms"
@@ -53,10 +54,33 @@ function besideParent(meeting: MeetingPlan, parent: Timed, rows: Rows, plan: Con
   return rows.map((row, at) => (plan.rooms[at]?.venueId === venue ? row.filter(inside) : []))
 }
 
+/** Without the starts at which a meeting would lose people, or run beside a rival among those that stay (`fixed`). */
+function withAudience(
+  meeting: MeetingPlan,
+  rows: Rows,
+  fixed: readonly MeetingPlan[],
+  prepared: Prepared,
+  grid: PlanGrid,
+): Rows {
+  if (!prepared.plan.settings?.hasOpenSessions) return rows
+  const keeps = keepsPeople(meeting, prepared)
+  const minutes = hasTime(meeting) ? meeting.to - meeting.from : (meeting.minutes ?? 0)
+  const now = hasTime(meeting) ? span(grid, meeting.from, meeting.to).start : null
+  const suits = (start: number): boolean => {
+    const from = grid.base + start * grid.grainMinutes
+    return start === now || (keeps(from) && !rivalAmong(fixed, meeting.id, { from, to: from + minutes }, prepared))
+  }
+  const suitable = new Set([...new Set(rows.flat())].filter(suits))
+  return rows.map((row) => row.filter((start) => suitable.has(start)))
+}
+
 /** The possible rooms and starts of each meeting that can move. */
 export function placingOf(plan: ConflictPlan, wishes: ArrangeWishes, prepared: Prepared, grid: PlanGrid) {
   const free = plan.rooms.map((room) => freeGrains(room, grid, prepared))
   const starts = startsIn(grid, wishes, wishes.keepMeals ? mealStretches(plan, grid) : [], free, plan.zone)
+  const fixed = plan.meetings.filter(
+    (meeting) => !wishes.movable.includes(meeting.id) || otherRoomsOf(meeting).length > 0,
+  )
   const everywhere = (meeting: MeetingPlan): Rows => {
     const now = hasTime(meeting) ? span(grid, meeting.from, meeting.to) : null
     const minutes = hasTime(meeting) ? meeting.to - meeting.from : (meeting.minutes ?? 0)
@@ -79,7 +103,7 @@ export function placingOf(plan: ConflictPlan, wishes: ArrangeWishes, prepared: P
     if (otherRoomsOf(meeting).length > 0)
       return { allowedRooms: [], allowedStarts: [], stuck: { reason: "several_rooms", meetingId: meeting.id } }
     const parent = parentAround(plan, meeting)
-    let rows = everywhere(meeting)
+    let rows = withAudience(meeting, everywhere(meeting), fixed, prepared, grid)
     if (parent) rows = besideParent(meeting, parent, rows, plan, grid)
     else if (wishes.sameVenue && meeting.roomId !== null) rows = inOwnVenue(meeting, rows, plan)
     const allowedRooms = range(plan.rooms.length).filter((at) => (rows[at]?.length ?? 0) > 0)

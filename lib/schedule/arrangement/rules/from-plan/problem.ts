@@ -8,7 +8,7 @@ import type { Problem, RealRules } from "../../schema"
 import type { ArrangeWishes, PlanGrid, PlanProblem, PublishedPlace, Stuck } from "../../schema/wishes"
 import { placeable } from "./candidates"
 import { grainsOf, gridOf, insideOneDay, span } from "./grid"
-import { groupsOf, relatedPairs } from "./pairs"
+import { groupsOf, relatedPairs, rivalPairs } from "./pairs"
 import { placingOf } from "./placing"
 import { peopleFor, wayTable } from "./rooms"
 import { moveWeight, weightsOf } from "./weights"
@@ -105,6 +105,7 @@ export function problemOf(
       return [{ before: first, after: then, gapGrains: Math.ceil(minutes / grid.grainMinutes), gapDays: days }]
     }),
     related: relatedPairs(plan, meetings, movable),
+    rivals: rivalPairs(meetings, movable, prepared),
     travel: wayTable(plan.rooms, plan.travel, grid.grainMinutes),
     roomGap: plan.rooms.map((room) => ({
       before: Math.ceil((room.setUpMinutes + room.clearAwayMinutes) / grid.grainMinutes),

@@ -6,6 +6,7 @@ import { type OrderPair, orderPairs } from "@/lib/schedule/conflicts/rules/order
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import type { ProposedMove } from "../../schema/wishes"
+import { rivalAmong } from "./audience"
 import { planAfter } from "./back"
 
 /** Why a meeting does not stay where it was: what would be wrong there after all other moves. */
@@ -18,6 +19,8 @@ export type MoveReason =
   | { why: "before" | "after"; meetingId: string }
   /** It would no longer run beside the other meetings of its heading. */
   | { why: "together"; meetingId: string }
+  /** It would run beside another session, and one of the two is for all. */
+  | { why: "rival"; meetingId: string }
   /** Nothing would be wrong: less travel, the same rooms, longer breaks. */
   | { why: "better" }
 
@@ -55,12 +58,12 @@ function orderBroken(
  */
 function objections(plan: ConflictPlan, moves: readonly ProposedMove[]) {
   const prepared = prepare(planAfter(plan, moves))
+  const original = prepare(plan)
   const judge = editJudge(prepared)
   const orders = orderPairs(plan, true)
-  const before = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
   /** A meeting below the same heading that ran beside this one, still does, and would not beside the place. */
   const outOfStep = (id: string, now: Place, place: Place): MoveReason | null => {
-    const old = before.get(id)
+    const old = original.meetings.get(id)
     if (!old || old.parentId === null) return null
     const beside = plan.meetings.find((meeting) => {
       const ranBeside =
@@ -76,6 +79,8 @@ function objections(plan: ConflictPlan, moves: readonly ProposedMove[]) {
     )
     const [finding] = worse.sort((a, b) => gravity(a) - gravity(b))
     if (finding) return { why: "finding", finding }
+    const rival = rivalAmong(prepared.plan.meetings, meetingId, place, original)
+    if (rival) return { why: "rival", meetingId: rival.id }
     return orderBroken(meetingId, place, orders, prepared.meetings) ?? outOfStep(meetingId, now, place)
   }
 }

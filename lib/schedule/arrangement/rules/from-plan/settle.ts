@@ -6,6 +6,7 @@ import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import type { ProposedMove } from "../../schema/wishes"
+import { keepsPeople, rivalAmong } from "./audience"
 import { planAfter } from "./back"
 import { parentAround } from "./timed"
 
@@ -29,10 +30,15 @@ const inPlanOrder = (plan: ConflictPlan, moves: readonly ProposedMove[]): Propos
   return [...moves].sort((a, b) => (place.get(a.meetingId) ?? 0) - (place.get(b.meetingId) ?? 0))
 }
 
-/** Tries changes to a proposal one by one, and keeps those that cause no new findings that block publishing. */
+/** Tries changes to a proposal one by one, and keeps those that keep their audience and cause nothing new that blocks publishing. */
 function trying(plan: ConflictPlan, moves: readonly ProposedMove[]) {
   const blocking = (tried: readonly ProposedMove[]): Set<string> =>
     new Set(findConflicts(planAfter(plan, tried)).flatMap((finding) => (blocksPublishing(finding) ? [finding.id] : [])))
+  const before = prepare(plan)
+  const keepsAudience = ({ meetingId, from, to }: ProposedMove, { meetings }: ConflictPlan): boolean => {
+    const meeting = before.meetings.get(meetingId)
+    return !meeting || (keepsPeople(meeting, before)(from) && !rivalAmong(meetings, meetingId, { from, to }, before))
+  }
   let settled = [...moves]
   let standing = blocking(settled)
   return {
@@ -41,6 +47,8 @@ function trying(plan: ConflictPlan, moves: readonly ProposedMove[]) {
     accepts(wanted: readonly ProposedMove[]): boolean {
       const changed = new Set(wanted.map((move) => move.meetingId))
       const tried = [...settled.filter((move) => !changed.has(move.meetingId)), ...wanted]
+      const after = planAfter(plan, tried)
+      if (!wanted.every((move) => keepsAudience(move, after))) return false
       const found = blocking(tried)
       if ([...found].some((id) => !standing.has(id))) return false
       settled = tried
