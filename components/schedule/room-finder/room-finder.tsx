@@ -31,7 +31,7 @@ export function RoomFinder({
   slot,
   needs,
   days,
-  initialTab = "rooms",
+  initialTab,
   onOtherDay,
   onTake,
   onClose,
@@ -44,6 +44,7 @@ export function RoomFinder({
   needs?: Pick<Query, "people" | "layout" | "equipment">
   /** The days whose rooms and people are known. Nothing is said of any other day. */
   days: readonly FinderDay[]
+  /** By default the times if somebody is needed elsewhere, since another room would not help; else the rooms. */
   initialTab?: (typeof TABS)[number]
   /** Reads another day, which then comes with `days`; without it there are no others. */
   onOtherDay?: (day: string) => void
@@ -53,7 +54,6 @@ export function RoomFinder({
   const t = useTranslations("finder")
   const words = useFinderWords(prepared)
   const { zone } = prepared.plan
-  const [tab, setTab] = useState(initialTab)
   const [query, setQuery] = useState(() =>
     queryOf(
       askOfQuery(
@@ -85,6 +85,9 @@ export function RoomFinder({
   const to = wanted?.to ?? 0
   const fits = useMemo(() => (from < to ? roomFits(finder, { from, to }) : []), [finder, from, to])
   const troubles = useMemo(() => (from < to ? timeReasons(finder, momentOf(finder, from, to)) : []), [finder, from, to])
+  const [tab, setTab] = useState(
+    initialTab ?? (troubles.some(({ code }) => code === "required_busy") ? "times" : "rooms"),
+  )
   const change = (next: Query) => {
     setQuery(next)
     const slot = next.day === query.day ? null : slotOfQuery(next, zone)

@@ -4,9 +4,12 @@ import { useTranslations } from "next-intl"
 import { useMemo, useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
-import { dayGrades, stretchesOf } from "@/lib/schedule/conflicts/rules/finder/day-grades"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { minuteOfDay } from "@/lib/kernel/zoned"
+import { atClock } from "@/lib/schedule/conflicts/rules/clock-days"
+import { dayGrades, nearestStretches } from "@/lib/schedule/conflicts/rules/finder/day-grades"
 import type { Finder } from "@/lib/schedule/conflicts/rules/finder/finder"
-import { freeTimes, GRADES } from "@/lib/schedule/conflicts/rules/finder/free-times"
+import { freeTimes } from "@/lib/schedule/conflicts/rules/finder/free-times"
 import { DayStrip } from "./day-strip"
 import { PeopleGrid } from "./people-grid"
 import type { FinderDay } from "./query"
@@ -30,6 +33,7 @@ export function TimeFinder({
   onTake: (roomId: string | null, from: number, to: number) => void
 }) {
   const t = useTranslations("finder")
+  const { zone } = finder.prepared.plan
   const offers = useMemo(() => freeTimes(finder, days, STEP), [finder, days])
   const grades = useMemo(() => dayGrades(days, offers), [days, offers])
   const best = grades.find(({ grade }) => grade === "good") ?? grades.find(({ grade }) => grade === "fair")
@@ -39,13 +43,9 @@ export function TimeFinder({
   const day = days.find((candidate) => candidate.iso === iso) ?? days[0]
   if (!day) return null
   const dayOffers = offers.filter((offer) => offer.from >= day.from && offer.from < day.to)
-  const stretches = stretchesOf(dayOffers, STEP)
-  const wanted = finder.ask.now?.from ?? day.from
-  const first = [...stretches].sort(
-    (a, b) =>
-      GRADES.indexOf(a.best.grade) - GRADES.indexOf(b.best.grade) ||
-      Math.abs(a.from - wanted) - Math.abs(b.from - wanted),
-  )[0]
+  const { now } = finder.ask
+  const wanted = now ? atClock(day.from, minuteOfDay(fromMinutes(now.from), zone), zone) : day.from
+  const stretches = nearestStretches(dayOffers, STEP, wanted)
   const poor = stretches.length === 0 ? dayOffers.slice(0, POOR_SHOWN) : []
   const whenOf = (from: number, latest: number) =>
     from === latest
@@ -58,7 +58,7 @@ export function TimeFinder({
         {t("dialog.stretches", { day: day.label, count: stretches.length, minutes: finder.ask.minutes })}
       </p>
       <ul className="m-0 list-none p-0">
-        {stretches.map(({ from, latest, best: offer }) => (
+        {stretches.map(({ from, latest, best: offer }, index) => (
           <li key={from} className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-b py-2">
             <span className="min-w-0 flex-1" style={{ minWidth: 200 }}>
               <span className="font-medium">{whenOf(from, latest)}</span>{" "}
@@ -74,11 +74,14 @@ export function TimeFinder({
             </span>
             <Button
               size="sm"
-              tone={from === first?.from ? "primary" : "plain"}
-              aria-label={t("dialog.takeTimeNamed", { time: words.clock(from), name: words.roomName(offer.roomId) })}
+              tone={index === 0 ? "primary" : "plain"}
+              aria-label={t("dialog.takeTimeNamed", {
+                time: words.clock(offer.from),
+                name: words.roomName(offer.roomId),
+              })}
               onClick={() => onTake(offer.roomId, offer.from, offer.to)}
             >
-              {t("dialog.takeLater", { time: words.clock(from) })}
+              {t("dialog.takeLater", { time: words.clock(offer.from) })}
             </Button>
           </li>
         ))}

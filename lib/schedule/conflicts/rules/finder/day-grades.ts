@@ -1,4 +1,5 @@
 import type { Day, Grade, TimeOffer } from "./free-times"
+import { GRADES } from "./free-times"
 import type { TimeReason } from "./reasons"
 import { isMild } from "./time-reasons"
 
@@ -46,4 +47,15 @@ export function stretchesOf(offers: readonly TimeOffer[], step: number): Stretch
     else found.push({ from: offer.from, latest: offer.from, best: offer })
   }
   return found
+}
+
+/** The stretches for a meeting that is at `now`, each with its nearest time as the best: by grade, then nearest first. */
+export function nearestStretches(offers: readonly TimeOffer[], step: number, now: number): Stretch[] {
+  const distance = ({ from }: TimeOffer): number => Math.abs(from - now)
+  return stretchesOf(offers, step)
+    .map((stretch) => {
+      const own = offers.filter(({ from }) => from >= stretch.from && from <= stretch.latest)
+      return { ...stretch, best: own.reduce((a, b) => (distance(b) < distance(a) ? b : a), stretch.best) }
+    })
+    .sort(({ best: a }, { best: b }) => GRADES.indexOf(a.grade) - GRADES.indexOf(b.grade) || distance(a) - distance(b))
 }

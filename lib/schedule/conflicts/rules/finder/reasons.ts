@@ -64,6 +64,7 @@ export type TimeReason =
   | { code: "outside_hours" }
   /** Possible, but before 8:00 or after 18:00. */
   | { code: "off_hours" }
+  | { code: "off_programme" }
   /** Leaves time for the meal, but not at the usual hour. */
   | { code: "meal_moved"; name: string }
   | { code: "other_day" }

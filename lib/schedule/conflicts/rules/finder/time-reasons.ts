@@ -1,5 +1,6 @@
 import { DAY } from "@/lib/kernel/day-minutes"
 import { isUnrestricted } from "../day-off"
+import { isWithinProgramme } from "../programme-hours"
 import type { Finder } from "./finder"
 import { mealCrossed, mealTaken } from "./meals"
 import type { Moment } from "./moment"
@@ -52,6 +53,8 @@ export function timeReasons(finder: Finder, moment: Moment): TimeReason[] {
   const crossed = ask.meal || meal ? null : mealCrossed(finder.classes, prepared, from, to, wallFrom)
   if (crossed) found.push({ code: "meal_moved", name: crossed.name })
   if (anywhere.busyOptional > 0) found.push({ code: "optional_busy", people: anywhere.busyOptional })
+  const isNewTime = ask.meetingId !== null && from !== ask.now?.from
+  if (isNewTime && !ask.meal && !isWithinProgramme(from, to, prepared)) found.push({ code: "off_programme" })
   if (isUnrestricted(day, prepared.plan)) return found
   const minute = wallFrom % DAY
   if (minute < CORE.from || minute + to - from > CORE.to) found.push({ code: "off_hours" })
@@ -60,6 +63,13 @@ export function timeReasons(finder: Finder, moment: Moment): TimeReason[] {
 }
 
 /** Drawbacks that still allow the time. */
-const MILD: readonly TimeReason["code"][] = ["optional_busy", "day_off", "needs_approval", "meal_moved", "off_hours"]
+const MILD: readonly TimeReason["code"][] = [
+  "optional_busy",
+  "day_off",
+  "needs_approval",
+  "meal_moved",
+  "off_hours",
+  "off_programme",
+]
 export const isMild = (reason: TimeReason): boolean => MILD.includes(reason.code)
 export const isPossible = (reasons: readonly TimeReason[]): boolean => reasons.every(isMild)

@@ -85,6 +85,7 @@ export function timeSentence(reason: TimeReason, prepared: Prepared): Sentence {
       return { key, values: { name: reason.name, named: reason.name ? "yes" : "no" } }
     case "outside_hours":
     case "off_hours":
+    case "off_programme":
     case "other_day":
     case "no_room":
     case "needs_approval":
