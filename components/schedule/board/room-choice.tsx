@@ -12,7 +12,9 @@ export function RoomChoice({
   held,
   value,
   onChange,
+  className = "col-span-2 sm:col-span-4",
 }: {
+  className?: string
   scene: Scene
   held: Hand | null
   value: string
@@ -31,7 +33,7 @@ export function RoomChoice({
   }
   return (
     <SelectField
-      className="col-span-2 sm:col-span-4"
+      className={className}
       label={t("form.room")}
       value={value}
       onChange={(event) => onChange(event.target.value)}

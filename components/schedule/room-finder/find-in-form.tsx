@@ -9,6 +9,7 @@ import { formTime } from "@/lib/kernel/clock-change"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
+import { NEW_MEETING } from "./new-meeting"
 import { type FinderDay, slotOfQuery } from "./query"
 import { RoomFinder } from "./room-finder"
 
@@ -26,14 +27,11 @@ export type Draft = ScopeFields & {
 }
 export type Found = { roomId: string; day: string; from: string; to: string; endDay: string }
 
-const BLANK = { code: "", note: "", dress: "", position: 0, cancelled: false, revision: 0, agenda: [] } as const
-
 /** The meeting as entered in the form, with people read from the text. A new one has no id. */
 function meetingOf(draft: Draft, meeting: MeetingPlan | null, prepared: Prepared): MeetingPlan {
   const { day: _day, from: _from, to: _to, people: _people, without: _without, parentId, ...fields } = draft
-  const base = meeting ?? { ...BLANK, id: "", eventId: "", from: null, to: null, roomId: null }
   const scopes = scopesOfForm(draft, meeting, rosterOfPeople(prepared.plan.participants))
-  return { ...base, ...fields, parentId: parentId || null, scopes }
+  return { ...(meeting ?? NEW_MEETING), ...fields, parentId: parentId || null, scopes }
 }
 
 /** 找会场 in the form of a meeting, using its current values, saved or not. */
@@ -66,6 +64,7 @@ export function FindInForm({
           meeting={sought}
           slot={slot}
           days={days}
+          initialTab="rooms"
           onTake={(roomId, from, to) => {
             const day = dayOf(fromMinutes(from), zone)
             const end = dayOf(fromMinutes(to), zone)

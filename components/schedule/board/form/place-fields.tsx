@@ -4,10 +4,13 @@ import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
+import { NEW_MEETING } from "@/components/schedule/room-finder/new-meeting"
 import { SelectField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { impliedEndDay, resolveLocalSpan } from "@/lib/kernel/clock-change"
+import { RoomChoice } from "../room-choice"
 import type { Scene } from "../scene"
 import type { MeetingDraft } from "./use-meeting-form"
 
@@ -24,7 +27,8 @@ export function PlaceFields({
   const t = useTranslations("schedule")
   const { fields, put, bad, arranging, people, without } = form
   const putWhen = (key: "day" | "from" | "to" | "endDay") => (value: string) => put(key)({ target: { value } })
-  const { venues } = scene
+  const span = resolveLocalSpan({ ...fields, endDay: fields.endDay || impliedEndDay(fields) }, scene.plan.zone)
+  const spot = span.ok && span.value.from < span.value.to ? { ...span.value, roomId: fields.roomId || null } : null
   return (
     <>
       <DayField
@@ -57,18 +61,13 @@ export function PlaceFields({
         error={bad("to")}
       />
 
-      <SelectField className="sm:col-span-2" label={t("form.room")} value={fields.roomId} onChange={put("roomId")}>
-        <option value="">{t("noRoom")}</option>
-        {venues.map((venue) => (
-          <optgroup key={venue.id} label={venue.name}>
-            {venue.rooms.map((room) => (
-              <option key={room.id} value={room.id}>
-                {t("form.roomOption", { name: room.name, seats: room.capacity })}
-              </option>
-            ))}
-          </optgroup>
-        ))}
-      </SelectField>
+      <RoomChoice
+        className="sm:col-span-2"
+        scene={scene}
+        held={spot && { meeting: meeting ?? NEW_MEETING, grip: "move", by: "keys", spot }}
+        value={fields.roomId}
+        onChange={(roomId) => form.set({ roomId })}
+      />
 
       <div className="sm:col-span-6">
         <FindInForm
