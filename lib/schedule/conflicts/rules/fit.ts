@@ -2,6 +2,7 @@ import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { roomIdsOf, roomToApprove } from "@/lib/core/meetings/rules/rooms"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { isPause, kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Confirmation, Finding } from "../schema"
 import { dayOff } from "./day-off"
@@ -85,6 +86,12 @@ function roomFindings(
   return found
 }
 
+/** A break, or a meal without assigned seats, at an event with open sessions. */
+const needsNoRoom = (meeting: MeetingPlan, { plan }: Prepared): boolean =>
+  Boolean(
+    plan.settings?.hasOpenSessions && isPause(meeting) && (meeting.freeSeating || !kindRules(meeting.kind).seated),
+  )
+
 /**
  * Findings about a meeting's own room, day and people: room too small, closed, without equipment or approval, day off,
  * no room, people unknown. `people`: those who need a seat.
@@ -100,7 +107,9 @@ export function fitOf(
   const [room] = rooms
   const found = room
     ? roomFindings(meeting, room, rooms, people, prepared)
-    : [makeFinding({ kind: "no_room" }, when, prepared)]
+    : needsNoRoom(meeting, prepared)
+      ? []
+      : [makeFinding({ kind: "no_room" }, when, prepared)]
   const off = dayOff(when.from, when.to, rooms.find(({ openDays }) => openDays === "WORKDAYS") ?? null, prepared.plan)
   if (off) found.push(makeFinding(off, when, prepared))
   const attend = meeting.scopes.filter((item) => item.role === "ATTEND")
