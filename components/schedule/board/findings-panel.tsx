@@ -8,7 +8,6 @@ import { UnwaiveButton, WaiveButton, type WaiverActions } from "@/components/cor
 import { WaivedBy } from "@/components/core/findings/waived-by"
 import { SeverityBadge } from "@/components/core/severity/severity-badge"
 import { PersonFix } from "@/components/schedule/person-fix"
-import { Badge } from "@/components/ui/badge"
 import { Button, LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
@@ -21,6 +20,7 @@ import { personFixes } from "@/lib/schedule/conflicts/rules/person-fixes"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { Placement } from "./board-geometry"
+import { FindingCounts } from "./finding-counts"
 import { placementOf } from "./placement-of"
 import type { Approval, WaivedFinding } from "./types"
 import type { ConflictWords } from "./use-conflict-words"
@@ -174,7 +174,7 @@ export function FindingsPanel({
     <div id="conflicts" className="mt-4">
       <Panel
         title={t("findings.title")}
-        aside={findings.length > 0 ? <Badge tone="seal">{findings.length}</Badge> : null}
+        aside={<FindingCounts findings={findings} />}
         actions={
           editable && findings.some(blocksPublishing) ? (
             <LinkButton size="sm" href={`/events/${eventId}/schedule/arrange?what=repair`}>
