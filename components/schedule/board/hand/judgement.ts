@@ -1,6 +1,7 @@
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { peopleAffected } from "@/lib/schedule/conflicts/rules/affected"
 import { type Finder, finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import type { RoomFit } from "@/lib/schedule/conflicts/rules/finder/reasons"
@@ -8,7 +9,6 @@ import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { mergeFindings } from "@/lib/schedule/conflicts/rules/gather"
 import { type BoundByMeeting, type MoveImpact, moveImpact } from "@/lib/schedule/conflicts/rules/move-impact"
 import { type EditJudge, editJudge } from "@/lib/schedule/conflicts/rules/one-edit/judge"
-import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { foldSlotConflicts } from "@/lib/schedule/conflicts/rules/slot-conflicts"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
@@ -73,8 +73,7 @@ export function judgementOf(prepared: Prepared, bound: BoundByMeeting): Judgemen
         (id) => prepared.meetings.get(id),
         movedMeetings(prepared.plan.meetings, { meetingId: meeting.id, ...spot, family: false }),
       ),
-    people: ({ meeting }) =>
-      (isOpenIn(prepared.plan, meeting) ? prepared.plan.participants : prepared.peopleOf(meeting.id)).length,
+    people: ({ meeting, spot }) => peopleAffected([{ ...meeting, ...spot }], prepared).length,
     hint(hand, roomId) {
       const fit = judgement.fit(hand, roomId)
       if (!fit || fit.verdict === "fits") return null

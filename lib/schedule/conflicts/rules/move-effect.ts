@@ -1,9 +1,9 @@
 import { type Move, movedMeetings } from "@/lib/core/meetings/rules/moved"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { ConflictPlan, Finding } from "../schema"
+import { peopleAffected } from "./affected"
 import { findConflicts } from "./conflicts"
-import { isOpenIn } from "./open"
-import { idsOf, prepare } from "./prepare"
+import { prepare } from "./prepare"
 import { foldSlotConflicts, slotConflictKey } from "./slot-conflicts"
 
 export type MoveEffect = {
@@ -38,7 +38,6 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
   // The conflict of a slot is solved when none of its groups has it any more.
   const unsolved = new Set(now.filter(({ id }) => thenIds.has(id)).map((finding) => slotConflictKey(finding, before)))
   const solved = now.filter((finding) => !unsolved.has(slotConflictKey(finding, before)))
-  const numbers = new Set(moved.flatMap((meeting) => Array.from(before.peopleOf(meeting.id))))
   return {
     moved,
     arising: foldSlotConflicts(
@@ -47,11 +46,6 @@ export function moveEffect(plan: ConflictPlan, move: Move): MoveEffect {
     ),
     solved: foldSlotConflicts(solved, before),
     remaining: then.filter((finding) => nowIds.has(finding.id)),
-    people: moved.some((meeting) => isOpenIn(plan, meeting))
-      ? plan.participants.map(({ id }) => id)
-      : idsOf(
-          [...numbers].sort((x, y) => x - y),
-          before.roster,
-        ),
+    people: peopleAffected(moved, before),
   }
 }

@@ -1,10 +1,11 @@
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { peopleAffected } from "@/lib/schedule/conflicts/rules/affected"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
-import { idsOf, prepare } from "@/lib/schedule/conflicts/rules/prepare"
+import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan, Finding } from "@/lib/schedule/conflicts/schema"
 import type { ProposedMove } from "../../schema/wishes"
-import { planAfter } from "./back"
+import { movedBy, planAfter } from "./back"
 
 export type ProposalEffect = {
   /** Findings that disappear, that are new, and that remain. */
@@ -25,15 +26,11 @@ export function proposalEffect(plan: ConflictPlan, moves: readonly ProposedMove[
   const then = moves.length === 0 ? now : findConflicts(planAfter(plan, moves))
   const nowIds = new Set(now.map((finding) => finding.id))
   const thenIds = new Set(then.map((finding) => finding.id))
-  const numbers = new Set(moves.flatMap((move) => Array.from(before.peopleOf(move.meetingId))))
   return {
     solved: now.filter((finding) => !thenIds.has(finding.id)),
     arising: then.filter((finding) => !nowIds.has(finding.id)),
     remaining: then.filter((finding) => nowIds.has(finding.id)),
-    people: idsOf(
-      [...numbers].sort((x, y) => x - y),
-      before.roster,
-    ),
+    people: peopleAffected(movedBy(plan, moves), before),
   }
 }
 
