@@ -46,7 +46,7 @@ test("whoever sits at one server sees what is done at the other", async () => {
   await form.getByLabel("开始", { exact: true }).fill("19:30")
   await form.getByLabel("结束", { exact: true }).fill("20:30")
   await form.getByLabel("会场", { exact: true }).selectOption({ label: "第一会议室（55 座）" })
-  await form.getByRole("button", { name: "保存" }).click()
+  await form.getByRole("button", { name: "保存", exact: true }).click()
   await two.getByText(`周海燕刚刚修改了“${title}”`).waitFor()
   await block(two, title).focus()
   await two.keyboard.press("Enter")
