@@ -52,10 +52,13 @@ export const paperChecks = detailChecks<StagePart & { readonly papers: PaperFact
       area: "materials",
       mendedAt: "papers",
       find: ({ papers: { programme, slips } }) => {
-        if (programme.length === 0 && slips === 0) return []
-        const has = (kind: ProgrammeKind): string => String(programme.includes(kind))
-        const papers = { grid: has("programme-grid"), signs: has("room-signs"), lists: has("session-lists") }
-        return [{ values: { schedule: has("schedule"), slips, ...papers } }]
+        // The values are part of a waiver's key, so each further paper has a finding of its own.
+        const schedule = programme.includes("schedule")
+        const others = programme.filter((kind) => kind !== "schedule")
+        return [
+          ...(schedule || slips > 0 ? [{ values: { schedule: String(schedule), slips } }] : []),
+          ...others.map((kind) => ({ values: { schedule: kind.replace("-", "_"), slips: 0 } })),
+        ]
       },
     },
   },

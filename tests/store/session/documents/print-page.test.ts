@@ -53,8 +53,8 @@ it("offers the sign-in sheet and the lists of names when all sessions are open a
 it("asks for the grid, the signs and the lists of names again after a change, until they are printed", async () => {
   const session = await smallSession("stale")
   const { organiser, eventId } = session
-  const warning = async () =>
-    (await overviewFor(organiser, eventId, NOW, () => []))?.findings.find(({ code }) => code === "handouts_outdated")
+  const warnings = async () =>
+    (await overviewFor(organiser, eventId, NOW, () => []))?.findings.filter(({ code }) => code === "handouts_outdated")
   await published(session)
   for (const kind of ["programme-grid", "room-signs", "session-lists"])
     accepted(await printDocument(organiser, eventId, documentInput.parse({ kind }), { now: NOW, locale: "en" }))
@@ -62,13 +62,12 @@ it("asks for the grid, the signs and the lists of names again after a change, un
   await published(session)
   const listed = "|Schedule by room|Room signs|Names by session|"
   expect(await pageText(session)).toContain(listed)
-  expect((await warning())?.sentence.values).toMatchObject({
-    schedule: "false",
-    grid: "true",
-    signs: "true",
-    lists: "true",
-  })
+  expect((await warnings()).map(({ sentence }) => sentence.values.schedule).sort()).toEqual([
+    "programme_grid",
+    "room_signs",
+    "session_lists",
+  ])
   accepted(await reprintStale(organiser, eventId, { now: new Date(NOW.getTime() + 60_000), locale: "en" }))
   expect(await pageText(session)).not.toContain(listed)
-  expect(await warning()).toBeUndefined()
+  expect(await warnings()).toEqual([])
 })
