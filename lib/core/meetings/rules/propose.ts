@@ -21,7 +21,7 @@ export function proposeFreeSeating({
   const isSnack = meal === "isMeal" && from !== null && to !== null && to - from < SEATED_MEAL_MINUTES
   return (
     !seated ||
-    kind === "RECEPTION" ||
+    ["RECEPTION", "WORKSHOP"].includes(kind) ||
     isSnack ||
     ON_FOOT.test(title) ||
     (INFORMAL.test(title) && !FORMAL_MEAL.test(title))
