@@ -7,7 +7,6 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
-import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { BILLINGS } from "@/lib/core/meetings/rules/session-people"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -17,6 +16,7 @@ import { defaultPlacement } from "./board-geometry"
 import { needsApproval, RoomApproval } from "./room-approval"
 import type { Scene } from "./scene"
 import type { Approval, ScheduleActions } from "./types"
+import { useMarks } from "./use-marks"
 import { useSessionWords } from "./use-session-words"
 
 type Part = { scene: Scene; meeting: MeetingPlan; actions: ScheduleActions; onClose: () => void }
@@ -62,7 +62,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
   const billing = useTranslations("meetings.billing")
   const words = useSessionWords(scene)
   const billed = words.peopleOf(meeting)
-  const people = resolveNumbers(meeting.scopes, scene.words.prepared.roster).length
+  const people = useMarks(scene)(meeting.id).people ?? 0
   const isHeading = scene.plan.meetings.some((other) => other.parentId === meeting.id)
   const facts: [string, string][] = [
     [t("when"), scene.stampOf(meeting) || t(isHeading ? "heading" : "unscheduled")],

@@ -164,6 +164,8 @@ const meetingFields = z.object({
     )
     .max(50)
     .optional(),
+  /** The new people also attend the rest of the event. Otherwise they come only to their own sessions. */
+  newPeopleAttend: z.boolean().optional(),
   // Where one of the next four is left out, the meeting keeps what it has.
   otherRoomIds: z.array(idInput).max(MOST_OTHER_ROOMS).optional(),
   description: z.string().trim().max(LONGEST_DESCRIPTION).optional(),

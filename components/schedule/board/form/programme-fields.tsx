@@ -30,6 +30,15 @@ export function ProgrammeFields({ scene, form }: Props): ReactNode {
     <>
       <BilledField scene={scene} form={form} billing="SPEAKER" label={t("speakers")} hint={t("speakersHint")} />
       <BilledField scene={scene} form={form} billing="MODERATOR" label={t("moderators")} />
+      {form.newPeople.length > 0 ? (
+        <div className="sm:col-span-6">
+          <CheckField
+            label={t("newPeopleAttend", { count: form.newPeople.length })}
+            checked={form.newPeopleAttend}
+            onChange={({ target }) => form.setNewPeopleAttend(target.checked)}
+          />
+        </div>
+      ) : null}
       <TextField
         className="sm:col-span-2"
         label={t("track")}

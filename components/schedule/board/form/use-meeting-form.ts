@@ -36,6 +36,7 @@ export function useMeetingForm(
   const entered = { ...initial, ...typed }
   const fields = meeting ? entered : withProposals(entered, new Set(Object.keys(typed)), assembly)
   const [newPeople, setNewPeople] = useState<NewPerson[]>([])
+  const [newPeopleAttend, setNewPeopleAttend] = useState(false)
   // People named in the scope's text are left out. These were added one by one, or by an imported programme.
   const [people, setPeople] = useState<Picked[]>(() => pickedOf(meeting, rosterOfPeople(plan.participants, assembly)))
   const [brought, setBrought] = useState(() => scopesNotInWords(meeting, rosterOfPeople(plan.participants, assembly)))
@@ -52,6 +53,7 @@ export function useMeetingForm(
     ...arranging,
     people,
     newPeople,
+    newPeopleAttend,
     without,
   })
   const save = () => {
@@ -76,6 +78,8 @@ export function useMeetingForm(
     setPeople,
     newPeople,
     setNewPeople,
+    newPeopleAttend,
+    setNewPeopleAttend,
     brought,
     setBrought,
     /** Existing items to remove. */

@@ -125,7 +125,7 @@ export async function withNewPeople(
 ): Promise<MeetingFields> {
   const { newPeople = [] } = fields
   if (newPeople.length === 0) return fields
-  const ids = await addSpeakers(tx, actor, opened.event, newPeople)
+  const ids = await addSpeakers(tx, actor, opened.event, newPeople, !fields.newPeopleAttend)
   opened.wrotePeople()
   const added = newPeople.map(({ billing }, at) => ({
     participationId: ids[at] ?? "",

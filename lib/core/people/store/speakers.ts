@@ -23,6 +23,7 @@ export async function addSpeakers(
   actor: Actor,
   event: EventHead,
   speakers: readonly { readonly name: string; readonly unit: string }[],
+  sessionsOnly = true,
 ): Promise<string[]> {
   const eventId = event.id
   const category = possibleCategories(assemblyOf(event)).includes("SPEAKER") ? "SPEAKER" : "INVITED"
@@ -32,7 +33,7 @@ export async function addSpeakers(
   for (const part of inParts(rows)) {
     await tx.person.createMany({ data: part.map(({ personId, name, unit }) => ({ id: personId, name, unit })) })
     await tx.participation.createMany({
-      data: part.map(({ id, personId }) => ({ id, personId, eventId, category, sessionsOnly: true })),
+      data: part.map(({ id, personId }) => ({ id, personId, eventId, category, sessionsOnly })),
     })
     await writeAudits(
       tx,
