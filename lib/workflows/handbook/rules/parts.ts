@@ -173,9 +173,24 @@ function presidium({ paper, t }: Ground, byName: readonly Participant[]): Handbo
   }))
 }
 
+/** The listed people. At an event with a guest list, its speakers are those who speak, and one who comes to nothing any more is left out. */
+function withSpeakers({ people, meetings }: Paper["plan"]): Participant[] {
+  const sessions = meetings.filter(({ live, cancelled }) => live && !cancelled)
+  const speaking = new Set(sessions.flatMap(({ speak, moderate = [] }) => [...speak, ...moderate]))
+  const comes = (id: string): boolean =>
+    sessions.some(({ open, notOpenTo, attend, chair, speak }) =>
+      open && !notOpenTo?.includes(id) ? true : [attend, chair, speak].some((ids) => ids.includes(id)),
+    )
+  return stillListed(people)
+    .filter(({ id, category }) => category !== "SPEAKER" || sessions.length === 0 || comes(id))
+    .map((person) =>
+      person.category === "DEPUTY" && speaking.has(person.id) ? { ...person, category: "SPEAKER" } : person,
+    )
+}
+
 /** The parts that come from the plan, and the notes. */
 export function planParts(paper: Paper, t: Say<"handbook">, readers: Category, notes: string): HandbookPart[] {
-  const byName = nameOrder(getsLists(readers) ? stillListed(paper.plan.people) : [], paper.plan.event.settings)
+  const byName = nameOrder(getsLists(readers) ? withSpeakers(paper.plan) : [], paper.plan.event.settings)
   const place = ({ category, groupId, groupPosition }: Participant): number =>
     CATEGORIES.indexOf(category) * 1e6 + (groupId ? groupPosition : 1e5)
   const people = byName.toSorted((a, b) => place(a) - place(b))

@@ -13,10 +13,12 @@ import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { bulkUpdate, createParticipant } from "@/lib/core/people/store/edit"
 import { asWearers } from "@/lib/day/attendance/rules/badges"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { planParts } from "@/lib/workflows/handbook/rules/parts"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { switchOn } from "@/tests/store/core/channels/sending"
 import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
@@ -151,6 +153,29 @@ test("the first notice names an open session as the beginning, and a replaced sp
   await forum.publish()
   expect(await mailsToAnn()).toContain("You are no longer speaking at Maps")
   expect(await mailsToAnn()).not.toContain("Please attend")
+})
+
+test("a new speaker who is said to attend comes to the other sessions too", async () => {
+  const forum = await setUp()
+  await forum.create({ newPeople: [{ name: "Cy Marsh", billing: "SPEAKER" }], newPeopleAttend: true })
+  await forum.create({ title: "Dinner", from: "19:00", to: "21:00", scopeText: "Everyone" })
+  await forum.publish()
+  expect(await forum.schedule("Cy Marsh")).toEqual(["Maps", "Dinner"])
+})
+
+test("the handbook lists as speakers those who speak now", async () => {
+  const forum = await setUp()
+  await forum.create({ newPeople: [{ name: "Cy Marsh", billing: "SPEAKER" }] })
+  await forum.publish()
+  accepted(await forum.update({ people: [{ role: "SPEAK", participationId: await forum.idOf("Bob Ray") }] }))
+  await forum.publish()
+  const { snapshot } = await latestPublished(db(), forum.eventId)
+  const paper = { plan: snapshot, t: wordsFor("en", "documents"), locale: "en", version: 2, assembly: "ordinary" }
+  const lists = JSON.stringify(
+    planParts(paper, wordsFor("en", "handbook"), "DEPUTY", "").find(({ key }) => key === "lists"),
+  )
+  expect(lists).toMatch(/Ann Lee.*Speaker.*Bob Ray/)
+  expect(lists).not.toContain("Cy Marsh")
 })
 
 test("a new speaker stays out of the other sessions when the event gets another day", async () => {
