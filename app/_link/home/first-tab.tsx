@@ -43,9 +43,10 @@ function itemsOf({ events, now }: Home, lines: readonly HomeLine[]): Item[] {
       const from = new Date(entry.startsAt)
       // It goes on around the meeting that began last.
       const isAround = event.current !== null && entry.startsAt < event.current.entry.startsAt
-      // A day of open sessions comes before an assigned session of a later day.
+      // Today's open sessions are listed below the next assigned one of today. Otherwise they come first, if they do in time.
       const assigned = event.ahead.find(({ away }) => !away)
-      const leads = group.length === 1 && assigned && dayOf(from, zone) < dayOf(new Date(assigned.startsAt), zone)
+      const isAssignedLater = assigned && dayOf(new Date(assigned.startsAt), zone) > dayOf(now, zone)
+      const leads = group.length === 1 && isAssignedLater && entry.startsAt < assigned.startsAt
       const isOptional = entry.open && !leads
       const claim = entry.away ? "excused" : isOptional || (isAround && !event.current?.entry.away) ? "none" : "usual"
       return { event, entry, group, claim, at: toMinutes(from), isToday: dayOf(from, zone) <= dayOf(now, zone) }
