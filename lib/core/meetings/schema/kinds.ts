@@ -88,9 +88,9 @@ export const kindRules = (kind: string): KindRules => KINDS[isMeetingKind(kind) 
 /** Whether people must be in their places when it begins. Not for registration and meals, where they come and go. */
 export const beginsTogether = (kind: string): boolean => kindRules(kind).seated && kindRules(kind).meal !== "isMeal"
 
-/** True for meals and breaks. */
-export const isPause = ({ kind }: { readonly kind: string }): boolean =>
-  kind === "BREAK" || kindRules(kind).meal === "isMeal"
+/** True for meals and breaks, and for a registration that has no room. */
+export const isPause = ({ kind, roomId }: { readonly kind: string; readonly roomId?: string | null }): boolean =>
+  kind === "BREAK" || (kind === "REGISTRATION" && roomId === null) || kindRules(kind).meal === "isMeal"
 
 /** True for 全体会议 and 预备会议. */
 export const isPlenary = ({ kind }: { readonly kind: string }): boolean => kindRules(kind).plenary
