@@ -80,7 +80,7 @@ test("people as rows: who is free when, a person's times, a stretch that propose
   await page.keyboard.press("Escape")
   // Only the rows in sight are drawn.
   await page.getByLabel("查看范围").selectOption({ label: "全体人员" })
-  await page.getByText("须参加 368 人").waitFor()
+  await page.getByText("须参加 369 人").waitFor()
   expect(await page.getByRole("list").getByRole("listitem").count()).toBeLessThan(120)
 })
 

@@ -5,7 +5,7 @@ import { at, meeting, person, planOf, room, who } from "./plans"
 import { generator } from "./random-plan"
 
 export const DAYS = ["2027-01-12", "2027-01-13"]
-export const STUDIOS = ["s0", "s1", "s2", "s3"]
+const STUDIOS = ["s0", "s1", "s2", "s3"]
 
 export const signedUp = (optionId: string): ScopeItem => ({
   role: "ATTEND",
