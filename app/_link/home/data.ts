@@ -69,7 +69,7 @@ export async function ownEvent(link: string, locale: Locale, now: Date, nouns?: 
   const [part, leave] = await Promise.all([ownPart(delegate, cameTo), ownRequests(delegate)])
   if (!part) return null
   const { zone } = part.event
-  const own = ownDays(part.entries, zone, now, stateOf)
+  const own = ownDays([...part.entries, ...(part.programme ?? [])], zone, now, stateOf)
   const isUnscheduledStaff =
     part.category === "STAFF" && part.version !== null && part.entries.length === 0 && !isSmallMeeting(part.event)
   const repliesAsStaff =

@@ -9,12 +9,13 @@ import { scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, PREPARED } from "@/lib/platform/db"
 import { diffItineraries } from "../rules/diff"
+import { publicEntries } from "../rules/itineraries"
 import type { Detailed } from "../rules/session-details"
 import { withPresence } from "../rules/with-presence"
 import type { Change, ItineraryEntry } from "../schema"
 import { changesFormat, entriesFormat } from "../schema/itinerary"
 import { publishedDetails } from "./feeds/details"
-import { storedPlan } from "./stored-plan"
+import { planAsPublished, storedPlan } from "./stored-plan"
 
 export type OwnPart = {
   event: EventPeriod & { id: string; title: string; shortTitle: string; settings: EventSettings }
@@ -26,6 +27,8 @@ export type OwnPart = {
   /** The published version the page shows; null before the first. */
   version: { id: string; number: number; publishedAt: Date } | null
   entries: Detailed<ItineraryEntry>[]
+  /** For somebody who comes only to their own sessions: the open ones, which they may read but are not notified of. */
+  programme?: Detailed<ItineraryEntry>[]
   changes: Change[]
 }
 
@@ -42,6 +45,7 @@ type Raw = {
   name: string
   category: string
   groupName: string
+  sessionsOnly: boolean
   versionId: string | null
   snapshotStamp: string | null
   /** The draft has changed since that version. */
@@ -75,6 +79,16 @@ async function withSessionDetails(
   })
 }
 
+/** The published sessions that are open to all, and in which this person has no part. */
+async function loadOpenSessions(readerId: string, row: Raw): Promise<Detailed<ItineraryEntry>[]> {
+  const { versionId, snapshotStamp } = row
+  if (!versionId || !snapshotStamp) return []
+  const plan = await planAsPublished(db(), { id: versionId, snapshotStamp })
+  const others = new Set(plan.meetings.filter(({ notOpenTo }) => notOpenTo?.includes(readerId)).map(({ id }) => id))
+  const open = publicEntries(plan).filter((entry) => entry.open && others.has(entry.meetingId))
+  return withSessionDetails(readerId, row, open)
+}
+
 /**
  * A delegate's own part of the latest published version, without data of others, and with the leave they have now. Leave
  * does not hold at the meetings that they `cameTo` after all. Null: no longer listed.
@@ -82,7 +96,7 @@ async function withSessionDetails(
 export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<string>): Promise<OwnPart | null> {
   const { participationId } = delegate
   const [row] = await db().$queryRaw<Raw[]>`
-    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text,
+    ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text, pa."sessionsOnly",
       coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes,
       e."startsOn", e."endsOn", v."snapshotStamp", v."draftRevision" <> e."draftRevision" AS "isBehind"
     FROM "Participation" pa
@@ -119,6 +133,7 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
       row,
       row.entries === null ? [] : withPresence(entriesFormat.open(row.entries), participationId, presence, cameTo),
     ),
+    ...(row.sessionsOnly && { programme: await loadOpenSessions(participationId, row) }),
     changes: row.changes === null ? [] : changesFormat.open(row.changes),
   }
 }
