@@ -163,6 +163,8 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
   const text = joined(moves ? [move(), ...rest] : rest)
   const restated = moves ? joined([t("changes.restated", values), ...rest]) : undefined
   if (oldCall || call) return { text, restated }
+  // A conference's speaker may not be in the attendees' group chat, and the session cannot do without them.
+  if (is.live && (is.speak.includes(id) || is.moderate?.includes(id))) return { text, restated, isPrivate: true }
   if (!present || changes.every(({ code }) => OF_MEETING.includes(code)))
     return { text, restated, forGroup: text.replaceAll(values.title, (own) => sharedTitle(is, fact) ?? own) }
   const isNewToAll = has("meeting_added") && (!old || old.cancelled) && roleIn(is, id) === "ATTEND"

@@ -16,9 +16,12 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { diffItineraries } from "@/lib/session/itineraries/rules/diff"
+import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
 import { speechesAt } from "@/lib/session/itineraries/rules/speeches"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { planParts } from "@/lib/workflows/handbook/rules/parts"
+import { changeSentences } from "@/lib/workflows/publishing/rules/change-sentences"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { switchOn } from "@/tests/store/core/channels/sending"
 import { conference, FRIDAY, NOW, THURSDAY } from "@/tests/store/core/guest-list/conference"
@@ -110,6 +113,7 @@ test("a new speaker waits to be told, and is at no other session and in no head 
   expect(snapshot.meetings.find(({ title }) => title === "Dinner").attend).toHaveLength(2)
   const waiting = (await waitingLines(NOW)).map(({ participationId }) => participationId)
   expect(waiting).toContain(await forum.idOf("Cy Marsh"))
+  expect((await ownPart(await forum.delegateOf("Cy Marsh"))).programme.map(({ title }) => title)).toEqual(["Posters"])
 })
 
 test("a programme's people read their roles on their phones and badges", async () => {
@@ -176,6 +180,30 @@ test("the handbook lists as speakers those who speak now", async () => {
   )
   expect(lists).toMatch(/Ann Lee.*Speaker.*Bob Ray/)
   expect(lists).not.toContain("Cy Marsh")
+})
+
+test("a message to the group does not tell a speaker that their session has moved", async () => {
+  const forum = await setUp()
+  await forum.create({ newPeople: [{ name: "Cy Marsh", billing: "SPEAKER" }] })
+  await forum.publish()
+  const people = [{ role: "SPEAK", participationId: await forum.idOf("Cy Marsh") }]
+  const before = (await latestPublished(db(), forum.eventId)).snapshot
+  accepted(await forum.update({ people, from: "11:00", to: "12:00" }))
+  await forum.publish()
+  const after = (await latestPublished(db(), forum.eventId)).snapshot
+  const forGroup = async (name) => {
+    const participationId = await forum.idOf(name)
+    const [was, is] = [before, after].map((plan) => itinerariesOf(plan).get(participationId))
+    const fact = { participationId, changes: diffItineraries(was, is), before, after }
+    return changeSentences(fact, {
+      locale: "en",
+      t: wordsFor("en", "notices"),
+      changes: wordsFor("en", "changes"),
+      now: NOW,
+    }).forGroup
+  }
+  expect(await forGroup("Ann Lee")).toContain("Maps")
+  expect(await forGroup("Cy Marsh")).toBeUndefined()
 })
 
 test("a new speaker stays out of the other sessions when the event gets another day", async () => {
