@@ -132,6 +132,14 @@ describe("the list", () => {
   const only = (more: Partial<SnapshotMeeting>) =>
     programmeList(paperOf(session("a", "09:00-10:00", ["A"], more))).days[0]?.slots[0]?.sessions[0]
 
+  it("orders parallel sessions by room, and names a speaker's organisation", () => {
+    const paper = paperOf(session("b", "09:00-10:00", ["B"]), session("a", "09:00-10:00", ["A"], { speak: ["bob"] }))
+    const people = paper.plan.people.map((person) => ({ ...person, unit: "Acme" }))
+    const { sessions } = programmeList({ ...paper, plan: { ...paper.plan, people } }).days[0].slots[0]
+    expect(sessions.map(({ title }) => title)).toEqual(["a", "b"])
+    expect(sessions[0].people[0].names).toEqual(["Bob Ray (Acme)"])
+  })
+
   it("puts sessions that begin together in one slot, and those without a time last", () => {
     const { days } = programmeList(
       paperOf(

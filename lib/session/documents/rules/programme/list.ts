@@ -1,16 +1,21 @@
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { withRemark } from "@/lib/kernel/listed"
 import { timeOf } from "@/lib/kernel/zoned"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ListedSession, ProgrammeList } from "../../schema/programme"
-import { headOf, meetingOf, type Paper } from "../paper"
+import { headOf, meetingOf, type Paper, toldApart } from "../paper"
 import { notesOf } from "../schedule"
 import { audienceWords } from "./audience"
 import { cardMaker, programmeDays, roomsWords, soleVenue } from "./sessions"
 
-/** The programme to hand out: by day and time, with parallel sessions together. Sessions without a time come last. */
+/** The programme to hand out: by day and time, with parallel sessions together and speakers with their organisations. Sessions without a time come last. */
 export function programmeList(paper: Paper): ProgrammeList {
   const { plan, t } = paper
-  const cardOf = cardMaker(paper)
+  const cardOf = cardMaker(paper, (id) => {
+    const { name = "", unit = "" } = listedAs(plan.people, id) ?? {}
+    return unit ? withRemark(name, unit, paper.locale) : toldApart(paper, id)
+  })
   const partOf = ({ parentId }: SnapshotMeeting): string => {
     const parent = parentId === null ? null : meetingOf(paper, parentId)
     return parent ? t("programme.partOf", { title: parent.title }) : ""

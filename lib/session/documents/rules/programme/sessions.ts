@@ -13,9 +13,10 @@ import { type Paper, placeWords, toldApart } from "../paper"
 export type TimedSession = { meeting: SnapshotMeeting; from: number; to: number; roomIds: readonly string[] }
 export type ProgrammeDay = { title: string; sessions: readonly TimedSession[] }
 
-/** The days with their sessions by time, the longer one first. A session belongs to the day on which it begins. `only`: one ISO day. */
+/** The days with their sessions by time, the longer one first, then by room. A session belongs to the day on which it begins. `only`: one ISO day. */
 export function programmeDays({ plan, locale }: Paper, only?: string): ProgrammeDay[] {
   const { zone } = plan.event
+  const roomAt = ({ roomIds: [main] }: TimedSession): number => plan.rooms.findIndex(({ id }) => id === main)
   const sessions = plan.meetings
     .filter(({ startsAt, endsAt }) => startsAt !== null && endsAt !== null)
     .map((meeting) => ({
@@ -24,14 +25,17 @@ export function programmeDays({ plan, locale }: Paper, only?: string): Programme
       to: Date.parse(meeting.endsAt ?? ""),
       roomIds: roomIdsOf(meeting),
     }))
-    .sort((a, b) => a.from - b.from || b.to - a.to)
+    .sort((a, b) => a.from - b.from || b.to - a.to || roomAt(a) - roomAt(b))
   return [...groupedBy(sessions, ({ from }) => dayOf(new Date(from), zone))]
     .filter(([day]) => only === undefined || day === only)
     .map(([, own]) => ({ title: officialFullDay(new Date(own[0]?.from ?? 0), zone, locale), sessions: own }))
 }
 
 /** A function that words the sessions of this plan. Each track has the same colour throughout. */
-export function cardMaker(paper: Paper): (meeting: SnapshotMeeting) => SessionCard {
+export function cardMaker(
+  paper: Paper,
+  nameOf = (id: string): string => toldApart(paper, id),
+): (meeting: SnapshotMeeting) => SessionCard {
   const { plan, locale, t } = paper
   const colours = trackColours(plan.meetings)
   return (meeting) => {
@@ -44,7 +48,7 @@ export function cardMaker(paper: Paper): (meeting: SnapshotMeeting) => SessionCa
           : "",
       track,
       colour: colours.get(track) ?? NO_TRACK,
-      people: billedPeople(meeting, (id) => toldApart(paper, id)).map(({ billing, names }) => ({
+      people: billedPeople(meeting, nameOf).map(({ billing, names }) => ({
         label: t(`programme.billing.${billing}`, { count: names.length }),
         names,
       })),
