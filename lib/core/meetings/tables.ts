@@ -43,7 +43,7 @@ export const meetingTables = {
       otherRoomIds: several("Room", MOST_OTHER_ROOMS),
       layout: label(),
       description: prose(),
-      track: label(),
+      track: prose(),
       freeSeating: flag,
       scopeText: prose(),
       chairText: prose(),
