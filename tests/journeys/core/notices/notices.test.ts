@@ -10,10 +10,10 @@ useBrowser()
 
 const heightOf = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollHeight)
 
-test("the notices of 368 people are short, say who was reached, and hand out links for the rest", async () => {
+test("the notices of 369 people are short, say who was reached, and hand out links for the rest", async () => {
   const path = `/events/${await sample.eventId()}/notices?tab=receipts`
   const page = await signedIn("zuzhi", path)
-  await page.getByText("已知悉 0 人，已查看 0 人，已发消息 0 人，尚未送达 368 人").waitFor()
+  await page.getByText("已知悉 0 人，已查看 0 人，已发消息 0 人，尚未送达 369 人").waitFor()
   expect(await heightOf(page)).toBeLessThan(2200)
   await axe(page)
   const [slips] = await Promise.all([
@@ -34,11 +34,11 @@ test("the notices of 368 people are short, say who was reached, and hand out lin
   await lookAt(page, "receipt-phone")
   await page.getByRole("button", { name: "代填回执: 罗海霞" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "保存" }).click()
-  await page.getByText("已知悉 1 人，已查看 0 人，已发消息 0 人，尚未送达 367 人").waitFor()
+  await page.getByText("已知悉 1 人，已查看 0 人，已发消息 0 人，尚未送达 368 人").waitFor()
   await page.getByText("1 / 33").waitFor()
   await page.getByRole("button", { name: "提醒未回执人员" }).click()
   await page.getByRole("dialog").getByText("尚未收到您对“会议安排”的回执。").waitFor()
-  await page.getByRole("button", { name: "向 367 人发送提醒" }).waitFor()
+  await page.getByRole("button", { name: "向 368 人发送提醒" }).waitFor()
   await lookAt(page, "reminder")
   await page.keyboard.press("Escape")
 
