@@ -87,6 +87,13 @@ function useLoadedPlan(planText: string, people: string): ConflictPlan {
   return useMemo((): ConflictPlan => ({ ...JSON.parse(planText), participants }), [planText, participants])
 }
 
+/** The open dialog. At first it is a move that another page has proposed, or the meeting that the address names. */
+function useDialog(move: Props["initialMove"]): [OpenedDialog, (dialog: OpenedDialog) => void] {
+  const meetingId = useSearchParams().get("meeting")
+  const panel: OpenedDialog = meetingId ? { what: "panel", meetingId } : null
+  return useState<OpenedDialog>(move ? { what: "move", placement: move } : panel)
+}
+
 /** The schedule of an event: its views, unscheduled meetings and conflicts. */
 export function ScheduleDesk({
   eventId,
@@ -111,14 +118,7 @@ export function ScheduleDesk({
   const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
   const [day, setDay] = useAddressChoice("day", initialDay)
   const [layout, setLayout] = useAddressChoice<Layout | "">("layout", "", ["calendar", "timeline"])
-  const meetingId = useSearchParams().get("meeting")
-  const [opened, open] = useState<OpenedDialog>(
-    initialMove && editable
-      ? { what: "move", placement: initialMove }
-      : meetingId
-        ? { what: "panel", meetingId }
-        : null,
-  )
+  const [opened, open] = useDialog(editable ? initialMove : null)
   const [announcement, say] = useState("")
   const [hand] = useState(makeHand)
   const loaded = useLoadedPlan(planText, people)

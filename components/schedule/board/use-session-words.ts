@@ -33,7 +33,8 @@ export function useSessionWords({ words, places, roomName }: Scene): SessionWord
             .filter(({ billing }) => billing === role)
             .map(({ name }) => name)
             .join(t("touches.comma"))
-        const [moderators, chairs] = [namesOf("MODERATOR"), namesOf("CHAIR")]
+        const moderators = namesOf("MODERATOR")
+        const chairs = namesOf("CHAIR")
         return [
           namesOf("SPEAKER"),
           moderators && billed("moderatedBy", { names: moderators }),

@@ -88,10 +88,10 @@ function Ghost({ scene, period: { from, to }, roomId, title, note, isBad, isMain
     element.style.width = `${Math.max(SMALLEST, box.width)}px`
     element.style.height = `${Math.max(SMALLEST, box.height)}px`
     element.style.transform = `translate(${box.left}px, ${box.top}px)`
-    const held =
+    const reserved =
       axis.boxOf({ from: from - (room?.setUpMinutes ?? 0), to: to + (room?.clearAwayMinutes ?? 0) }, roomId) ?? box
-    const { width, height } = held
-    const margins = { left: held.left - box.left, top: held.top - box.top, width, height }
+    const { width, height } = reserved
+    const margins = { left: reserved.left - box.left, top: reserved.top - box.top, width, height }
     for (const [name, pixels] of Object.entries(margins))
       element.querySelector<HTMLElement>(".board-margin")?.style.setProperty(name, `${pixels}px`)
     if (isMain && scene.hand.get()?.by === "keys") element.scrollIntoView({ block: "nearest", inline: "nearest" })

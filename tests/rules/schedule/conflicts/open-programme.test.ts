@@ -1,7 +1,7 @@
 import { NextIntlClientProvider } from "next-intl"
 import { createElement, type ReactNode } from "react"
 import { renderToStaticMarkup } from "react-dom/server"
-import { expect, test, vi } from "vitest"
+import { afterAll, expect, test, vi } from "vitest"
 import { FindingCounts } from "@/components/schedule/board/finding-counts"
 import { fieldsOf } from "@/components/schedule/board/form/fields"
 import { PlaceFields } from "@/components/schedule/board/form/place-fields"
@@ -18,6 +18,11 @@ import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { conferenceOf, session, speakerTwice } from "./open-programme"
 import { at, ZONE } from "./plans"
 import { absentOn, DAYS } from "./random-conference"
+
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
 
 // The real dialog renders its content only in a browser.
 vi.mock("@/components/ui/dialog", () => ({ Dialog: ({ children }: { children: ReactNode }) => children }))
