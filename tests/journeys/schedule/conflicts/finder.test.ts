@@ -28,6 +28,9 @@ test("a meeting without a time finds one and a room, by keys alone", async () =>
   await page.getByRole("dialog").getByRole("button", { name: "查询会场和时间" }).press("Enter")
 
   const finder = page.getByRole("dialog", { name: `为“${COPY}”查询会场和时间` })
+  // Its people are busy, so it opens on times.
+  await finder.getByText(/个共同空闲时段/).waitFor()
+  await finder.getByRole("button", { name: "该时段可用会场", exact: true }).press("Enter")
   await finder.getByText(/符合条件 \d+ 处/).waitFor()
   // Nine o'clock is the plenary: whoever has to be there is named.
   await finder

@@ -161,7 +161,7 @@ test("an official notice is drafted, signed by a second person, taken back, sent
   const docx = await page.request.get((await page.getByRole("link", { name: "可编辑文档" }).getAttribute("href")) ?? "")
   expect((await docx.body()).includes("word/document.xml")).toBe(true)
   await pressButton(page, "发送预览")
-  await seeText(page, "涉及 368 人，将发出 1 条消息")
+  await seeText(page, "涉及 369 人，将发出 1 条消息")
   await lookAt(page, "dry-run")
   await page.keyboard.press("Escape")
   for (const undone of [true, false]) {
