@@ -23,7 +23,8 @@ function dialogOf(opened: object, closed: boolean): string {
     findings: [],
     kindLabels: {},
     places: {},
-    words: { prepared: { roster: indexRoster([]), rooms: new Map() } },
+    words: { prepared: { roster: indexRoster([]), rooms: new Map(), meetings: new Map() } },
+    fresh: new Set(),
     stampOf: () => "",
     roomName: () => "",
   }
