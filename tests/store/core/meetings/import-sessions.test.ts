@@ -53,7 +53,7 @@ async function stage() {
   }
 }
 
-const FIELDS = { kind: "WORKSHOP", track: "Paper", description: "One\nTwo", note: "", freeSeating: false }
+const FIELDS = { kind: "WORKSHOP", track: "Paper", description: "One\nTwo", note: "", freeSeating: true }
 const SPEAKERS = ["SPEAKER Ada Quill", "SPEAKER Ben Rook"]
 const BILLED = [...SPEAKERS, "MODERATOR Cy Marsh", "CHAIR Di Fenn"]
 
@@ -66,7 +66,7 @@ test.each([
   await take(file)
   expect(await sessions()).toMatchObject(expected)
   expect(await counts(file)).toMatchObject({ create: 0, update: 0, unchanged: expected.length })
-  const byHand = { track: "Metal", description: "Three", note: "Bring gloves", freeSeating: true, otherRoomIds: [] }
+  const byHand = { track: "Metal", description: "Three", note: "Bring gloves", freeSeating: false, otherRoomIds: [] }
   await db().meeting.updateMany({ where: { eventId }, data: byHand })
   await db().meetingScope.deleteMany({ where: { meeting: { eventId }, role: "SPEAK" } })
   expect(await counts(file)).toMatchObject({ create: 0, update: 0, unchanged: expected.length })
