@@ -86,7 +86,9 @@ test("a session whose speakers an earlier release stored as chairs, and its desc
     `2027-01-12,9:00-10:00,Old maps,Workshop,Paper,"${chair}","One\nTwo"`,
   )
   await take(file)
-  expect(await sessions()).toMatchObject([{ ...FIELDS, id, kind: "Workshop", people: SPEAKERS, chairText: "" }])
+  expect(await sessions()).toMatchObject([
+    { ...FIELDS, id, kind: "Workshop", freeSeating: false, people: SPEAKERS, chairText: "" },
+  ])
   expect((await meetingPlansOf(eventId))[0].keptColumns).toBeUndefined()
   expect(await counts(file)).toMatchObject({ update: 0, unchanged: 1 })
 })
