@@ -72,7 +72,8 @@ async function moveSession(page, address, title, start, button) {
   await page.getByRole("dialog").getByRole("button", { name: "Move to…" }).click()
   const dialog = page.getByRole("dialog", { name: `Move “${title}”` })
   await dialog.getByLabel("Start", { exact: true }).fill(start)
-  await dialog.getByRole("button", { name: button, exact: true }).click()
+  // The dialog grows when its preview arrives, which can move the button from under a click.
+  await dialog.getByRole("button", { name: button, exact: true }).press("Enter")
   await dialog.waitFor({ state: "hidden" })
 }
 
