@@ -65,10 +65,10 @@ export function readSpeakers(
 ): { ids: string[]; added: Omit<NewSpeaker, "mentions">[] } {
   const { items, unknown } = parseScope(text, roster, "SPEAK")
   const ids = items.flatMap(({ participationId }) => participationId ?? [])
-  const mentions = ids.length + unknown.length === items.length ? unknown : [text]
+  const namesOnlyPeople = ids.length + unknown.length === items.length
   return {
-    ids: mentions === unknown ? ids : [],
-    added: mentions.map((mention) => {
+    ids: namesOnlyPeople ? ids : [],
+    added: (namesOnlyPeople ? unknown : [text]).map((mention) => {
       const name = lacksGivenName(mention) ? null : personIn(mention)
       return name ? { name, unit: writtenOrganisation(mention) } : { name: mention, unit: "" }
     }),

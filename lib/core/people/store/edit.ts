@@ -79,8 +79,10 @@ export async function addParticipant(
     await keepListed(tx, actor, eventId, await groupedPeople(eventId, tx, ids), "people_added")
     return accept({ id: ids[0], kept: false, ...(ids.length > 1 && { furtherIds: ids.slice(1) }) })
   }
-  const speaker = await findSpeaker(tx, eventId, values.name)
-  const known = (await knownPerson(tx, actor, eventId, values)) ?? (await findTaskOwner(tx, eventId, values)) ?? speaker
+  const known =
+    (await knownPerson(tx, actor, eventId, values)) ??
+    (await findTaskOwner(tx, eventId, values)) ??
+    (await findSpeaker(tx, eventId, values.name))
   if (
     known &&
     (await tx.participation.findFirst({
