@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { MAX_ID_LENGTH } from "@/lib/kernel/ids"
+import { floorPlan } from "./schema/floor-plan"
 import {
   type DOOR_SIDES,
   type FIXTURES,
@@ -9,6 +10,7 @@ import {
   hallNumbering,
   hallRow,
   placedFixture,
+  placement,
   rowNumbering,
   seatMarks,
   sectionKey,
@@ -24,6 +26,8 @@ const part = {
   marks: seatMarks.optional(),
   /** "row-label": "20-1". Marks by seat id take precedence and survive renumbering. */
   blocked: z.array(z.string().max(30)).max(5000).optional(),
+  /** On a floor plan: the centre of its seats. A section of tables has none, because each table has its own place. */
+  at: placement.optional(),
 }
 
 const hallSection = z.object({
@@ -55,6 +59,8 @@ export const hallDescription = z.object({
     })
     .optional(),
   sections: z.array(hallSection).max(40),
+  /** With it, everything stands where it was put. Without it, sections follow each other around one axis. */
+  floorPlan: floorPlan.optional(),
 })
 export type HallDescription = z.output<typeof hallDescription>
 export type HallStage = NonNullable<HallDescription["stage"]>
@@ -97,7 +103,7 @@ export type Seat = {
   floor?: number
 }
 
-/** A table. `main`: 主桌. Centre and size in seat units. */
+/** A table. `main`: 主桌. Centre and size in seat units; `angle` turns it clockwise about its centre. */
 export type HallTable = {
   id: string
   area: string
@@ -108,6 +114,14 @@ export type HallTable = {
   y: number
   width: number
   height: number
+  angle?: number
+  name?: string
+}
+
+/** A stage without seats, or a labelled area such as a dance floor. Centre, size and angle as of a table. */
+export type HallZone = Pick<HallTable, "x" | "y" | "width" | "height" | "angle"> & {
+  kind: "stage" | "area"
+  name: string
 }
 
 /** A thing in the hall that is not a seat. Centre and size in seat units. */
@@ -119,9 +133,11 @@ export type HallFixture = {
   y: number
   width: number
   height: number
+  angle?: number
 }
 
 export type DoorSide = (typeof DOOR_SIDES)[number]
+/** `area` is "" for a door that leads to every section. */
 export type HallDoor = { name: string; area: string; x: number; y: number; side: DoorSide }
 
 /** The complete drawing, in seat units inside [0, width] × [0, height]. `axis`: the x of the middle line. */
@@ -137,6 +153,8 @@ export type HallGeometry = {
   sectionMarks: readonly { area: string; name: string; x: number; y: number }[]
   tables: readonly HallTable[]
   fixtures: readonly HallFixture[]
+  /** Only a floor plan has zones, and its walls are the edge of the drawing. */
+  zones?: readonly HallZone[]
 }
 
 export type RoomLayout = { layout: string; capacity: number }

@@ -4,6 +4,8 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 type HallNames = {
   readonly stage: string
   readonly newRow: string
+  /** The section that holds the tables of a floor plan. */
+  readonly tables: string
   /** The labels of the sides of each arrangement of tables, in the order of its rows. */
   readonly sides: Readonly<Record<"u" | "square" | "long", readonly string[]>>
   readonly blocks: Readonly<Record<"left" | "centre" | "right", string>>
@@ -16,6 +18,7 @@ const NAMES: Readonly<Record<Locale, HallNames>> = {
   "zh-CN": {
     stage: "主席台",
     newRow: "新",
+    tables: "桌席",
     sides: { u: ["左", "中", "右"], square: ["上", "右", "下", "左"], long: ["上", "下"] },
     blocks: { left: "左", centre: "中", right: "右" },
     numberedBlock: (number) => `${number}区`,
@@ -24,6 +27,7 @@ const NAMES: Readonly<Record<Locale, HallNames>> = {
   en: {
     stage: "Top table",
     newRow: "New",
+    tables: "Tables",
     sides: { u: ["A", "B", "C"], square: ["A", "B", "C", "D"], long: ["A", "B"] },
     blocks: { left: "L", centre: "C", right: "R" },
     numberedBlock: (number) => `${number}-`,

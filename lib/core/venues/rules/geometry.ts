@@ -1,19 +1,18 @@
 import { oncePer } from "@/lib/kernel/recent"
 import type { HallDescription, HallGeometry, HallSection, Seat } from "../schema"
 import { placeDoors } from "./doors"
+import { drawFloorPlan } from "./floor-plan/draw"
 import { type PlacedPart, placePart } from "./layout/place-part"
+import { sectionId } from "./layout/slots"
+import { lecternPlace, STAGE_PADDING } from "./layout/stage"
 import { withRowLabels } from "./row-labels"
 
 const MARGIN = 2.9
-const STAGE_PADDING = 0.8
 /** The space between the stage and the first section (with the lectern), and between sections. */
 const STAGE_GAP = 2.2
 const SECTION_GAP = 3
 const EMPTY_HALF = 3
 const EDGE = 0.5
-
-/** The first part of a section's seat ids: its key, or its index. */
-export const sectionId = (section: HallSection, index: number): string => section.key ?? String(index)
 
 /**
  * Computes the positions of everything in a hall, as seen from the hall: the stage on top with its
@@ -28,8 +27,9 @@ export type Origins = ReadonlyMap<string, { x: number; y: number }>
 
 /** The geometry, and the origin of each part by Seat.area. */
 export function drawnHall(given: HallDescription): { geometry: HallGeometry; origins: Origins } {
-  const origins = new Map<string, { x: number; y: number }>()
   const description = withRowLabels(given)
+  if (description.floorPlan) return drawFloorPlan(description, description.floorPlan)
+  const origins = new Map<string, { x: number; y: number }>()
   const parts: PlacedPart[] = []
   const sectionMarks: HallGeometry["sectionMarks"][number][] = []
   let y = 1
@@ -94,12 +94,6 @@ function markPlace(section: HallSection, seats: readonly Seat[], origin: { x: nu
 
 const halfWidth = (seats: HallGeometry["seats"]): number =>
   seats.reduce((widest, seat) => Math.max(widest, Math.abs(seat.x) + 0.5), EMPTY_HALF)
-
-function lecternPlace(stage: NonNullable<HallGeometry["stage"]>, side = "none"): HallGeometry["lectern"] {
-  if (side === "none") return null
-  const reach = stage.width / 2 - 2.5
-  return { x: side === "left" ? -reach : side === "right" ? reach : 0, y: stage.y + stage.height + 0.6 }
-}
 
 /** Fits the drawing area around everything, with the axis in the middle. */
 function framed(geometry: HallGeometry): { geometry: HallGeometry; right: number; down: number } {

@@ -10,8 +10,8 @@ import { checkPlaces } from "./check/places"
 import { type HallProblem, type Say, twice } from "./check/problem"
 import { readDoor } from "./doors"
 import { readPretix } from "./exchange/read-pretix"
-import { hallGeometry, sectionId } from "./geometry"
-import { isPlace, rowWidth } from "./layout/slots"
+import { hallGeometry } from "./geometry"
+import { isPlace, rowWidth, sectionId } from "./layout/slots"
 import { withRowLabels } from "./row-labels"
 
 /** The number of seats of the hall, including its stage. Used to check MAX_SEATS before drawing. */
@@ -54,7 +54,8 @@ export function validateHall(given: HallDescription): HallProblem[] {
         say("door_unknown_row", { section: section.name, row, what })
     }
   })
-  checkPlaces(geometry, say)
+  // On a floor plan overlaps are marked, because things pass through each other while the room is rearranged.
+  if (!given.floorPlan) checkPlaces(geometry, say)
   return problems
 }
 

@@ -1,8 +1,6 @@
 import type { HallGeometry } from "../schema"
+import { atRoundTable } from "./seat-name"
 
-/** True for a hall with only round tables, without rows and stage. */
+/** True for a hall in which every seat is at a numbered table, round or long: no rows, and no seats on a stage. */
 export const isRoundHall = ({ stage, tables, seats }: HallGeometry): boolean =>
-  stage === null &&
-  tables.length > 0 &&
-  tables.every((table) => table.shape === "round") &&
-  seats.every((seat) => seat.table !== undefined)
+  stage === null && tables.length > 0 && seats.every(atRoundTable)

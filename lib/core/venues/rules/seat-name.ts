@@ -24,7 +24,7 @@ export const seatValues = ({ section, row, label, at = "row" }: SeatName): Requi
   at,
 })
 
-/** True when the seat is at a round table and is called 3 桌 5 座. The id of the table equals that of the row. */
+/** True when the seat is at a numbered table, round or long, and is called 3 桌 5 座. The id of the table equals that of the row. */
 export const atRoundTable = ({ id, table }: Pick<Seat, "id" | "table">): boolean =>
   table !== undefined && id.startsWith(`${table}/`)
 
@@ -38,11 +38,13 @@ export type SeatWay = { door: string | null; side: HallSide }
 const SEAT_WIDTH = 0.55
 const ROW_DEPTH = 0.95
 
+export const leadsTo = (door: Pick<HallDoor, "area">, area: string): boolean => door.area === "" || door.area === area
+
 /** The door of the seat's section from which the walk is shortest; null when the section has none. */
 export function nearestDoor(seat: Seat, geometry: HallGeometry): HallDoor | null {
   let nearest: { door: HallDoor; walk: number } | null = null
   for (const door of geometry.doors) {
-    if (door.area !== seat.area) continue
+    if (!leadsTo(door, seat.area)) continue
     const walk = Math.abs(door.x - seat.x) * SEAT_WIDTH + Math.abs(door.y - seat.y) * ROW_DEPTH
     if (!nearest || walk < nearest.walk) nearest = { door, walk }
   }

@@ -27,5 +27,6 @@ export function inView(geometry: HallGeometry, view: HallView): HallGeometry {
     sectionMarks: geometry.sectionMarks.map(turn),
     tables: geometry.tables.map(turn),
     fixtures: geometry.fixtures.map(turn),
+    ...(geometry.zones && { zones: geometry.zones.map(turn) }),
   }
 }

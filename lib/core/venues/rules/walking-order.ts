@@ -1,4 +1,5 @@
 import type { HallGeometry, HallTable, Seat } from "../schema"
+import { atRoundTable } from "./seat-name"
 
 /** Seats that are passed together: a row, one side of a long table, or all chairs of a round one. */
 type Line = { row: number; ring: number; seats: Seat[] }
@@ -49,8 +50,8 @@ export function inWalkingOrder<T>(things: readonly T[], seatIdOf: (thing: T) => 
 /** The lines of one area in walking order, each with its seats in order. */
 function walkOf(seats: readonly Seat[], tables: ReadonlyMap<string, HallTable>): Seat[][] {
   const tableOf = (seat: Seat): HallTable | undefined => tables.get(seat.table ?? "")
-  const round = seats.filter((seat) => tableOf(seat)?.shape === "round")
-  const rest = round.length === 0 ? seats : seats.filter((seat) => tableOf(seat)?.shape !== "round")
+  const round = seats.filter(atRoundTable)
+  const rest = round.length === 0 ? seats : seats.filter((seat) => !atRoundTable(seat))
   const isSide = rest.some((seat) => seat.table !== undefined && (seat.angle ?? 0) !== 0)
   return [...roundTables(round, tableOf), ...(isSide ? around(linesOf(rest)) : rows(linesOf(rest)))]
 }

@@ -130,3 +130,39 @@ export const frozenHallV1 = z.object({
   name: z.string(),
   description: descriptionV1,
 })
+
+const placementV2 = z.object({ x: z.number(), y: z.number(), angle: z.number().optional() })
+const sizeV2 = { width: z.number(), height: z.number() }
+const partV2 = {
+  rows: z.array(
+    rowV1.extend({
+      table: placementV2
+        .extend({ shape: z.enum(["round", "long", "oneSided"]), name: z.string().optional() })
+        .optional(),
+    }),
+  ),
+  at: placementV2.optional(),
+}
+
+/** Adds floor plans. Every description of version 1 is also one of version 2. */
+export const frozenDescriptionV2 = descriptionV1.extend({
+  stage: descriptionV1.shape.stage.unwrap().extend(partV2).optional(),
+  sections: z.array(descriptionV1.shape.sections.element.extend(partV2)),
+  floorPlan: z
+    .object({
+      ...sizeV2,
+      items: z.array(
+        placementV2.extend({
+          ...sizeV2,
+          key: z.string(),
+          kind: z.enum([...fixtureV1.shape.kind.options, "stage", "area", "door"]),
+          name: z.string(),
+          section: z.string().optional(),
+        }),
+      ),
+      picture: z.object({ ...sizeV2, id: z.string(), x: z.number(), y: z.number() }).optional(),
+    })
+    .optional(),
+})
+
+export const frozenHallV2 = frozenHallV1.extend({ description: frozenDescriptionV2 })

@@ -1,7 +1,7 @@
 import { z } from "zod"
 
 /** Short, because it is printed on cards. */
-const hallLabel = z.string().min(1).max(12)
+export const hallLabel = z.string().min(1).max(12)
 /** A permanent part of a seat's id. Without a key, the index (from 0) is used. */
 const key = (length: number) =>
   z
@@ -25,6 +25,18 @@ const extraSeat = z.union([
 ])
 export type ExtraSeat = z.output<typeof extraSeat>
 
+/** Where something stands on a floor plan: its centre in seat units from the top left, and its clockwise turn in degrees. */
+export const placement = z.object({ x: metre, y: metre, angle: z.number().min(0).max(360).optional() })
+export type Placement = z.output<typeof placement>
+
+/** A long table has chairs on both sides; a one-sided one only on the far side, as a top table has. */
+export const TABLE_SHAPES = ["round", "long", "oneSided"] as const
+export const MAX_OBJECT_NAME = 40
+/** Erasing a person from a name can lengthen it. */
+export const storedName = z.string().max(5 * MAX_OBJECT_NAME)
+const placedTable = placement.extend({ shape: z.enum(TABLE_SHAPES), name: storedName.optional() })
+export type PlacedTable = z.output<typeof placedTable>
+
 /**
  * `blocks`: the numbers of seats between aisles, from left to right as seen from the hall. In other layouts a row is
  * one side or one table.
@@ -46,6 +58,8 @@ export const hallRow = z.object({
   /** 主桌: the main table, in front in the middle. */
   main: z.boolean().optional(),
   extra: z.array(extraSeat).max(400).optional(),
+  /** On a floor plan: the table that this row is. Its number is the row's label. */
+  table: placedTable.optional(),
 })
 
 export const NUMBERING_SCHEMES = ["center-out", "left-to-right", "right-to-left", "explicit"] as const

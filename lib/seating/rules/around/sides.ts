@@ -1,3 +1,4 @@
+import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { isInChina } from "@/lib/kernel/office-profile"
 
@@ -20,6 +21,7 @@ const alongLeftHand = (x: number, y: number, angle: number): number => {
  */
 export function tableRoom(geometry: HallGeometry, usable: (seat: Seat) => boolean): TableRoom | null {
   if (geometry.stage !== null || !geometry.tables.some((table) => table.shape === "long")) return null
+  if (geometry.seats.some(atRoundTable)) return null
   const area = geometry.tables.find((table) => table.shape === "long")?.area
   const own = geometry.seats.filter((seat) => seat.area === area && usable(seat))
   const sides = new Map<number, Side>()

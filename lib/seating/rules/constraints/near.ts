@@ -49,7 +49,7 @@ function placesOf(geometry: HallGeometry, target: NearTarget): Place[] {
   const fixtures = geometry.fixtures
     .filter((fixture) => fixture.kind === target)
     .map((fixture) => ({ ...fixture, area: null }))
-  if (target === "door") return [...geometry.doors]
+  if (target === "door") return geometry.doors.map((door) => ({ ...door, area: door.area || null }))
   return target === "lectern" && geometry.lectern ? [{ ...geometry.lectern, area: null }, ...fixtures] : fixtures
 }
 

@@ -1,3 +1,4 @@
+import { leadsTo } from "@/lib/core/venues/rules/seat-name"
 import type { DoorSide, HallGeometry, HallTable, Seat } from "@/lib/core/venues/schema"
 
 /** A table with its seats clockwise as seen from the hall, and the index of the host's seat. */
@@ -31,8 +32,8 @@ const INWARDS: Record<DoorSide, readonly [number, number]> = {
 
 function hostPlace({ doors }: HallGeometry, table: HallTable, seats: readonly Seat[]): number {
   const away = (at: { x: number; y: number }): number => Math.hypot(at.x - table.x, at.y - table.y)
-  const [door] = doors.filter(({ area }) => area === table.area).sort((a, b) => away(a) - away(b))
-  const [dx, dy] = INWARDS[door?.side ?? "back"]
+  const [nearest] = doors.filter((door) => leadsTo(door, table.area)).sort((a, b) => away(a) - away(b))
+  const [dx, dy] = INWARDS[nearest?.side ?? "back"]
   let best = 0
   let most = Number.NEGATIVE_INFINITY
   seats.forEach((seat, place) => {

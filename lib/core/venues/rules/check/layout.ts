@@ -1,9 +1,9 @@
 import type { HallSection } from "../../schema"
+import { MAX_CHAIRS } from "../../schema/floor-plan"
 import { rowSlots, rowWidth } from "../layout/slots"
 import { blockWidths } from "../row-places"
 import type { Say } from "./problem"
 
-const MAX_TABLE = 30
 /** Half of the largest arc of a bent row. Beyond it, seats would face away from the stage. */
 const MAX_BEND = (75 * Math.PI) / 180
 
@@ -24,7 +24,7 @@ export function checkLayout(section: HallSection, say: Say): void {
   if (layout?.kind === "round")
     for (const row of rows) {
       const chairs = rowWidth(row)
-      if (chairs > MAX_TABLE) say("table_too_large", { ...at, row: row.label, count: chairs })
+      if (chairs > MAX_CHAIRS) say("table_too_large", { ...at, row: row.label, count: chairs })
     }
   if (layout?.kind === "theatre" && layout.curve !== undefined) {
     const { curve } = layout

@@ -1,7 +1,7 @@
 import type { HallDescription, HallRow, HallSection, HallStage } from "../../schema"
 import type { SeatMark } from "../../schema/hall-parts"
-import { hallGeometry, sectionId } from "../geometry"
-import { rowId } from "../layout/slots"
+import { hallGeometry } from "../geometry"
+import { rowId, sectionId } from "../layout/slots"
 
 /** Returns a new id that was never used in this hall. Passed in by the caller, so that the rules stay pure. */
 export type MakeKey = () => string

@@ -1,6 +1,7 @@
 import type { HallLayout } from "../../schema/hall-parts"
 import { hollowSquare, horseshoe, longTable } from "./around"
 import type { Arrangement, LayoutRow } from "./arrangement"
+import { placedTables } from "./placed-tables"
 import { roundTables } from "./round"
 import { bentRows, deskRows, photoRows, straightRows } from "./rows"
 
@@ -22,6 +23,6 @@ export function arrange(rows: readonly LayoutRow[], layout: HallLayout | undefin
     case "long":
       return longTable(rows, layout.along ?? false)
     case "round":
-      return roundTables(rows, layout.columns)
+      return rows.some((row) => row.table) ? placedTables(rows) : roundTables(rows, layout.columns)
   }
 }

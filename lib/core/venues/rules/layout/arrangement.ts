@@ -1,4 +1,5 @@
 import type { HallTable } from "../../schema"
+import type { PlacedTable } from "../../schema/hall-parts"
 import type { Slot } from "./slots"
 
 /** The position of a seat in its section: x from the middle line, y from the top. */
@@ -17,7 +18,14 @@ export type Arrangement = {
 }
 
 /** A row of a section as layouts need it. `id`: see rowId. `gap`: free space in front of the row. */
-export type LayoutRow = { id: string; label: string; main: boolean; gap: number; slots: readonly Slot[] }
+export type LayoutRow = {
+  id: string
+  label: string
+  main: boolean
+  gap: number
+  slots: readonly Slot[]
+  table?: PlacedTable | undefined
+}
 
 /** The distance between the label of a row and its first seat. */
 export const MARK_GAP = 1.1

@@ -47,6 +47,7 @@ export function placePart(part: LayoutPart, top: number, shift: number): PlacedP
     label: row.label,
     main: row.main === true,
     gap: row.gap ?? 0,
+    table: row.table,
     slots: rowSlots(row, index, widths.get(row.blocks.length) ?? [], part.marks),
   }))
   const placed: Arrangement = area === "stage" ? straightRows(rows, true) : arrange(rows, part.layout)

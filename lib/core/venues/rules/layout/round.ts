@@ -3,13 +3,15 @@ import { isThere, type Slot } from "./slots"
 
 /** The distance between chairs, so that upright names never overlap, and between tables, so that people can pass. */
 const CHAIR = 1.32
-const EDGE = 0.7
+/** From the centre of a chair to the edge of its table. */
+export const EDGE = 0.7
 const PASSAGE = 1.4
 
-const chairs = (row: LayoutRow): Slot[] => row.slots.filter((slot) => !slot.free && isThere(slot))
+export const chairs = (row: LayoutRow): Slot[] => row.slots.filter((slot) => !slot.free && isThere(slot))
 
 /** The distance from the centre of a table to its chairs. */
-const radiusOf = (count: number): number => Math.max(1.5, count < 3 ? 0 : CHAIR / (2 * Math.sin(Math.PI / count)))
+export const radiusOf = (count: number): number =>
+  Math.max(1.5, count < 3 ? 0 : CHAIR / (2 * Math.sin(Math.PI / count)))
 
 /**
  * 圆桌: tables in lines of `columns`, with the main table (主桌) alone in front in the middle. Chairs are distributed
@@ -49,7 +51,7 @@ export function roundTables(rows: readonly LayoutRow[], columns: number): Arrang
   return { spots, rowMarks: [], tables, height: y, open: true }
 }
 
-function aroundTable(row: LayoutRow, count: number, at: { x: number; y: number; radius: number }): Spot[] {
+export function aroundTable(row: LayoutRow, count: number, at: { x: number; y: number; radius: number }): Spot[] {
   let place = 0
   return row.slots.map((slot): Spot => {
     if (slot.free) return { x: slot.x, y: 0, table: row.id }

@@ -1,4 +1,4 @@
-import type { HallRow } from "../../schema"
+import type { HallRow, HallSection } from "../../schema"
 import type { SeatMark } from "../../schema/hall-parts"
 import { rowPlaces } from "../row-places"
 
@@ -17,6 +17,9 @@ export type Slot = {
 }
 
 const NOTHING: SeatMark = {}
+
+/** The first part of a section's seat ids: its key, or its index. */
+export const sectionId = (section: HallSection, index: number): string => section.key ?? String(index)
 
 /** The id of a row without its section: its key, or its index. */
 export const rowId = (row: HallRow, index: number): string => row.key ?? String(index)
