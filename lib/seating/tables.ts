@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { hallDescription } from "@/lib/core/venues/schema"
 import {
   account,
   anyRecord,
@@ -34,6 +35,7 @@ export const seatingTables = {
       ...inEvent,
       meetingId: of("Meeting"),
       hallId: of("Hall"),
+      layout: prose(hallDescription.nullable().default(null)),
       settings: asStored(prose(planState)),
       constraints: asStored(personal(constraints)),
       hallFromId: perhaps("SeatingPlan"),

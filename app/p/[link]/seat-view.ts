@@ -16,14 +16,14 @@ async function seatView(
   { seat, meetingId }: ItineraryEntry,
   event: OwnPart["event"],
 ): Promise<SeatView | null> {
-  const hall = seat && (await publishedHall(delegate, version.id, seat.hallId))
+  const hall = seat && (await publishedHall(delegate, version.id, meetingId))
   const place = hall?.seats.find((candidate) => candidate.id === seat?.seatId)
   const mark = hall && place && seatMark(hall, place.id)
   if (!seat || !hall || !place || !mark) return null
   const room = tableRoom(hall, () => true)
   return {
     around: room ? (placeAround(room, place) ?? "behind") : undefined,
-    drawing: `/p/${link}/hall/${version.id}/${seat.hallId}/${mark.floor}`,
+    drawing: `/p/${link}/hall/${version.id}/${meetingId}/${mark.floor}`,
     page: `/p/${link}/seat/${meetingId}`,
     mark,
     way: wayTo(place, hall),

@@ -50,6 +50,8 @@ const STEP_CODES = [
   "seats_copied",
   "seats_cleared",
   "seats_late_change",
+  "layout_changed",
+  "tables_changed",
   "person_changed",
   "people_changed",
   "people_added",

@@ -85,7 +85,12 @@ export async function seatingNow(
       venueName: row.venue.name,
       address: row.venue.address,
     },
-    hall: { id: hall.id, roomId: hall.roomId, name: hall.name, description: storedHall(hall.description) },
+    hall: {
+      id: hall.id,
+      roomId: hall.roomId,
+      name: hall.name,
+      description: plan.layout ?? storedHall(hall.description),
+    },
   })
   return { planId: plan.id, revision: plan.revision, snapshot }
 }

@@ -30,6 +30,8 @@ export type StoredPlan = {
   id: string
   revision: number
   hallId: string
+  /** The session's own layout; null while it uses that of the room. */
+  layout: HallDescription | null
   settings: SeatingSettings
   holds: SeatHold[]
   reserves: SeatReserve[]
@@ -62,6 +64,7 @@ type HallRow = { readonly id: string; readonly name: string; readonly descriptio
 /** A plan as the database and an event file hold it, with its hall and the plan that it follows. */
 type PlanRow = Pick<StoredPlan, "id" | "revision" | "hallId"> & {
   readonly meetingId: string
+  readonly layout?: unknown
   readonly settings: unknown
   readonly constraints: unknown
   readonly hall: HallRow
@@ -85,6 +88,7 @@ function storedPlan(row: PlanRow, geometry: HallGeometry, taken: SeatsByPlan): S
     id: row.id,
     revision: row.revision,
     hallId: row.hallId,
+    layout: row.layout ? storedHall(row.layout) : null,
     settings: seatingSettings.parse(settings),
     holds: openHolds(holds, seats),
     reserves: openHolds(reserves, seats),
@@ -136,7 +140,7 @@ export function situationsOf(
     const roomHall = meeting.roomId ? hallOfRoom.get(meeting.roomId) : undefined
     const hall = row?.hall ?? roomHall
     if (!hall && !evenWithoutHall) return []
-    const drawing = hall ? drawnOnce(hall) : null
+    const drawing = row?.layout ? drawnOnce({ id: row.id, description: row.layout }) : hall ? drawnOnce(hall) : null
     const plan = row && drawing ? storedPlan(row, drawing.geometry, taken) : null
     return {
       meeting,

@@ -4,6 +4,8 @@ import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 const keptPlanV1 = z.object({
   planId: z.string(),
   hallId: z.string(),
+  /** As stored: SeatingPlan.layout. */
+  layout: z.json().optional(),
   hallFromId: z.string().nullable(),
   /** Plans that shared this one's hall seats. */
   followerIds: z.array(z.string()),

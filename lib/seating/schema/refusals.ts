@@ -23,6 +23,7 @@ export type SeatingRefusal =
   | { readonly code: "meeting_closed"; readonly title: string }
   | { readonly code: "no_such_meeting" }
   | { readonly code: "no_such_plan" }
+  | { readonly code: "layout_changed_meanwhile" }
   | { readonly code: "constraints_changed_meanwhile" }
   | { readonly code: "meeting_without_hall"; readonly title: string }
   | { readonly code: "plan_exists"; readonly title: string }

@@ -3,7 +3,7 @@ import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
 import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
 import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
 import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
-import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+import { frozenHallV1, frozenHallV2, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat } from "@/lib/kernel/frozen"
 
 const participationIds = z.array(z.string()).readonly()
@@ -36,6 +36,7 @@ const releaseV1 = z.object({
  */
 const releaseV2 = releaseV1.extend({
   format: z.literal(2),
+  hall: frozenHallV2,
   meeting: releaseV1.shape.meeting.extend({ away: z.array(frozenAwayV1).readonly().optional() }),
   companions: z.array(z.string()).readonly().optional(),
 })

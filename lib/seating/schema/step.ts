@@ -12,6 +12,8 @@ const stepV1 = z.discriminatedUnion("kind", [
     moves: z.array(z.tuple([z.string(), seat, seat, reason, reason])),
     /** SeatingPlan.settings before and after, when they were changed with the seats. */
     settings: z.tuple([z.record(z.string(), z.unknown()), z.record(z.string(), z.unknown())]).nullable(),
+    /** SeatingPlan.layout before and after, when it was changed with the seats. */
+    layout: z.tuple([z.unknown(), z.unknown()]).optional(),
     /** The leave that was entered with the seats, and the answers that it replaced, as ids of Presence rows. */
     leaves: z.array(z.object({ presenceId: z.string(), formerId: z.string().nullable() })).optional(),
   }),

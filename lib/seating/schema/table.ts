@@ -20,6 +20,16 @@ export const tableSettings = z.object({
     .array(z.object({ tableId, diet: z.enum(DIETS) }))
     .max(500)
     .default([]),
+  /** Tables at which only the people of one group, or of one organisation, are seated. */
+  reserved: z
+    .array(
+      z.object({
+        tableId,
+        for: z.union([z.object({ groupId: idInput }), z.object({ unit: z.string().min(1).max(400) })]),
+      }),
+    )
+    .max(500)
+    .optional(),
   /**
    * 主陪, 副主陪 and the guests of the main table, the guest of honour first. Always named by the office, never guessed
    * from titles.

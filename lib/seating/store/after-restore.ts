@@ -2,7 +2,7 @@ import { z } from "zod"
 import { deletedFrom } from "@/lib/core/undo-steps/schema/removed"
 import type { AfterRestore } from "@/lib/core/undo-steps/store/turn"
 import { lostSeats } from "@/lib/core/venues/rules/lost-seats"
-import { storedHall } from "@/lib/core/venues/rules/stored"
+import { layoutOfPlan } from "@/lib/core/venues/rules/stored"
 import { groupedBy } from "@/lib/kernel/grouped"
 
 const keptSeats = z.array(z.object({ id: z.string(), planId: z.string(), seatId: z.string() }))
@@ -12,9 +12,12 @@ export const afterRestore: AfterRestore = async (tx, restored) => {
   const byPlan = groupedBy(keptSeats.parse(deletedFrom(restored, "SeatAssignment")), ({ planId }) => planId)
   if (byPlan.size === 0) return
   const where = { id: { in: [...byPlan.keys()] } }
-  const plans = await tx.seatingPlan.findMany({ where, select: { id: true, hall: { select: { description: true } } } })
-  const lost = plans.flatMap(({ id, hall }) => {
-    const description = storedHall(hall.description)
+  const plans = await tx.seatingPlan.findMany({
+    where,
+    select: { id: true, layout: true, hall: { select: { description: true } } },
+  })
+  const lost = plans.flatMap(({ id, ...plan }) => {
+    const description = layoutOfPlan(plan)
     return lostSeats(description, description, byPlan.get(id) ?? [])
   })
   await tx.seatAssignment.deleteMany({ where: { id: { in: lost.map(({ id }) => id) } } })

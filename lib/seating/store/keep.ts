@@ -2,7 +2,9 @@ import type { MeetingLeave } from "@/lib/core/presence/store/meeting-leave"
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
 import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
+import type { HallDescription } from "@/lib/core/venues/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { keptStep, type SettingsChange } from "../rules/kept-step"
 import type { PlanStep } from "../rules/steps"
@@ -19,6 +21,8 @@ const WHOLE_CODES: Readonly<Record<string, StepWords["code"]>> = {
   "seating.copy": "seats_copied",
   "seating.clear": "seats_cleared",
   "seating.change": "seats_late_change",
+  "seating.layout": "layout_changed",
+  "seating.tables": "tables_changed",
 }
 
 /** Records how a change of seats is taken back. `action`: of its audit entry. */
@@ -30,11 +34,12 @@ export async function keepSeats(
   action: string,
   settings: SettingsChange = null,
   leaves: readonly MeetingLeave[] = [],
+  layout?: readonly [HallDescription | null, HallDescription | null],
 ): Promise<MadeStep> {
   const { plan, event, situation, hall } = opened
   const kept = keptStep(step, plan.seats, settings)
   const ids = kept.kind === "lock" ? kept.people : kept.moves.map(([id]) => id)
-  if (ids.length === 0 && !settings) return null
+  if (ids.length === 0 && !settings && !layout) return null
   const names = new Map(situation.participants.map((person) => [person.id, person.name]))
   const [first] = step.kind === "move" ? step.moves : []
   const seat = hall.geometry.seats.find((candidate) => candidate.id === first?.to)
@@ -51,7 +56,7 @@ export async function keepSeats(
     },
     who: ids.slice(0, 3).map((id) => ({ id, name: names.get(id) ?? "" })),
     touched: [plan.id, ...(ids.length > WHOLE ? [] : [...ids, ...new Set(seats)].map((id) => `${plan.id}.${id}`))],
-    data: leaves.length > 0 ? { ...kept, leaves } : kept,
+    data: { ...kept, ...(leaves.length > 0 && { leaves }), ...(layout && { layout }) },
   })
 }
 
@@ -72,11 +77,22 @@ export function keepWhole(
   opened: OpenPlan,
   action: string,
   moves: readonly SeatMove[],
-  data: ReturnType<typeof planData>,
+  data: ReturnType<typeof planData> & { layout?: HallDescription | null },
   leaves: readonly MeetingLeave[] = [],
 ): Promise<MadeStep> {
   const { plan } = opened
   const { settings } = planData(plan, plan.settings, plan)
   const same = JSON.stringify(settings) === JSON.stringify(data.settings)
-  return keepSeats(tx, actor, opened, { kind: "move", moves }, action, same ? null : [settings, data.settings], leaves)
+  const layout =
+    data.layout === undefined || isSame(data.layout, plan.layout) ? undefined : ([plan.layout, data.layout] as const)
+  return keepSeats(
+    tx,
+    actor,
+    opened,
+    { kind: "move", moves },
+    action,
+    same ? null : [settings, data.settings],
+    leaves,
+    layout,
+  )
 }

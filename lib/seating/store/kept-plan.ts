@@ -18,6 +18,7 @@ export async function keepPlan(tx: Tx, planId: string): Promise<Omit<KeptPlan, "
     where: { id: planId },
     select: {
       hallId: true,
+      layout: true,
       hallFromId: true,
       settings: true,
       followers: { select: { id: true } },
@@ -28,7 +29,8 @@ export async function keepPlan(tx: Tx, planId: string): Promise<Omit<KeptPlan, "
   const { hallId, hallFromId, followers } = row
   const seats = row.assignments.map(({ reason, ...seat }) => ({ ...seat, reason: json.parse(reason) }))
   const followerIds = followers.map(({ id }) => id)
-  return { planId, hallId, hallFromId, followerIds, settings: json.parse(row.settings), seats }
+  const layout = row.layout === null ? {} : { layout: json.parse(row.layout) }
+  return { planId, hallId, ...layout, hallFromId, followerIds, settings: json.parse(row.settings), seats }
 }
 
 /**
@@ -53,7 +55,10 @@ export async function putPlanBack(
   })
   const { hallId, hallFromId, followerIds } = kept
   const settings = kept.settings ?? {}
-  await tx.seatingPlan.update({ where: { id: plan.id }, data: { hallId, hallFromId, settings } })
+  await tx.seatingPlan.update({
+    where: { id: plan.id },
+    data: { hallId, hallFromId, settings, layout: kept.layout ?? Prisma.DbNull },
+  })
   await tx.seatingPlan.updateMany({ where: { id: { in: followerIds }, eventId }, data: { hallFromId: plan.id } })
   const before = seats.map(({ reason, ...seat }) => ({ ...seat, reason: seatReason.safeParse(reason).data ?? null }))
   await auditMoves(tx, actor, opened.value, "seating.rehall", movesBetween(plan.seats, before))

@@ -1,6 +1,7 @@
 import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -40,6 +41,7 @@ export async function takeToHall(
     where: { id: plan.id },
     data: {
       hallId: target.id,
+      layout: Prisma.DbNull,
       hallFromId: null,
       ...planData({ closed: [], away: [], tables: { ...plan.tables, diets: [] } }, plan.settings, {
         holds: moved.holds,

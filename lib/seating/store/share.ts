@@ -1,15 +1,19 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
 import { inTransaction } from "@/lib/platform/db"
+import { seatsKept } from "../rules/new-layout"
 import type { PlanInput, ShareHallInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { type Followed, follow } from "./carry-over"
 import { openPlan, openSourcePlan } from "./open"
 import { planData } from "./write"
+import { writeLayout } from "./write-layout"
 
 /**
- * 台下共用: makes the hall seats of this plan follow another meeting's plan in the same hall. The stage is not shared.
+ * 台下共用: makes the hall seats of this plan follow another meeting's plan in the same hall. The layout is shared too, but not the seats on the stage.
+ *
  * People who take part in both have the same seat (rules/shared-hall.ts). Refusals: no_such_event, not_allowed,
  * no_such_plan, plan_of_other_hall, base_shares_itself (that plan follows a third one), plan_is_shared (others follow
  * this one).
@@ -34,6 +38,11 @@ export const shareHall = (actor: Actor, input: ShareHallInput): Promise<Outcome<
       where: { id: plan.id },
       data: { hallFromId: base.value.plan.id, ...planData({ ...plan, away: [] }, plan.settings, plan) },
     })
+    if (!isSame(plan.layout, base.value.plan.layout)) {
+      const kept = seatsKept(opened.value.hall.geometry, base.value.hall.geometry)
+      await tx.seatAssignment.deleteMany({ where: { planId: plan.id, seatId: { notIn: [...kept] } } })
+      await writeLayout(tx, plan, base.value.plan.layout)
+    }
     const before = { from: plan.hallFrom?.title ?? null }
     await writeAudit(tx, actor, { eventId: event.id, action: "seating.share", subject, before, after: { from: title } })
     return accept(await follow(tx, actor, event.id, situation.meeting.id, []))

@@ -51,5 +51,7 @@ export const seatingInputs: Record<string, Trial> = {
   shareHallAction: { input: { eventId, planId: otherPlanId, fromPlanId: planId } },
   unshareHallAction: { input: plan },
   withdrawReleaseAction: { input: { releaseId }, mayRefuse: ["only_author_withdraws"] },
+  editLayoutAction: { input: { ...plan, edit: { op: "add", key: "new", what: "round", name: "" } } },
+  startLayoutAction: { input: { ...plan, from: { kind: "tables", guests: 20, size: 10 } } },
   saveTablesAction: { input: { ...plan, tables: tableSettings.parse({ least: 4 }) } },
 }

@@ -1,21 +1,21 @@
 import type { AddedCell } from "@/lib/core/people/schema/columns"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
-import { storedHall } from "@/lib/core/venues/rules/stored"
+import { layoutOfPlan } from "@/lib/core/venues/rules/stored"
 import { db } from "@/lib/platform/db"
 import { type ColumnWithCells, isExpected } from "../rules/columns"
 import type { Words } from "../rules/words"
 
 async function loadSeatCells(planId: string, t: Words["t"]): Promise<Map<string, AddedCell>> {
-  const { hall } = await db().seatingPlan.findUniqueOrThrow({
+  const plan = await db().seatingPlan.findUniqueOrThrow({
     where: { id: planId },
-    select: { hall: { select: { description: true } } },
+    select: { layout: true, hall: { select: { description: true } } },
   })
   const taken = await db().seatAssignment.findMany({
     where: { planId },
     select: { seatId: true, participationId: true },
   })
-  const seats = new Map(hallGeometry(storedHall(hall.description)).seats.map((seat) => [seat.id, seat]))
+  const seats = new Map(hallGeometry(layoutOfPlan(plan)).seats.map((seat) => [seat.id, seat]))
   return new Map(
     taken.flatMap(({ seatId, participationId }) => {
       const seat = seats.get(seatId)

@@ -50,10 +50,14 @@ export const travelOfRows = (
   rows: readonly { fromVenueId: string; toVenueId: string; minutes: number }[],
 ): TravelMinutes => Object.fromEntries(rows.map((row) => [`${row.fromVenueId}>${row.toVenueId}`, row.minutes]))
 
-const descriptions = new Recent<HallDescription>(8)
+const descriptions = new Recent<HallDescription>(24)
 
 /** Reads a stored description. Equal ones give the same object, so that the hall's geometry is computed once. */
 export function storedHall(description: unknown): HallDescription {
   const text = JSON.stringify(description)
   return descriptions.get(text) ?? descriptions.set(text, hallDescription.parse(description))
 }
+
+/** The layout of a stored seating plan: its own, or else that of its room. */
+export const layoutOfPlan = (plan: { layout?: unknown; hall: { description: unknown } }): HallDescription =>
+  storedHall(plan.layout ?? plan.hall.description)

@@ -2,6 +2,8 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { enumerated } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { hallGeometry } from "../rules/geometry"
 import { seatTotal, validateHall } from "../rules/hall-check"
@@ -27,7 +29,8 @@ type Options = {
 }
 
 /**
- * Creates or changes the hall of a room. Remaining seats keep their ids, so seating plans stay valid. Refusals:
+ * Creates or changes the hall of a room. Remaining seats keep their ids, so seating plans stay valid. Sessions with a layout of their own and past ones do not change.
+ * Refusals:
  * not_allowed, no_such_room, changed_meanwhile, hall_has_problems (see validateHall), seats_in_use with the number of
  * people who would lose their seat, the seats and the meetings (unless confirmed).
  */
@@ -49,6 +52,7 @@ export const saveHall = (
       return refuse({ code: "changed_meanwhile" })
     await touchDrafts(tx, [roomId])
     const before = known && storedHall(known.description)
+    if (known && before && !isSame(before, description)) await keepPastLayouts(tx, known.id, before)
     const taken = known ? await takenSeats(tx, known.id) : []
     const lost = lostSeats(before, description, taken)
     if (lost.length > 0 && !confirmed)
@@ -105,12 +109,18 @@ export const deleteHall = (actor: Actor, input: { roomId: string }): Promise<Out
     return accept(null)
   })
 
-/** A closed meeting keeps its seats, whatever becomes of the hall. */
+/** Sessions that are closed or over get the old layout as their own, so that their charts stay as they were. */
+const keepPastLayouts = (tx: Tx, hallId: string, layout: HallDescription): Promise<number> => tx.$executeRaw`
+  UPDATE "SeatingPlan" p SET layout = ${JSON.stringify(layout)}::jsonb FROM "Meeting" m
+  WHERE m.id = p."meetingId" AND p."hallId" = ${hallId} AND p.layout IS NULL AND (m."endsAt" < ${clock.now()}
+    OR EXISTS (SELECT FROM "MeetingState" s WHERE s."meetingId" = m.id AND s.phase = 'closed'))`
+
+/** The seats of sessions that use the room's layout. */
 async function takenSeats(tx: Tx, hallId: string) {
-  const closed = await tx.$queryRaw<{ id: string }[]>`
-    SELECT p.id FROM "SeatingPlan" p JOIN "MeetingState" s USING ("meetingId") WHERE p."hallId" = ${hallId} AND s.phase = 'closed'`
+  const following = await tx.$queryRaw<{ id: string }[]>`
+    SELECT id FROM "SeatingPlan" WHERE "hallId" = ${hallId} AND layout IS NULL`
   return tx.seatAssignment.findMany({
-    where: { plan: { hallId, id: { notIn: closed.map(({ id }) => id) } } },
+    where: { planId: { in: following.map(({ id }) => id) } },
     include: { plan: { select: { meeting: { select: { title: true } } } } },
   })
 }

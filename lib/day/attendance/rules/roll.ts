@@ -16,6 +16,7 @@ import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { oncePer } from "@/lib/kernel/recent"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { publishedCalls } from "@/lib/session/itineraries/rules/calls"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { Roll, RollHall, RollPerson } from "../schema/register"
 import { type QuorumBody, quorumRuleOf } from "./quorum"
@@ -38,7 +39,7 @@ export const heldMeetings = oncePer((plan: PlanSnapshot): HeldMeeting[] =>
 /** The drawing of a meeting's hall and who has which seat of it; null without a seating plan. */
 export function seatsAtMeeting(plan: PlanSnapshot, meetingId: string) {
   const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = plan.halls.find(({ id }) => id === seating?.hallId)
+  const hall = hallOfChart(plan, seating)
   if (!seating || !hall) return null
   const geometry = hallGeometry(hall.description)
   const holders = new Map(seating.seats.map((seat) => [seat.seatId, seat.participationId]))

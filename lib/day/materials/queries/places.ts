@@ -13,7 +13,7 @@ import type { PlacedReader } from "../rules/bags"
 /** The seats of a meeting by participation id, in walking order. For the whole event, those of its first meeting with the most seats. */
 async function seatsAt(eventId: string, meetingId: string | null, tx: Tx) {
   const [plan] = await tx.$queryRaw<{ id: string; description: unknown }[]>`
-    SELECT plan.id, hall.description FROM "SeatingPlan" plan
+    SELECT plan.id, coalesce(plan.layout, hall.description) AS description FROM "SeatingPlan" plan
     JOIN "Hall" hall ON hall.id = plan."hallId" JOIN "Meeting" m ON m.id = plan."meetingId"
     WHERE plan."eventId" = ${eventId} AND m.id = coalesce(${meetingId}, m.id) AND m."cancelledAt" IS NULL
     ORDER BY (SELECT count(*) FROM "SeatAssignment" WHERE "planId" = plan.id) DESC, m."startsAt", m.id LIMIT 1`

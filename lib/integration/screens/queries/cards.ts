@@ -6,6 +6,7 @@ import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { meetingOnCards } from "../rules"
 import { CARD_DAYS_AHEAD } from "../schema"
 import { publishedMeetings } from "./published"
@@ -60,7 +61,7 @@ export async function cardsIn(roomId: string, meetingId: string | undefined, now
   const shown = await shownMeeting(roomId, meetingId, now)
   if (!shown) return { meeting: null, seats: [] }
   const { meeting, plan, seating, from, to } = shown
-  const hall = plan.halls.find(({ id }) => id === seating?.hallId)
+  const hall = hallOfChart(plan, seating)
   const texts = await textsOf(shown)
   return {
     meeting: { id: meeting.id, title: meeting.title, from, to },

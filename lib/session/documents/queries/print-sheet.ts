@@ -7,6 +7,7 @@ import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
 import { releaseHeads } from "@/lib/seating/queries/release"
 import type { ReleaseHead } from "@/lib/seating/schema/release"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { type ChartAdvice, chartWays } from "../rules/chart/advice"
 import { areMostlyLatin } from "../rules/latin-names"
 import type { Paper } from "../rules/paper"
@@ -76,7 +77,7 @@ export async function printSheet(
   }
   const records = all.filter((record) => record.meetingId === meeting.id)
   const seating = plan.seating.find((candidate) => candidate.meetingId === meeting.id)
-  const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(plan, seating)
   const areas = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.area, seat.sectionName]) : [])
   const sections = areas.size > 1 ? [...areas].map(([area, name]) => ({ area, name })) : []
   const seats = seating?.seats ?? []

@@ -3,6 +3,7 @@ import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { ReportPaper, ReportTable } from "../schema/report"
 import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } from "./paper"
 
@@ -12,7 +13,7 @@ type Place = { readonly id: string; readonly place: string; readonly seat: strin
 /** Where these people sit, in the order of the hall. Those without a seat come last. */
 function findPlaces({ plan, t }: Paper, meetingId: string, ids: ReadonlySet<string>): Place[] {
   const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = plan.halls.find(({ id }) => id === seating?.hallId)
+  const hall = hallOfChart(plan, seating)
   const occupants = new Map(seating?.seats.map(({ seatId, participationId }) => [seatId, participationId]))
   const seated = (hall ? hallGeometry(hall.description).seats : []).flatMap((seat) => {
     const id = occupants.get(seat.id)

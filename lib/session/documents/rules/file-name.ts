@@ -1,4 +1,5 @@
 import { onPaper, paperSheet } from "@/lib/kernel/paper-size"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { DocumentInput } from "../schema"
 import { type Paper, sourceWords } from "./paper"
 
@@ -45,7 +46,9 @@ export const fileNameOf = (paper: Paper, input: DocumentInput, title: string): s
 
 function sectionName({ plan }: Paper, { meeting, section }: DocumentInput): string {
   if (section === "") return ""
-  const hallId = plan.seating.find((seating) => seating.meetingId === meeting)?.hallId
-  const hall = plan.halls.find((candidate) => candidate.id === hallId)
+  const hall = hallOfChart(
+    plan,
+    plan.seating.find((seating) => seating.meetingId === meeting),
+  )
   return hall?.description.sections[Number(section)]?.name ?? ""
 }

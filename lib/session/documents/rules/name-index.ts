@@ -5,6 +5,7 @@ import { firstStrokes, strokeOrder } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { DocumentInput } from "../schema"
 import type { IndexDocument } from "../schema/lists"
 import { ems, isSetAsLatin, nameLines, POINTS_PER_MM } from "./fit"
@@ -147,7 +148,7 @@ function byPinyin(paper: Paper, people: readonly Participant[]): Ordered {
 /** "东门进，左侧" by seat id: the nearest door, and the side when facing the stage. Empty for seats on the stage. */
 function waysOf({ plan, t }: Paper, meetingId: string): Map<string, string> {
   const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(plan, seating)
   if (!seating || !hall) return new Map()
   const geometry = hallGeometry(hall.description)
   const seatOf = new Map(geometry.seats.map((seat) => [seat.id, seat]))

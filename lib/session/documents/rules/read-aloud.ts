@@ -1,6 +1,7 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import { type ReadingOrder, readAloud } from "@/lib/seating/rules/release/read-aloud"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { ReadAloudDocument } from "../schema/lists"
 import { headOf, meetingOf, type Paper, placeWords, rankWords, timeWords } from "./paper"
 
@@ -8,7 +9,7 @@ import { headOf, meetingOf, type Paper, placeWords, rankWords, timeWords } from 
 export function readAloudDocument(paper: Paper, meetingId: string, order: ReadingOrder): ReadAloudDocument | null {
   const meeting = meetingOf(paper, meetingId)
   const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   if (!meeting || !seating || !hall || seating.seats.length === 0) return null
   const { t } = paper
   const rows = readAloud(

@@ -3,6 +3,7 @@ import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, HallTable } from "@/lib/core/venues/schema"
 import { paperSheet } from "@/lib/kernel/paper-size"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { TablePlanDocument } from "../schema/lists"
 import { fitSize } from "./fit"
 import { assemblyOn, groupToldApart, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
@@ -16,7 +17,7 @@ const round = (length: number): number => Math.round(length * 100) / 100
 export function tablePlanDocument(paper: Paper, meetingId: string): TablePlanDocument | null {
   const meeting = meetingOf(paper, meetingId)
   const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   if (!meeting || !seating || !hall) return null
   const geometry = hallGeometry(hall.description)
   // A committee around its U or square has a seat chart. Only its banquet is listed by table.

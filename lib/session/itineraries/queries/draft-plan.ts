@@ -38,6 +38,7 @@ export async function draftPlan(
       id: true,
       meetingId: true,
       settings: true,
+      layout: true,
       hall: { select: { id: true, roomId: true, name: true, description: true } },
     },
     orderBy: { meetingId: "asc" },
@@ -61,10 +62,10 @@ export async function draftPlan(
     halls: [...halls.values()],
     meetings,
     presence: presence ?? (await presenceOf(eventId, tx)),
-    plans: plans.map(({ id, meetingId, hall, settings }) => {
+    plans: plans.map(({ id, meetingId, hall, settings, layout }) => {
       const taken = seats.get(id) ?? []
       const companions = openHolds(planState.parse(settings).holds, taken).map(({ seatId }) => seatId)
-      return { meetingId, hallId: hall.id, taken, companions }
+      return { meetingId, hallId: hall.id, taken, companions, ...(layout !== null && { layout: storedHall(layout) }) }
     }),
   })
   const closedIds = meetings.filter(({ closed }) => closed).map(({ id }) => id)

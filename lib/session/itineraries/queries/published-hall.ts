@@ -6,7 +6,7 @@ import { db } from "@/lib/platform/db"
 import { planFormat } from "../schema/plan"
 
 /** Published versions never change, so what was read of them is kept. The oldest are dropped. */
-const KEPT = 24
+const KEPT = 64
 
 function kept<T>(read: (eventId: string, versionId: string, part: string) => Promise<T | null>) {
   const known = new Recent<Promise<T | null>>(KEPT)
@@ -21,11 +21,13 @@ function kept<T>(read: (eventId: string, versionId: string, part: string) => Pro
   }
 }
 
-/** A hall of a published version of the delegate's event, by id; null when there is none. */
-export const publishedHall = kept(async (eventId, versionId, hallId): Promise<HallGeometry | null> => {
+/** The layout of a meeting, or a hall, in a published version of the delegate's event, by either id; null when there is none. */
+export const publishedHall = kept(async (eventId, versionId, id): Promise<HallGeometry | null> => {
   const [row] = await db().$queryRaw<{ description: unknown }[]>`
-    SELECT hall->'description' AS description FROM "PlanVersion" v, jsonb_array_elements(v.snapshot->'halls') AS hall
-    WHERE v.id = ${versionId} AND v."eventId" = ${eventId} AND v.status = 'PUBLISHED' AND hall->>'id' = ${hallId}`
+    SELECT coalesce(chart->'layout', hall->'description') AS description FROM "PlanVersion" v
+    LEFT JOIN jsonb_array_elements(v.snapshot->'seating') AS chart ON chart->>'meetingId' = ${id}
+    JOIN jsonb_array_elements(v.snapshot->'halls') AS hall ON hall->>'id' = coalesce(chart->>'hallId', ${id})
+    WHERE v.id = ${versionId} AND v."eventId" = ${eventId} AND v.status = 'PUBLISHED'`
   const description = hallDescription.safeParse(row?.description)
   return description.success ? hallGeometry(description.data) : null
 })

@@ -13,7 +13,10 @@ import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { frozenLists } from "@/lib/core/presence/rules/meeting-lists"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
+import type { HallDescription } from "@/lib/core/venues/schema"
+import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { oncePer } from "@/lib/kernel/recent"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 import { liveLists } from "./live-lists"
 import { withReporters } from "./speeches"
@@ -29,6 +32,7 @@ export type DraftRows = {
   plans: readonly {
     meetingId: string
     hallId: string
+    layout?: HallDescription
     taken: readonly { seatId: string; participationId: string }[]
     /** Seats kept for companions. */
     companions: readonly string[]
@@ -110,20 +114,24 @@ function seatingOf(
   halls: PlanSnapshot["halls"],
   listed: ReadonlySet<string>,
 ): PlanSnapshot["seating"] {
-  const names = new Map(
-    halls.map((hall) => [
-      hall.id,
-      new Map(hallGeometry(hall.description).seats.map((seat) => [seat.id, seatName(seat)])),
-    ]),
-  )
-  return plans.map(({ meetingId, hallId, taken, companions }) => ({
-    meetingId,
-    hallId,
-    // Where a companion sits is seen by everybody in the hall; who needs one is not said.
-    ...(companions.length > 0 ? { companions } : {}),
-    seats: taken.flatMap(({ seatId, participationId }) => {
-      const name = names.get(hallId)?.get(seatId)
-      return name && listed.has(participationId) ? [{ seatId, ...name, participationId }] : []
-    }),
-  }))
+  return plans.map(({ meetingId, hallId, layout, taken, companions }) => {
+    const description = layout ?? halls.find(({ id }) => id === hallId)?.description
+    const names = description && seatNames(description)
+    return {
+      meetingId,
+      hallId,
+      ...(layout && { layout }),
+      // Where a companion sits is seen by everybody in the hall; who needs one is not said.
+      ...(companions.length > 0 ? { companions } : {}),
+      seats: taken.flatMap(({ seatId, participationId }) => {
+        const name = names?.get(seatId)
+        return name && listed.has(participationId) ? [{ seatId, ...name, participationId }] : []
+      }),
+    }
+  })
 }
+
+const seatNames = oncePer(
+  (description: HallDescription): ReadonlyMap<string, SeatName> =>
+    new Map(hallGeometry(description).seats.map((seat) => [seat.id, seatName(seat)])),
+)

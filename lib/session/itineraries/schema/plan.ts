@@ -3,7 +3,13 @@ import { frozenEventV1 } from "@/lib/core/events/schema/frozen"
 import { kindSinceV2 } from "@/lib/core/meetings/schema/frozen"
 import { frozenGroupV1, frozenPersonV1 } from "@/lib/core/people/schema/frozen"
 import { frozenAwayV1 } from "@/lib/core/presence/schema/frozen"
-import { frozenHallV1, frozenRoomV1, frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
+import {
+  frozenDescriptionV2,
+  frozenHallV1,
+  frozenHallV2,
+  frozenRoomV1,
+  frozenSeatV1,
+} from "@/lib/core/venues/schema/frozen"
 import { frozenFormat } from "@/lib/kernel/frozen"
 
 const participationIds = z.array(z.string()).readonly()
@@ -75,6 +81,7 @@ const planV1 = z.object({
  */
 const planV2 = planV1.extend({
   format: z.literal(2),
+  halls: z.array(frozenHallV2).readonly(),
   meetings: z
     .array(
       meetingV1.extend({
@@ -96,13 +103,19 @@ const planV2 = planV1.extend({
     )
     .readonly(),
   seating: z
-    .array(planV1.shape.seating.unwrap().element.extend({ companions: z.array(z.string()).readonly().optional() }))
+    .array(
+      planV1.shape.seating.unwrap().element.extend({
+        companions: z.array(z.string()).readonly().optional(),
+        /** The session's own layout, which takes the place of the hall's description. */
+        layout: frozenDescriptionV2.optional(),
+      }),
+    )
     .readonly(),
 })
 
 /**
  * PlanVersion.snapshot. SQL queries read these fields in stored plans of all versions, so they must not move:
- * people[].id, meetings[].id and .title, halls[].id and .description, seating[].meetingId.
+ * people[].id, meetings[].id and .title, halls[].id and .description, seating[].meetingId, .hallId and .layout.
  */
 export const planFormat = frozenFormat(planV1).next(planV2, (plan) => ({
   ...plan,

@@ -4,6 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { looksFor } from "@/lib/session/documents/rules/chart/looks"
 import { isSetAsLatin } from "@/lib/session/documents/rules/fit"
 import { type Paper, peopleById } from "@/lib/session/documents/rules/paper"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 
 /** Seats that stand side by side on a page, so that a name has 7 points at least. A wider section is cut into parts. */
 const MOST_ACROSS = 34
@@ -20,7 +21,7 @@ export function chartRows(
   partName: (section: string, part: number, parts: number) => string,
 ): ChartRow[] | null {
   const seating = paper.plan.seating.find((own) => own.meetingId === meetingId)
-  const hall = paper.plan.halls.find(({ id }) => id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   if (!seating || !hall) return null
   const taken = new Map(seating.seats.map(({ seatId, participationId }) => [seatId, participationId]))
   const { seats } = hallGeometry(hall.description)

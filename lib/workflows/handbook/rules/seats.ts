@@ -67,7 +67,9 @@ export function seatTables(
   const opening = plenaries.filter((meeting) => !isPreparatory(meeting)).slice(0, 1)
   return [...new Set([...opening, ...plenaries])].flatMap((meeting): HandbookTable[] => {
     const { id: meetingId, title } = meeting
-    const hallId = paper.plan.seating.find((seating) => seating.meetingId === meetingId)?.hallId
+    const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
+    // Seats can be compared only within one layout.
+    const hallId = seating?.layout ? JSON.stringify(seating.layout) : seating?.hallId
     const own = seatsOf(paper, meetingId)
     const usual = lastFull.get(hallId ?? "")
     const rows = people.flatMap((person): Seated[] => {

@@ -10,7 +10,7 @@ import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { type Away, awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
-import { hallDescription } from "@/lib/core/venues/schema"
+import { layoutOfPlan } from "@/lib/core/venues/rules/stored"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { readRoll } from "@/lib/day/attendance/queries/roll"
 import { rollLines } from "@/lib/day/attendance/rules/tally"
@@ -81,11 +81,11 @@ async function loadSeats(tx: Tx, eventId: string): Promise<Map<string, PlaceRow[
   const plans = await tx.seatingPlan.findMany({
     where: { meeting: { eventId, cancelledAt: null } },
     orderBy: { meeting: { startsAt: "desc" } },
-    select: { hall: true, assignments: { select: { participationId: true, seatId: true } } },
+    select: { hall: true, layout: true, assignments: { select: { participationId: true, seatId: true } } },
   })
   return new Map(
-    plans.flatMap(({ hall, assignments }) => {
-      const drawn = new Map(hallGeometry(hallDescription.parse(hall.description)).seats.map((seat) => [seat.id, seat]))
+    plans.flatMap(({ assignments, ...plan }) => {
+      const drawn = new Map(hallGeometry(layoutOfPlan(plan)).seats.map((seat) => [seat.id, seat]))
       return assignments.map(({ participationId, seatId }) => {
         const seat = drawn.get(seatId)
         return [participationId, seat ? seatValues(seatName(seat)) : null] as const

@@ -2,6 +2,7 @@ import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { oncePer } from "@/lib/kernel/recent"
 import { isSame } from "@/lib/kernel/same"
 import { byId } from "@/lib/kernel/tables/rows"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { keyOf, type Part, type PartKind } from "../schema"
 
@@ -80,9 +81,16 @@ export class PlanPair {
     return charts[0]?.hallId === charts[1]?.hallId ? ids.filter((id) => !isSame(was?.get(id), is?.get(id))) : ids
   }
 
-  isHallRedrawn(hallId: string): boolean {
-    const [was, is] = [this.was, this.is].map(({ halls }) => halls.find(({ id }) => id === hallId))
-    return was !== undefined && is !== undefined && !isSame(was, is)
+  /** Whether a meeting is seated in another drawing of its hall than before. */
+  isHallRedrawn(meetingId: string): boolean {
+    const chart = this.charts.is.get(meetingId)
+    const published = this.charts.was.get(meetingId)
+    const was = hallOfChart(
+      this.was,
+      published?.hallId === chart?.hallId ? published : chart && { hallId: chart.hallId },
+    )
+    const is = hallOfChart(this.is, chart)
+    return was !== undefined && is !== undefined && !isSame(was.description, is.description)
   }
 }
 
@@ -95,7 +103,7 @@ export function partsOfMeeting(pair: PlanPair, id: string): Part[] {
   const after = pair.charts.is.get(id)
   const isReseated =
     !isSame([before?.hallId, before?.companions], [after?.hallId, after?.companions]) ||
-    pair.isHallRedrawn(after?.hallId ?? "") ||
+    pair.isHallRedrawn(id) ||
     pair.reseatedAt(id).length > 0
   return [
     ...MEETING_PARTS.filter((kind) => differsIn<SnapshotMeeting>(was, is, MEETING_FIELDS[kind])).map((kind) => ({

@@ -100,7 +100,10 @@ function tiesOfSeats(pair: PlanPair, meetingIds: readonly string[], { personIds 
     const marks = pair
       .reseatedAt(meetingId)
       .flatMap((id) => (seatOf.has(id) ? `${hallId} ${id} ${seatOf.get(id)}` : []))
-    return [...marks, ...(pair.isHallRedrawn(hallId) ? [hallId] : [])].map((mark) => ({ meetingId, mark }))
+    return [...marks, ...(!chart?.layout && pair.isHallRedrawn(meetingId) ? [hallId] : [])].map((mark) => ({
+      meetingId,
+      mark,
+    }))
   })
   const shared = Array.from(groupedBy(moves, ({ mark }) => mark).values(), (own) =>
     own.map(({ meetingId }) => keyOf("seats", meetingId)),

@@ -1,3 +1,6 @@
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { isSame } from "@/lib/kernel/same"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { peopleNamed } from "@/lib/workflows/late-change/rules/record"
 import { isOfTimeOrRoom } from "@/lib/workflows/late-change/schema"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
@@ -39,12 +42,17 @@ export function findLateSeats(
   return seats
 }
 
+function isDrawn({ seatId, row, label }: Chart["seats"][number], hall: ReturnType<typeof hallOfChart>): boolean {
+  const seat = hall && hallGeometry(hall.description).seats.find(({ id }) => id === seatId)
+  return seat?.rowLabel === row && seat.label === label
+}
+
 /**
  * The published chart with these people as they sit in the draft. Null when one of their seats is somebody else's there. From a chart
  * in another hall it takes only who has no seat.
  */
 export function withSeatsOf(
-  { charts }: PlanPair,
+  { charts, was: published }: PlanPair,
   meetingId: string,
   ids: ReadonlySet<string>,
 ): Chart | null | undefined {
@@ -56,6 +64,9 @@ export function withSeatsOf(
     const seated = new Set(drafted.map(({ participationId }) => participationId))
     return { ...was, seats: was.seats.filter(({ participationId: id }) => !ids.has(id) || seated.has(id)) }
   }
+  // A chair that was added or renumbered since is not on the published drawing.
+  if (!isSame(was.layout, is.layout) && !drafted.every((seat) => isDrawn(seat, hallOfChart(published, was))))
+    return null
   const others = was.seats.filter(({ participationId }) => !ids.has(participationId))
   const taken = new Set(others.map(({ seatId }) => seatId))
   return drafted.some(({ seatId }) => taken.has(seatId)) ? null : { ...was, seats: [...others, ...drafted] }

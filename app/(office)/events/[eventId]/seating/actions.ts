@@ -3,10 +3,12 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { arrangeInput, copyPlanInput, createPlanInput, lockInput, movesInput, planInput } from "@/lib/seating/schema"
+import { editLayoutInput, startLayoutInput } from "@/lib/seating/schema/layout"
 import { tableSettingsInput } from "@/lib/seating/schema/table"
 import { arrange } from "@/lib/seating/store/arrange"
 import { clearPlan, deletePlan } from "@/lib/seating/store/clear"
 import { copyPlan } from "@/lib/seating/store/copy"
+import { editLayout, startLayout } from "@/lib/seating/store/layout"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
@@ -25,6 +27,11 @@ export const copyAction = formAction("seating.copy", copyPlanInput, editPlan(cop
 export const deletePlanAction = formAction("seating.delete", planInput, editPlan(deletePlan), () => refresh())
 export const rehallAction = formAction("seating.rehall", planInput, editPlan(moveToHall), () => refresh())
 export const saveTablesAction = formAction("seating.tables", tableSettingsInput, editPlan(setTables), () => refresh())
+// Like moves, edits of the floor plan are shown at once.
+export const editLayoutAction = formAction("seating.layout", editLayoutInput, editPlan(editLayout))
+export const startLayoutAction = formAction("seating.layout.start", startLayoutInput, editPlan(startLayout), () =>
+  refresh(),
+)
 export const seatEverybodyAction = formAction(
   "seating.everybody",
   createPlanInput.partial({ meetingId: true }),

@@ -27,7 +27,7 @@ export default async function SeatPage({ params }: Props) {
   const [words, part] = await Promise.all([ownWords(), ownPlan(delegate)])
   const entry = part?.entries.find((candidate) => candidate.meetingId === meetingId && !candidate.cancelled)
   const view = part && entry && (await seatViews(delegate, link, { ...part, entries: [entry] })).get(meetingId)
-  const hall = part?.version && entry?.seat && (await publishedHall(delegate, part.version.id, entry.seat.hallId))
+  const hall = part?.version && entry?.seat && (await publishedHall(delegate, part.version.id, meetingId))
   if (!part || !entry?.seat || !view || !hall) notFound()
   const { t, changes, locale } = words
   const { zone } = part.event

@@ -2,13 +2,14 @@ import { isPlaceholder } from "@/lib/core/people/rules/entry-kind"
 import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { CardChoice, CardFact } from "../../schema/cards"
 import { groupToldApart, meetingOf, type Paper, peopleById, representedUnit, seatWords } from "../paper"
 
 /** The contents of all cards of one meeting, in walking order; null without seats. */
 export function cardFacts(paper: Paper, meetingId: string, { part, posts }: CardChoice): CardFact[] | null {
   const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   if (!meetingOf(paper, meetingId) || !seating || !hall) return null
   const people = peopleById(paper)
   const taken = new Map(seating.seats.map((seat) => [seat.seatId, seat]))

@@ -2,6 +2,7 @@ import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { inView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry } from "@/lib/core/venues/schema"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { DocumentInput } from "../../schema"
 import { assemblyOn, meetingOf, type Paper } from "../paper"
@@ -42,7 +43,7 @@ const lastRowWords = (paper: Paper, row: FoldedRows): string =>
 export function drawnHall(paper: Paper, meetingId: string, { view, section, format }: ChartChoice): DrawnHall | null {
   const meeting = meetingOf(paper, meetingId)
   const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   if (!meeting || !seating || !hall) return null
   const whole = hallGeometry(hall.description)
   const { companions = [] } = seating

@@ -1,4 +1,5 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { DocumentInput } from "../../schema"
 import type { CardFact } from "../../schema/cards"
 import type { PrintedContents } from "../../schema/printed"
@@ -20,7 +21,7 @@ export function seatsOn(paper: Paper, meetingId: string, kind: string, section: 
   const people = peopleById(paper)
   const seats = seatsOf(paper, meetingId)
   const seating = paper.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(paper.plan, seating)
   const inSection =
     section === "" || !hall
       ? null

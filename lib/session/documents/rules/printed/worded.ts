@@ -1,5 +1,6 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { CardFact, StaleCards } from "../../schema/cards"
 import { groupToldApart, type Paper, peopleById, seatWords } from "../paper"
 
@@ -14,7 +15,7 @@ export function translateCards(
   { print, remove }: StaleCards,
 ): StaleCards {
   const seating = kept.plan.seating.find((candidate) => candidate.meetingId === meetingId)
-  const hall = kept.plan.halls.find((candidate) => candidate.id === seating?.hallId)
+  const hall = hallOfChart(kept.plan, seating)
   const seats = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.id, seatName(seat)]) : [])
   const worded = <Held extends { seatId: string; seat: string }>(card: Held): Held => {
     const name = seats.get(card.seatId)

@@ -5,7 +5,7 @@ import type { TablePerson, TableSettings, TableWish, tableSettingsInput } from "
 
 /** The server actions of the page of tables. */
 export type TableActions = Pick<SeatingActions, "move" | "lock" | "turn"> & {
-  save: (input: z.input<typeof tableSettingsInput>) => Promise<Outcome<null>>
+  save: (input: z.input<typeof tableSettingsInput>) => Promise<Outcome<unknown>>
 }
 
 export type TablesData = {

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "SeatingPlan" ADD COLUMN     "layout" JSONB;
