@@ -3,21 +3,28 @@ import { createRequire } from "node:module"
 import path from "node:path"
 import { productRoot } from "./root"
 
-/** The fonts named in the templates. They come from npm packages, never from the system. */
-const SANS = "noto-sans-sc/400Regular/NotoSansSC_400Regular.ttf"
-const SANS_BOLD = "noto-sans-sc/700Bold/NotoSansSC_700Bold.ttf"
-const SERIF = "noto-serif-sc/400Regular/NotoSerifSC_400Regular.ttf"
-const SERIF_BOLD = "noto-serif-sc/700Bold/NotoSerifSC_700Bold.ttf"
-/** Names in the scripts of minorities. */
-const SCRIPTS = [
-  "noto-naskh-arabic/400Regular/NotoNaskhArabic_400Regular.ttf",
-  "noto-naskh-arabic/700Bold/NotoNaskhArabic_700Bold.ttf",
-  "noto-serif-tibetan/400Regular/NotoSerifTibetan_400Regular.ttf",
-  "noto-serif-tibetan/700Bold/NotoSerifTibetan_700Bold.ttf",
-  "noto-sans-mongolian/400Regular/NotoSansMongolian_400Regular.ttf",
-] as const
+/**
+ * The families of each face, as templates/page.typ lists them. They come from npm packages, never from the system. Noto Sans
+ * includes Devanagari. Korean is last because it is large: a font is opened only when those before it lack a character.
+ */
+const SCRIPTS = ["Noto Naskh Arabic", "Noto Serif Tibetan", "Noto Sans Mongolian", "Noto Sans Thai", "Noto Sans KR"]
+const FAMILIES = {
+  sans: ["Noto Sans", "Noto Sans SC", "Noto Sans Hebrew", ...SCRIPTS],
+  serif: ["Noto Serif", "Noto Serif SC", "Noto Serif Devanagari", "Noto Serif Hebrew", ...SCRIPTS],
+} as const
+type Face = keyof typeof FAMILIES
+type Weight = "400Regular" | "700Bold"
+const WITHOUT_BOLD = "Noto Sans Mongolian"
 
-const pathOf = (face: string): string => path.join(productRoot(), "node_modules/@expo-google-fonts", face)
+function fileOf(family: string, wanted: Weight = "400Regular"): string {
+  const weight = family === WITHOUT_BOLD ? "400Regular" : wanted
+  const folder = path.join(productRoot(), "node_modules/@expo-google-fonts", family.toLowerCase().replaceAll(" ", "-"))
+  return path.join(folder, weight, `${family.replaceAll(" ", "")}_${weight}.ttf`)
+}
+
+/** The bundled files of a face in one weight: the Latin font, the Chinese font, then those of other scripts. */
+export const faceFiles = (face: Face, weight?: Weight): string[] =>
+  FAMILIES[face].map((family) => fileOf(family, weight))
 
 /** The library is loaded only now: most commands that could need it never do, and it takes a tenth of a second. */
 export function openFont(file: string) {
@@ -38,56 +45,53 @@ export const officeFamilies = (): string[] =>
     }
   })
 
-/** Absolute paths of the fonts for printing. Only those the templates use, because each takes 10–15 MB to open. */
+/** Absolute paths of the fonts for printing. Only those the templates use, because a Chinese one takes 10–15 MB to open. */
 export const printFontFiles = (): string[] => [
-  ...[SANS, SANS_BOLD, SERIF_BOLD, SERIF, ...SCRIPTS].map(pathOf),
+  ...new Set([
+    ...faceFiles("sans"),
+    ...faceFiles("sans", "700Bold"),
+    ...faceFiles("serif"),
+    ...faceFiles("serif", "700Bold"),
+  ]),
   ...officeFonts(),
 ]
 
 /** The font in which a Chinese font is drawn that somebody's PDF names and does not embed. */
-export const standInFontFile = (face: "sans" | "serif"): string => pathOf(face === "sans" ? SANS : SERIF)
+export const standInFontFile = (face: Face): string => fileOf(face === "sans" ? "Noto Sans SC" : "Noto Serif SC")
 
 /** The fonts in which a name is looked for when it is drawn into a picture, in this order. */
-export const letteringFontFiles = (): string[] => [...[SANS, ...SCRIPTS].map(pathOf), ...officeFonts()]
+export const letteringFontFiles = (): string[] => [...faceFiles("sans"), ...officeFonts()]
 
 /** Code points a font can draw. */
 type Coverage = { has(codePoint: number): boolean }
 
 const PLANES = 0x40000
+/** Closes a font's table of characters, and has no glyph. */
+const END_OF_TABLE = 0xffff
 /** Cards are printed in serif, all other papers in sans. */
-const FACES = { all: [SANS, SERIF_BOLD], sans: [SANS], serif: [SERIF_BOLD] } as const
-export type PrintFace = keyof typeof FACES
-const coverages = new Map<PrintFace, Coverage>()
+export type PrintFace = Face | "all"
+const coverages = new Map<string, Coverage>()
 
-/**
- * Characters present in all of `files`, or in one of `others`. A bit set takes 32 KB; a set of 30,000 numbers would take
- * far more.
- */
-function common(files: readonly string[], others: readonly string[]): Coverage {
-  const counts = new Uint8Array(PLANES)
-  const count = (file: string, add: number): void => {
-    for (const codePoint of openFont(file).characterSet)
-      if (codePoint < PLANES) counts[codePoint] = Math.min(files.length, (counts[codePoint] ?? 0) + add)
-  }
-  for (const file of files) count(file, 1)
-  for (const file of others) count(file, files.length)
+/** The characters of one font, read once. A bit set takes 32 KB; a set of 30,000 numbers would take far more. */
+function coverageOfFile(file: string): Coverage {
+  const known = coverages.get(file)
+  if (known) return known
   const bits = new Uint8Array(PLANES / 8)
-  for (let codePoint = 0; codePoint < PLANES; codePoint++) {
-    const byte = codePoint >> 3
-    if (counts[codePoint] === files.length) bits[byte] = (bits[byte] ?? 0) | (1 << (codePoint & 7))
-  }
-  return { has: (codePoint) => codePoint < PLANES && ((bits[codePoint >> 3] ?? 0) & (1 << (codePoint & 7))) !== 0 }
+  for (const codePoint of openFont(file).characterSet)
+    if (codePoint < PLANES && codePoint !== END_OF_TABLE)
+      bits[codePoint >> 3] = (bits[codePoint >> 3] ?? 0) | (1 << (codePoint & 7))
+  const coverage: Coverage = { has: (codePoint) => ((bits[codePoint >> 3] ?? 0) & (1 << (codePoint & 7))) !== 0 }
+  coverages.set(file, coverage)
+  return coverage
 }
 
 /**
- * The characters that the print fonts can draw: every one of them, or those of one face. Read from
- * the fonts on first use (about 0.1 s), then cached.
+ * The characters that one face can draw, or that both can. A font is read when the first character is looked for in it
+ * (about 0.05 s for a Chinese one).
  */
 export function printFontCoverage(face: PrintFace = "all"): Coverage {
-  const known = coverages.get(face)
-  if (known) return known
-  // One weight of each family is enough: the others have the same characters.
-  const coverage = common(FACES[face].map(pathOf), [...SCRIPTS.map(pathOf), ...officeFonts()])
-  coverages.set(face, coverage)
-  return coverage
+  const faces: readonly Face[] = face === "all" ? ["sans", "serif"] : [face]
+  // One weight of each family is enough: the other has the same characters.
+  const lists = faces.map((one) => [...faceFiles(one), ...officeFonts()])
+  return { has: (codePoint) => lists.every((files) => files.some((file) => coverageOfFile(file).has(codePoint))) }
 }

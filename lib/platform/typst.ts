@@ -11,7 +11,7 @@ let compiler: NodeCompiler | undefined
 /** The office's own fonts, as JSON for the templates. */
 let fonts = "[]"
 
-/** One compiler per process: it holds the fonts (50 MB, mapped once) and compiles synchronously. */
+/** One compiler per process: it holds the fonts (70 MB, mapped once) and compiles synchronously. */
 function theCompiler(): NodeCompiler {
   if (compiler) return compiler
   fonts = JSON.stringify(officeFamilies())
@@ -68,12 +68,23 @@ export const renderInPieces = async (template: string, pieces: readonly unknown[
 export const renderSvg = (template: string, data: unknown): string =>
   compiled([{ template, data }], (typst, args) => compactSvg(typst.plainSvg(args)))
 
+/** Decides whether digits and punctuation come from the Chinese or the Latin font. Data without a head, such as a letter's, is Chinese. */
+function languageOfFile([first]: readonly DocumentPart[]): string {
+  const data = first?.data as { readonly head?: { readonly lang?: string } } | undefined
+  return data?.head?.lang ?? "zh"
+}
+
 function compiled<T>(parts: readonly DocumentPart[], make: (typst: NodeCompiler, args: CompileDocArgs) => T): T {
   const typst = theCompiler()
   try {
     return make(typst, {
       mainFilePath: path.join(productRoot(), "lib/session/documents/templates/document.typ"),
-      inputs: { parts: JSON.stringify(parts), fonts, series: usesLetterPaper() ? "letter" : "iso" },
+      inputs: {
+        parts: JSON.stringify(parts),
+        fonts,
+        lang: languageOfFile(parts),
+        series: usesLetterPaper() ? "letter" : "iso",
+      },
     })
   } catch (error) {
     throw new Error(`Template ${parts.map(({ template }) => template).join(", ")} does not compile`, { cause: error })

@@ -85,6 +85,8 @@ const UNREAD = [
   /^node_modules\/next\/dist\/compiled\/(?:next-devtools|react-dom-experimental|react-server-dom-[a-z]+-experimental)\//,
   /^node_modules\/next\/dist\/compiled\/next-server\/.*(?:\.dev\.js|experimental)/,
   /^lib\/generated\/prisma\/source\//,
+  // Sample pictures of fonts.
+  /^node_modules\/@expo-google-fonts\/.*\.png$/,
   // Other databases.
   /^node_modules\/@prisma\/client\/runtime\/.*(?:mysql|sqlite|sqlserver|cockroachdb)/,
   // Other builds and the sources of what is loaded.

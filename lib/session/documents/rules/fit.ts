@@ -35,10 +35,15 @@ const LONG_WORD = 4
 export const isSetAsLatin = (name: string, assembly?: Assembly): boolean =>
   !traitsOf(assembly).followsCongressRules && /\p{Script=Latin}/u.test(name) && !/\p{Script=Han}/u.test(name)
 
+const OTHER_ALPHABETS = /[\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Hebrew}\p{sc=Devanagari}\p{sc=Thai}]/u
+/** Names in these alphabets are wrapped like Latin ones, and no card condenses them. */
+const isSetInWords = (name: string, assembly?: Assembly): boolean =>
+  isSetAsLatin(name, assembly) || OTHER_ALPHABETS.test(name)
+
 /** The parts between which a name may be broken: after a dot, at a space, in the middle of a long word without either. */
 function partsOf(name: string, assembly?: Assembly): string[] {
   const parts = name
-    .split(isSetAsLatin(name, assembly) ? /(?<=\S[·-])(?! )| +/u : /(?<=·)| +/u)
+    .split(isSetInWords(name, assembly) ? /(?<=\S[·-])(?! )| +/u : /(?<=·)| +/u)
     .filter((part) => part !== "")
   if (parts.length > 1 || !/^\p{Script=Han}+$/u.test(name)) return parts
   const characters = [...name]
@@ -103,7 +108,7 @@ export function fitCard(name: string, box: { width: number; height: number } = A
   const full = Math.min(box.height, box.width / 3)
   const ways = nameLines(name, "serif", assembly).map(({ lines, width }) => {
     const high = Math.min(full, box.height / (lines.length + LINE_GAP * (lines.length - 1)))
-    return { lines, ...fitLine(Math.max(width, 1), box.width, high, isSetAsLatin(name, assembly) ? 1 : MIN_SCALE) }
+    return { lines, ...fitLine(Math.max(width, 1), box.width, high, isSetInWords(name, assembly) ? 1 : MIN_SCALE) }
   })
   const [oneLine] = ways
   const best =

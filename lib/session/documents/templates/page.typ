@@ -1,31 +1,34 @@
-// What all documents share: fonts, ink, the line at the foot of every page. A page has one typeface: documents are set in
-// sans, cards in serif. The others draw the scripts of minorities, and the office's own fonts the characters that ours lack.
+// What all documents share: fonts, ink, the line at the foot of every page. Documents are set in sans, cards in serif.
+// Each is a list of fonts, as in lib/platform/fonts.ts. The office's own fonts draw the characters that ours lack.
 // No font of the machine ever steps in (fallback: false).
-#let scripts = ("Noto Naskh Arabic", "Noto Serif Tibetan", "Noto Sans Mongolian", ..json(bytes(sys.inputs.fonts)))
-// The Chinese fonts lack letters such as Ł, and compose ř with its accent in the wrong place. Two of the other fonts have them.
-// The first font sets the height of empty lines, so these come first only in documents that need them.
-#let extended-latin = regex("[\u{104}-\u{17f}\u{218}-\u{21b}]")
-#let for-extended-latin(name) = if sys.inputs.parts.contains(extended-latin) { ((name: name, covers: extended-latin),) } else { () }
-#let sans = (..for-extended-latin("Noto Sans Mongolian"), "Noto Sans SC", ..scripts)
-#let serif = (..for-extended-latin("Noto Serif Tibetan"), "Noto Serif SC", ..scripts)
-// Uyghur, Kazakh and Kyrgyz names in Arabic script: the words from the first such letter to the last.
-#let arabic-run = "\\p{Arabic}(?:[^（]*\\p{Arabic})?\\p{M}*"
-#let starts-arabic = regex("^\\p{Arabic}")
-#let is-right-to-left(name) = name.contains(starts-arabic)
-// Names are set with a narrow dot and narrow quotes, as measured in rules/fit.ts; lines are separated by "\n". quotes
-// in Latin names are narrow only in text that is not Chinese.
+#let scripts = ("Noto Naskh Arabic", "Noto Serif Tibetan", "Noto Sans Mongolian", "Noto Sans Thai", "Noto Sans KR", ..json(bytes(sys.inputs.fonts)))
+// A Chinese document takes digits, spaces and punctuation from the Chinese font, but no Latin, Greek or Cyrillic letters: that
+// font lacks many and misplaces their accents. In a document without an opening ‘, every ’ is an apostrophe.
+#let apostrophe = if "‘" in sys.inputs.parts { "" } else { "’" }
+#let not-letters = regex("[^A-Za-z\u{c0}-\u{d6}\u{d8}-\u{f6}\u{f8}-\u{2bc}\u{300}-\u{52f}\u{1e00}-\u{1fff}" + apostrophe + "]")
+#let by-language(latin, chinese) = if sys.inputs.lang == "zh" { ((name: chinese, covers: not-letters), latin) } else { (latin, chinese) }
+#let sans = (..by-language("Noto Sans", "Noto Sans SC"), "Noto Sans Hebrew", ..scripts)
+#let serif = (..by-language("Noto Serif", "Noto Serif SC"), "Noto Serif Devanagari", "Noto Serif Hebrew", ..scripts)
+// Names in Arabic or Hebrew script: the words from the first such letter to the last. An apostrophe may stand for a geresh.
+#let rtl-letter = "[\\p{Arabic}\\p{Hebrew}]"
+#let rtl-run = rtl-letter + "(?:[^（(]*" + rtl-letter + ")?[\\p{M}'’]*"
+#let starts-rtl = regex("^" + rtl-letter)
+#let is-right-to-left(name) = name.contains(starts-rtl)
+// Names are set with a narrow dot and narrow quotes, as measured in rules/fit.ts; lines are separated by "\n". The quotes of
+// the Chinese fonts are narrow only in text that is not Chinese.
+#let latin-quote = regex("’|[‘“]\\p{Latin}|\\p{Latin}”")
 #let of-name(name) = {
   let line(words) = if is-right-to-left(words) { text(dir: rtl, words) } else { words }
   let words = name.replace(" ", "\u{a0}").split("\n").map(line).join(linebreak())
-  if "’" in name { text(lang: "en", features: ("halt", "pwid"), words) } else { text(features: ("halt",), words) }
+  if name.contains(latin-quote) { text(lang: "en", features: ("halt", "pwid"), words) } else { text(features: ("halt",), words) }
 }
 // Scripts that reach far below their line: Arabic, Tibetan, Mongolian.
 #let is-deep(name) = name.contains(regex("[\u{600}-\u{6ff}\u{f00}-\u{fff}\u{1800}-\u{18af}]"))
 // A name in a column: broken after a dot, at a space or before a bracket, never inside a part. Boxes follow each other
-// from left to right, so words in Arabic script share one.
+// from left to right, so words that read from right to left share one.
 #let person(name) = {
   set text(bottom-edge: "descender") if is-deep(name)
-  name.matches(regex(arabic-run + "|\\s+|（[^）]*）|[^\\s·（]+·?|·")).map(part => if part.text.trim() == "" { [ ] } else if part.text.starts-with("（") { box(part.text) } else if is-right-to-left(part.text) { box(text(dir: rtl, part.text.replace("·", "·\u{200b}"))) } else { part.text.replace("-", "-\n").split("\n").map(piece => box(of-name(piece))).join() }).join()
+  name.matches(regex(rtl-run + "|\\s+|（[^）]*）|[^\\s·（]+·?|·")).map(part => if part.text.trim() == "" { [ ] } else if part.text.starts-with("（") { box(part.text) } else if is-right-to-left(part.text) { box(text(dir: rtl, part.text.replace("·", "·\u{200b}"))) } else { part.text.replace("-", "-\n").split("\n").map(piece => box(of-name(piece))).join() }).join()
 }
 // Never broken inside. Without the joiners, which have no width, a box narrows the brackets and commas at its ends.
 #let whole(words) = box("\u{2060}" + words + "\u{2060}")

@@ -67,7 +67,7 @@
   )
 })
 
-// As large as fits beside the code, wrapped at spaces and hyphens. Only the serif face has all accented letters in bold.
+// As large as fits beside the code, wrapped at spaces and hyphens.
 #let latin-name(name) = layout(room => {
   let styled(size, body) = text(font: serif, weight: "bold", size: size * 1pt, par(leading: 0.4em, body))
   let parts = name.replace("-", "- ").split()
@@ -83,7 +83,7 @@
     stack(
       spacing: 4mm,
       text(size: 12pt, weight: "bold", fill: seal, card.title),
-      if card.name.contains(regex("^\\p{Latin}")) { latin-name(card.name) } else { text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)) },
+      if card.name.contains(regex("^[\\p{Latin}\\p{Greek}\\p{Cyrillic}\\p{Hebrew}\\p{Devanagari}\\p{Thai}]")) { latin-name(card.name) } else { text(size: if card.name.clusters().len() > 5 { 13pt } else { 22pt }, weight: "bold", person(card.name)) },
       text(size: 9pt, card.line),
     ),
     align(center, stack(spacing: 2.5mm, ..if card.qr == "" { (text(size: 20pt, weight: "bold", card.code),) } else { (image(bytes(card.qr), format: "svg", width: 26mm), text(size: 8pt, card.code)) })),

@@ -23,8 +23,9 @@ export async function takeNumber(
 
 /** Refuses letter_unprintable with the characters of the text that no font has. */
 export function checkPrintable(paper: LetterPaper): Outcome<null> {
+  const coverage = printFontCoverage()
   const names = [...new Set(JSON.stringify({ ...paper, tables: [] }))].filter(
-    (sign) => !printFontCoverage().has(sign.codePointAt(0) ?? 0),
+    (sign) => !coverage.has(sign.codePointAt(0) ?? 0),
   )
   return names.length > 0 ? refuse({ code: "letter_unprintable", names }) : accept(null)
 }
