@@ -71,3 +71,35 @@ export async function pixelsOf(svg: string, { width, height, format }: Pixels): 
   const picture = sharp(Buffer.from(sized)).flatten({ background: "#ffffff" })
   return (format === "png" ? picture.png() : picture.jpeg({ quality: 92 })).toBuffer()
 }
+
+/** `pixels`: blue, green, red and an unused byte for each. */
+export type Bitmap = { readonly pixels: Uint8Array; readonly width: number; readonly height: number }
+
+/**
+ * An uploaded picture or a bitmap as WebP: upright, on white, without metadata, and no longer than `side` pixels. Null if it is
+ * damaged or has more than `megapixels`.
+ */
+export async function shrinkPicture(
+  source: Uint8Array | Bitmap,
+  { side, megapixels }: { readonly side: number; readonly megapixels: number },
+): Promise<{ bytes: Uint8Array<ArrayBuffer>; width: number; height: number } | null> {
+  const { default: sharp } = await import("sharp")
+  const picture =
+    "pixels" in source
+      ? sharp(source.pixels, { raw: { width: source.width, height: source.height, channels: 4 } })
+          .removeAlpha()
+          .recomb([
+            [0, 0, 1],
+            [0, 1, 0],
+            [1, 0, 0],
+          ])
+      : sharp(source, { limitInputPixels: megapixels * 1e6 })
+          .rotate()
+          .flatten({ background: "#ffffff" })
+  const shrunk = await picture
+    .resize(side, side, { fit: "inside", withoutEnlargement: true })
+    .webp({ quality: 80 })
+    .toBuffer({ resolveWithObject: true })
+    .catch(() => null)
+  return shrunk && { bytes: new Uint8Array(shrunk.data), width: shrunk.info.width, height: shrunk.info.height }
+}

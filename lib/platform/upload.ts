@@ -14,6 +14,7 @@ const PICTURES = ["jpg", "jpeg", "png", "webp"]
 const KINDS = {
   pdf: ["pdf"],
   picture: PICTURES,
+  drawing: ["pdf", ...PICTURES],
   document: ["pdf", "ofd", "docx", "xlsx", "pptx", "doc", "xls", "ppt", "wps", "et", "dps", ...PICTURES],
 } as const
 

@@ -16,8 +16,10 @@ import {
   travelInput,
   venueInput,
 } from "@/lib/core/venues/schema"
+import { namedLayoutInput, renameLayoutInput } from "@/lib/core/venues/schema/named-layout"
 import { deleteHall, saveHall } from "@/lib/core/venues/store/hall"
 import { importVenues } from "@/lib/core/venues/store/import"
+import { deleteNamedLayout, renameNamedLayout } from "@/lib/core/venues/store/named-layouts"
 import { saveRoom } from "@/lib/core/venues/store/room"
 import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
 import { readSketchFile } from "@/lib/core/venues/store/sketch"
@@ -34,6 +36,8 @@ export const copyRoomAction = formAction("room.copy", copyRoomInput, copyRoom, (
 export const deleteRoomAction = formAction("room.delete", saveRoomInput, deleteRoom, () => refresh())
 export const setTravelAction = formAction("travel.set", travelInput, setTravel, () => refresh())
 export const deleteHallAction = formAction("hall.delete", saveRoomInput, deleteHall, () => refresh())
+export const renameLayoutAction = formAction("layout.rename", renameLayoutInput, renameNamedLayout, () => refresh())
+export const deleteLayoutAction = formAction("layout.delete", namedLayoutInput, deleteNamedLayout, () => refresh())
 
 export const saveHallAction = formAction(
   "hall.save",

@@ -42,3 +42,8 @@ export type HallActions = {
   deleteHall: Action<{ roomId: string }, null>
   readSketch: Action<{ file: File }, SketchRead>
 }
+
+export type NamedLayoutActions = {
+  rename: Action<{ id: string; name: string }, null>
+  remove: Action<{ id: string }, null>
+}

@@ -6,6 +6,7 @@ import { classNames } from "@/components/ui/class-names"
 import { type Direction, neighbourSeat } from "@/lib/core/venues/rules/neighbours"
 import { type HallView, inView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import type { Detail } from "./detail"
 import { HallFurniture } from "./hall-furniture"
 import { px, py } from "./scale"
 import { spokenSeat } from "./seat-layer"
@@ -35,6 +36,8 @@ type Props = {
   multiple?: boolean
   /** The index of the fixture being moved. */
   chosenFixture?: number
+  /** How much each seat shows. */
+  detail?: Detail
   className?: string
 }
 
@@ -51,6 +54,7 @@ export function SeatMap({
   onActive,
   multiple,
   chosenFixture,
+  detail = "name",
   className,
 }: Props) {
   const t = useTranslations("venues")
@@ -128,6 +132,7 @@ export function SeatMap({
           seat={seat}
           look={seats[seat.id]}
           prefix={prefix}
+          detail={detail}
           spoken={names ? spokenSeat(names.get(seat.id) ?? "", seats[seat.id]) : undefined}
           active={focused && seat === current}
         />

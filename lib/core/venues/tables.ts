@@ -13,11 +13,12 @@ import {
   of,
   perhaps,
   personal,
+  prose,
   texts,
   unmoved,
   whole,
 } from "@/lib/kernel/tables/columns"
-import { planTable } from "@/lib/kernel/tables/table"
+import { localTable, planTable } from "@/lib/kernel/tables/table"
 import { hallDescription } from "./schema"
 
 export const venueTables = {
@@ -60,5 +61,13 @@ export const venueTables = {
       updatedAt: unmoved(instant),
     },
     { belongsTo: "office", unique: [["roomId"]], comesWith: ["roomId"] },
+  ),
+  NamedLayout: planTable(
+    { id, roomId: of("Room"), name: label(named), description: asStored(prose(hallDescription)) },
+    { belongsTo: "office", unique: [["roomId", "name"]], comesWith: ["roomId"] },
+  ),
+  FloorPicture: localTable(
+    { roomId: of("Room") },
+    { belongsTo: "office", key: ["id", "roomId"], internal: "id bytes addedAt" },
   ),
 }

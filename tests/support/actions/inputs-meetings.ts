@@ -50,6 +50,8 @@ export const meetingInputs: Record<string, Trial> = {
     allowedFor: VENUE_KEEPERS,
   },
   deleteHallAction: { input: { roomId }, allowedFor: VENUE_KEEPERS, mayRefuse: ["hall_in_use"] },
+  renameLayoutAction: { input: { id: roomId, name: "宴会" }, allowedFor: VENUE_KEEPERS, mayRefuse: ["no_such_layout"] },
+  deleteLayoutAction: { input: { id: roomId }, allowedFor: VENUE_KEEPERS, mayRefuse: ["no_such_layout"] },
   readSketchAction: {
     input: { file: new File(["主席台,,\n\n1,2,,3,4\n1,2,,3,4\n"], "大会议室.csv") },
     allowedFor: VENUE_KEEPERS,

@@ -21,6 +21,8 @@ import { MOST_ROWS as MOST_IMPORTED } from "@/lib/core/meetings/rules/import/lis
 import { NAME_LIMIT } from "@/lib/core/people/schema"
 import { KEPT_ROWS_MB } from "@/lib/core/undo-steps/schema/removed"
 import { MAX_ROW, MAX_SEATS } from "@/lib/core/venues/rules/check/limits"
+import { MAX_NAMED_LAYOUTS } from "@/lib/core/venues/schema/named-layout"
+import { SPARE_PICTURES } from "@/lib/core/venues/store/floor-pictures"
 import { MOST_WEBHOOKS } from "@/lib/core/webhooks/schema/inputs"
 import { MOST_IMPORTED_RECORDS } from "@/lib/day/absence-rules/schema/inputs"
 import { MOST_SHIFTS } from "@/lib/day/duty/store/write"
@@ -57,6 +59,7 @@ import { MAX_CELLS as MAX_POSTED_CELLS, POSTED_LIMITS } from "@/lib/platform/xls
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/schedule/bookings/schema"
 import { MOST_AT_ONCE } from "@/lib/schedule/conflicts/rules/crowds"
 import { MOST_PAST_SEATS } from "@/lib/seating/rules/rotation/import/list"
+import { MAX_PICTURE_MB, MAX_PICTURE_MEGAPIXELS, STORED_PICTURE_SIDE } from "@/lib/seating/schema/layout"
 import { LARGEST_SCAN_MB } from "@/lib/session/letters/schema/scan"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/session/letters/store/letters"
 import { MOST as MOST_WORDING } from "@/lib/session/proofreading/store"
@@ -201,6 +204,12 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       size: `${TASK_FILE_LIMITS.limitMb} MB each; by personal link ${TASK_FILE_LIMITS.linkMb} MB for a person and event`,
       rows: `${TASK_FILE_LIMITS.most} for a task`,
     },
+    {
+      input: "The venue's plan under a floor plan: PNG, JPEG, WebP, or the first page of a PDF",
+      size: `${MAX_PICTURE_MB} MB, ${MAX_PICTURE_MEGAPIXELS} megapixels; stored with at most ${STORED_PICTURE_SIDE} pixels a side`,
+      rows: `a room keeps ${SPARE_PICTURES} unused ones for undo`,
+    },
+    { input: "Saved layouts", rows: `${MAX_NAMED_LAYOUTS} for a room` },
     {
       input: "Photographs of an incident",
       size: `${LARGEST_PHOTO_MB} MB each`,

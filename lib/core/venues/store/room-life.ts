@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
+import { inTransaction, type Tx } from "@/lib/platform/db"
 import { plainUsage } from "../queries/usage"
 import { openVenues, type VenuesRefusal } from "./open"
 
@@ -17,7 +17,18 @@ export type RoomLifeRefusal =
       readonly titles: readonly string[]
     }
 
-/** Copies a room within its venue, including its hall. Refusals: not_allowed, no_such_room, room_name_taken. */
+async function copyLayouts(tx: Tx, fromRoomId: string, roomId: string): Promise<void> {
+  const layouts = await tx.namedLayout.findMany({ where: { roomId: fromRoomId }, orderBy: { id: "asc" } })
+  await tx.namedLayout.createMany({
+    data: layouts.map(({ name, description }) => ({ roomId, name, description: description ?? {} })),
+  })
+  await tx.$executeRaw`
+    INSERT INTO "FloorPicture" (id, "roomId", bytes, "addedAt") SELECT id, ${roomId}, bytes, "addedAt" FROM "FloorPicture"
+    WHERE "roomId" = ${fromRoomId} AND id IN (
+      SELECT description #>> '{floorPlan,picture,id}' FROM "NamedLayout" WHERE "roomId" = ${roomId})`
+}
+
+/** Copies a room within its venue, including its hall and its named layouts. Refusals: not_allowed, no_such_room, room_name_taken. */
 export const copyRoom = (
   actor: Actor,
   input: { roomId: string; name: string },
@@ -41,6 +52,7 @@ export const copyRoom = (
         ...(hall ? { hall: { create: { name: hall.name, description: hall.description ?? {} } } } : {}),
       },
     })
+    await copyLayouts(tx, room.id, made.id)
     await writeAudit(tx, actor, {
       action: "room.copy",
       subject: { kind: "room", id: made.id, title: `${venue.name} ${name}` },
@@ -50,7 +62,7 @@ export const copyRoom = (
   })
 
 /**
- * Deletes a room and its hall. Refusals: not_allowed, no_such_room, room_in_use with the numbers of meetings, holds and
+ * Deletes a room with its layouts. Refusals: not_allowed, no_such_room, room_in_use with the numbers of meetings, holds and
  * seating plans, and the titles the actor may see.
  */
 export const deleteRoom = (actor: Actor, input: { roomId: string }): Promise<Outcome<null, RoomLifeRefusal>> =>

@@ -11,6 +11,7 @@ import { deriveStates } from "@/lib/core/meeting-state/store"
 import { rewriteHolds } from "@/lib/core/meetings/store/holds"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { dropMissingPictures } from "@/lib/core/venues/store/floor-pictures"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
@@ -70,6 +71,7 @@ async function matchExisting(tx: Tx, actor: Actor, tables: FileTables) {
       erasedOnLeaveIds: row.erasedOnLeaveIds.filter((id) => !knownPlaces.has(id)),
     })),
     RoomConfirmation: tables.RoomConfirmation.filter(({ roomId }) => !known.has(roomId)),
+    NamedLayout: tables.NamedLayout.filter(({ roomId }) => !known.has(roomId)),
     SeatHistory: tables.SeatHistory.filter(({ personId }) => !known.has(personId)),
     TravelTime: tables.TravelTime.filter(
       ({ fromVenueId, toVenueId }) => !known.has(fromVenueId) || !known.has(toVenueId),
@@ -164,6 +166,8 @@ export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next:
       )
       if (!written.ok) return written
     }
+    const newRoomIds = tables.Room.map(({ id }) => id).filter((id) => !existing.has(id))
+    await dropMissingPictures(tx, event.id, newRoomIds)
     // Files of earlier releases hold no states of meetings, only the records that show them.
     if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
     if (event.kind !== "visit" && (await isCopyShared(tx, file.tables.Event[0]?.id ?? "")))

@@ -4,6 +4,7 @@ import { createFeedAction, revokeFeedAction } from "@/app/(office)/feeds/actions
 import { FeedDialog } from "@/components/core/feeds/feed-dialog"
 import { KeptLines } from "@/components/core/imports/kept-lines"
 import { HallEditor } from "@/components/core/venues/hall-editor"
+import { NamedLayouts } from "@/components/core/venues/named-layouts"
 import { RoomFacts } from "@/components/core/venues/room-facts"
 import { DoorLinks } from "@/components/schedule/bookings/door-links"
 import { SeatMap } from "@/components/seating/seat-map/seat-map"
@@ -13,6 +14,7 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { hallOf } from "@/lib/core/venues/queries/halls"
+import { loadNamedLayouts } from "@/lib/core/venues/queries/named-layouts"
 import { keptOfRooms, roomFor } from "@/lib/core/venues/queries/rooms"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
@@ -21,7 +23,9 @@ import { baseUrl } from "@/lib/platform/base-url"
 import {
   createDoorLinkAction,
   deleteHallAction,
+  deleteLayoutAction,
   readSketchAction,
+  renameLayoutAction,
   revokeDoorLinkAction,
   saveHallAction,
 } from "../../actions"
@@ -37,9 +41,10 @@ export default async function RoomPage({ params }: Params) {
   const actor = await requireActor()
   const { roomId } = await params
   const calendar = { kind: "ROOM", subjectId: roomId } as const
-  const [room, hall, editable, doors, feeds, t] = await Promise.all([
+  const [room, hall, layouts, editable, doors, feeds, t] = await Promise.all([
     roomFor(actor, roomId),
     hallOf(actor, roomId),
+    loadNamedLayouts(actor, roomId),
     canEditVenues(actor),
     feedLinksOf(actor, { kind: "DOOR", subjectId: roomId }),
     feedLinksOf(actor, calendar),
@@ -79,6 +84,14 @@ export default async function RoomPage({ params }: Params) {
           )}
         </Panel>
       )}
+      {layouts.length > 0 ? (
+        <div className="mt-4">
+          <NamedLayouts
+            layouts={layouts}
+            actions={editable ? { rename: renameLayoutAction, remove: deleteLayoutAction } : null}
+          />
+        </div>
+      ) : null}
       {doors ? (
         <div className="mt-4" id="links">
           <DoorLinks
