@@ -68,8 +68,12 @@ function glyphLettering(glyph: Glyph, font: Font, rows: number): Lettering {
 
 /** The characters of names recur, so each is drawn once. */
 const drawn = new Recent<Lettering[]>(4000)
-/** Chinese and Latin characters stand alone. The letters of these scripts change with their neighbours. */
-const PIECES = /[\p{sc=Arabic}\p{sc=Tibetan}\p{sc=Mongolian}]+|./gu
+/**
+ * Chinese and Latin characters stand alone. The letters of these scripts change with their neighbours, and Arabic and Hebrew
+ * words follow each other from right to left.
+ */
+const PIECES =
+  /[\p{sc=Arabic}\p{sc=Hebrew}]+(?: [\p{sc=Arabic}\p{sc=Hebrew}]+)*|[\p{sc=Tibetan}\p{sc=Mongolian}\p{sc=Devanagari}\p{sc=Thai}]+|./gu
 
 function pieceLettering(piece: string, rows: number): Lettering[] {
   const font = fontWith(piece)

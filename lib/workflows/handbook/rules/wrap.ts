@@ -1,8 +1,9 @@
 import { titleWords } from "@/lib/kernel/official/title"
 import { ems } from "@/lib/session/documents/rules/fit"
 
-/** What is not broken: a Latin word or a figure, or one character, each with the signs that must not begin or end a line. */
-const UNBROKEN = /[（(“《]?(?:[\p{Script=Latin}\p{Script=Arabic}\d:.'’]+|.\p{M}*)[，。、；：）”》！？·,;)–-]* */gu
+/** What is not broken: a word in an alphabet or a figure, or one character, each with the signs that must not begin or end a line. */
+const UNBROKEN =
+  /[（(“《]?(?:[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Devanagari}\p{sc=Thai}\p{sc=Hangul}\p{M}\d:.'’]+|.\p{M}*)[，。、；：）”》！？·,;)–-]* */gu
 
 /** A word of up to so many characters stays whole. A longer one would leave too much of a line empty. */
 const SHORT_WORD = 7
@@ -18,7 +19,7 @@ function piecesOf(paragraph: string, width: number): string[] {
     else words.push([piece])
   const fits = (text: string): boolean => ems(text.trimEnd()) <= width
   return words.flatMap((word) =>
-    fits(word.join("")) ? word.join("") : word.flatMap((piece) => (fits(piece) ? piece : [...piece])),
+    fits(word.join("")) ? word.join("") : word.flatMap((piece) => (fits(piece) ? piece : piece.split(/(?!\p{M})/u))),
   )
 }
 
