@@ -60,15 +60,15 @@ export function setUnitSeat(paper: Paper, person: Participant, seat: Size): Seat
   const room = { width: area.width / BOLD[script], height: area.height / 2 }
   const unit = unitBelow(paper, person)
   const largest = Math.min(usual * UNIT_PART, LARGEST_UNIT, Math.max(USUAL_UNIT, across / EMS.unit))
-  const withNameOf = (points: number): Required<SeatText> => {
+  const withNameOf = (points: number, width = area.width): Required<SeatText> => {
     const name = setName(spacedName(person.name), room, points, paper.assembly)
     const rest = area.height - (name.name.split("\n").length * LINE * name.size) / POINTS_PER_MM
-    return { ...name, unit: fitUnit(unit, { ...area, height: rest }, largest) }
+    return { ...name, unit: fitUnit(unit, { width, height: rest }, largest) }
   }
   const text = withNameOf(usual)
-  // A long name gives up some of its size before its unit becomes hard to read.
+  // A long name gives up some of its size, and the seat half of its side margins, before the unit becomes hard to read.
   return text.unit.size < SMALLEST_LEGIBLE && usual > SMALLEST_LATIN
-    ? withNameOf(Math.max(SMALLEST_LATIN, usual * UNIT_PART))
+    ? withNameOf(Math.max(SMALLEST_LATIN, usual * UNIT_PART), area.width * 1.02)
     : text
 }
 
