@@ -92,6 +92,6 @@ function coverageOfFile(file: string): Coverage {
 export function printFontCoverage(face: PrintFace = "all"): Coverage {
   const faces: readonly Face[] = face === "all" ? ["sans", "serif"] : [face]
   // One weight of each family is enough: the other has the same characters.
-  const lists = faces.map((one) => [...faceFiles(one), ...officeFonts()])
+  const lists = faces.map((name) => [...faceFiles(name), ...officeFonts()])
   return { has: (codePoint) => lists.every((files) => files.some((file) => coverageOfFile(file).has(codePoint))) }
 }

@@ -29,6 +29,7 @@ test("the product's list has what is copied, compiled in or made into data, and 
     "@prisma/client": "files",
     nodemailer: "files",
     sharp: "files",
+    "@expo-google-fonts/noto-sans-kr": "files",
     "@base-ui/react": "compiled",
     "@floating-ui/dom": "compiled",
     "@fontsource-variable/noto-serif-sc": "compiled",

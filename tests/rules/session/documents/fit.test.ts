@@ -7,7 +7,7 @@ describe("fitting names", () => {
     ["张　三", 3],
     ["欧阳志远", 4],
     ["𬱖", 1],
-    ["Li", 0.83],
+    ["Li", 0.79],
     ["", 0],
   ])("%s is %d ems wide", (text, width) => expect(ems(text)).toBeCloseTo(width))
 

@@ -87,7 +87,7 @@ describe("with the longest names and posts", () => {
     const pages = await textOf(pdf)
     expect(pages.length).toBeGreaterThan(0)
     expect(pages.flatMap(collisions)).toEqual([])
-    const family = of[0] === "name-cards" ? /^NotoSerifSC/ : /^NotoSansSC/
+    const family = of[0] === "name-cards" ? /^NotoSerif(?:SC)?-/ : /^NotoSans(?:SC)?-/
     expect((await fontsOf(pdf)).filter((font) => !family.test(font))).toEqual([])
   })
 

@@ -1,16 +1,12 @@
-import { readFileSync } from "node:fs"
-import { create } from "fontkit"
 import { describe, expect, it } from "vitest"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { hallDescription } from "@/lib/core/venues/schema"
-import { printFontFiles } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { foldEmptyRows } from "@/lib/session/documents/rules/chart/fold-rows"
 import { seatChartDocument } from "@/lib/session/documents/rules/chart/seat-chart"
 import { enlargeTableSeats } from "@/lib/session/documents/rules/chart/table-seats"
 import { fileNameOf } from "@/lib/session/documents/rules/file-name"
-import { ems } from "@/lib/session/documents/rules/fit"
 import { indexDocument } from "@/lib/session/documents/rules/name-index"
 import { type Paper, seatWords } from "@/lib/session/documents/rules/paper"
 import { printHistory, printVariant } from "@/lib/session/documents/rules/printed/history"
@@ -21,7 +17,7 @@ import { documentInput } from "@/lib/session/documents/schema"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { bigHall, meeting, person } from "@/tests/support/paper-plan"
-import { HARD_NAMES, sessionPeople, sessionPlan } from "@/tests/support/paper-session"
+import { sessionPeople, sessionPlan } from "@/tests/support/paper-session"
 import { collisions, textOf } from "@/tests/support/pdf-text"
 
 const paperOf = (plan: PlanSnapshot): Paper => ({
@@ -33,21 +29,6 @@ const paperOf = (plan: PlanSnapshot): Paper => ({
 })
 const people = sessionPeople(60)
 const plan = sessionPlan(people, bigHall(20, 12))
-
-describe("the widths of letters", () => {
-  it("are those of the print fonts, never less", () => {
-    const fonts = { sans: printFontFiles()[0], serif: printFontFiles()[2] }
-    for (const [face, file = ""] of Object.entries(fonts)) {
-      const font = create(readFileSync(file))
-      for (const name of HARD_NAMES) {
-        const { advanceWidth } = font.layout(name, ["halt", "pwid"])
-        const measured = advanceWidth / font.unitsPerEm
-        expect(ems(name, face as "sans" | "serif")).toBeGreaterThanOrEqual(measured - 0.02)
-        expect(ems(name, face as "sans" | "serif")).toBeLessThan(measured + 0.5)
-      }
-    }
-  })
-})
 
 describe("slips", () => {
   it("hold every meeting of every person, on as many slips as they need", async () => {

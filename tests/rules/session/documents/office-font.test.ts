@@ -29,10 +29,11 @@ async function printed(name: string): Promise<string[]> {
 }
 
 it("the office's own font draws what ours lack, and nothing else", async () => {
-  const before = (await import("@/lib/platform/fonts")).printFontCoverage()
+  const before = (await import("@/lib/platform/fonts")).printFontCoverage("serif")
   const own = create(readFileSync(FONT)).characterSet.find((code) => code > 0x2000 && !before.has(code)) ?? 0
   expect(own).toBeGreaterThan(0)
-  expect(await printed(`王${String.fromCodePoint(own)}`)).toEqual(["NotoSerifSC-Bold"])
+  // The Latin font draws the box.
+  expect(await printed(`王${String.fromCodePoint(own)}`)).toEqual(["NotoSerifSC-Bold", "NotoSerif-Bold"])
   vi.resetModules()
   vi.stubEnv("HUIWU_FONTS", FONT)
   expect((await import("@/lib/platform/fonts")).printFontCoverage().has(own)).toBe(true)
