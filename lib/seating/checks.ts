@@ -50,6 +50,11 @@ const CHECKS: Readonly<Record<Code, Check>> = {
   blocks_not_rotated: check("warning"),
   last_rows_again: check("warning"),
   empty_in_front: check("warning"),
+  party_split: check("warning"),
+  not_at_listed_table: check("warning"),
+  listed_table_missing: check("warning"),
+  listed_table_too_small: check("warning"),
+  stranger_at_reserved_table: check("warning"),
 }
 
 /** The severity of a single case. Violations of weighed requirements are at most warnings. */

@@ -14,7 +14,7 @@ import type { RequirementsDto } from "./schema/requirements"
 
 export { type SeatReason, seatReason } from "./schema/reason"
 
-import { tableSettings } from "./schema/table"
+import { type Diet, type TableSettings, tableSettings } from "./schema/table"
 
 /** Who sits on the 主席台: by the kind of the meeting, or set by hand. */
 export const ROSTRUM_MODES = ["byKind", "executive", "presidium", "leaders", "chairs", "empty"] as const
@@ -105,6 +105,12 @@ export type SeatHallInput = {
   locked: readonly SeatTaken[]
   /** 要求. Inactive ones are ignored. */
   constraints?: readonly Constraint[]
+  /** The plan's decisions about its tables. */
+  tables?: TableSettings
+  /** By participation id. Where they are not known, nobody is newly seated at a table for a diet. */
+  diets?: ReadonlyMap<string, Diet>
+  /** The seats before this run. People without a table of their own name keep the one that they have. */
+  current?: readonly SeatTaken[]
 }
 
 export type SeatHallResult = {
@@ -149,6 +155,13 @@ export type SeatingFinding = {
   | { code: "blocks_not_rotated"; session: number; count: number; delegation: string }
   | { code: "last_rows_again"; count: number; name: string; session: number }
   | { code: "empty_in_front"; count: number; onStage: "yes" | "no" }
+  | { code: "party_split"; names: ListValue }
+  /** `table`: as the list writes it. `names`: the first few of the `count` people. */
+  | { code: "not_at_listed_table"; table: string; count: number; names: ListValue }
+  | { code: "listed_table_missing"; table: string; count: number }
+  | { code: "listed_table_too_small"; table: string; count: number; seats: number }
+  /** `table`: its name, or else its number. */
+  | { code: "stranger_at_reserved_table"; table: string; count: number; names: ListValue }
   | ConstraintFinding
 )
 

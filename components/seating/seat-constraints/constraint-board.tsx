@@ -16,6 +16,7 @@ import { ConstraintRow } from "./constraint-row"
 import { InfeasibleNote } from "./infeasible-note"
 import { OFFERED, TEMPLATES } from "./templates"
 import type { SaveConstraints } from "./types"
+import { useConstraintWords } from "./use-constraint-words"
 
 const OF_CONGRESS: readonly string[] = ["headsInFront", "votingSeats", "tellers"]
 
@@ -57,6 +58,7 @@ export function ConstraintBoard({
   const assembly = useAssembly()
   const offered = OFFERED.filter((kind) => ASSEMBLIES[assembly].followsCongressRules || !OF_CONGRESS.includes(kind))
   const plan = useMemo(() => openedConstraints(sent), [sent])
+  const { furniture } = useConstraintWords(plan)
   const [open, setOpen] = useState<Open>(null)
   const newId = useId()
   const router = useRouter()
@@ -72,7 +74,10 @@ export function ConstraintBoard({
   const add = (
     <Menu
       label={t("add")}
-      entries={offered.map((kind) => ({ label: t(`kinds.${kind}`, { assembly }), onSelect: () => begin(kind) }))}
+      entries={offered.map((kind) => ({
+        label: t(`kinds.${kind}`, { assembly, furniture }),
+        onSelect: () => begin(kind),
+      }))}
     />
   )
   const addUsual = (

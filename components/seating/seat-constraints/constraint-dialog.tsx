@@ -27,7 +27,7 @@ export function ConstraintDialog({
   onClose: () => void
   onSave: (constraint: Constraint) => void
 }) {
-  const { t, assembly, sentence } = useConstraintWords(plan)
+  const { t, assembly, furniture, sentence } = useConstraintWords(plan)
   const [value, setValue] = useState(start)
   const complete = isComplete(value)
   return (
@@ -36,7 +36,9 @@ export function ConstraintDialog({
       wide
       onClose={onClose}
       title={
-        number === null ? t("form.new", { kind: t(`kinds.${value.kind}`, { assembly }) }) : t("form.edit", { number })
+        number === null
+          ? t("form.new", { kind: t(`kinds.${value.kind}`, { assembly, furniture }) })
+          : t("form.edit", { number })
       }
       lead={<span aria-live="polite">{complete ? sentence(value) : t("form.incomplete")}</span>}
       footer={

@@ -3,7 +3,7 @@
 import { Picker } from "@/components/core/directory/picker"
 import { SelectField, TextField } from "@/components/ui/field"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
-import { type Constraint, NEAR_TARGETS } from "@/lib/seating/schema/constraint"
+import { type Constraint, isBetweenPeople, NEAR_TARGETS } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
 import { TickList } from "./tick-list"
 import { useConstraintWords } from "./use-constraint-words"
@@ -14,7 +14,7 @@ type Props = { plan: ConstraintsDto; value: Constraint; onChange: (value: Constr
 
 /** The fields for one kind of requirement. */
 export function KindFields({ plan, value, onChange }: Props) {
-  const { t, assembly } = useConstraintWords(plan)
+  const { t, assembly, furniture } = useConstraintWords(plan)
   const figure = (label: string, now: number, least: number, most: number, set: (figure: number) => void) => (
     <TextField
       label={label}
@@ -64,7 +64,7 @@ export function KindFields({ plan, value, onChange }: Props) {
       </>
     )
   }
-  if (value.kind === "together" || value.kind === "apart") {
+  if (isBetweenPeople(value)) {
     return (
       <>
         <Picker
@@ -74,7 +74,7 @@ export function KindFields({ plan, value, onChange }: Props) {
           value={value.people}
           onChange={(chosen) => onChange({ ...value, people: chosen.map(({ id }) => id) })}
         />
-        {value.kind === "apart"
+        {value.kind === "apart" && furniture !== "tables"
           ? figure(t("form.distance"), value.distance, 1, 20, (distance) => onChange({ ...value, distance }))
           : null}
       </>

@@ -9,6 +9,7 @@ export const TEMPLATES: { readonly [K in ConstraintKind]: Omit<Extract<Constrain
   zone: { ...HEAD, kind: "zone", who: EMPTY_WHO, where: EMPTY_WHERE },
   keepOut: { ...HEAD, kind: "keepOut", who: EMPTY_WHO, where: EMPTY_WHERE },
   near: { ...HEAD, weight: 50, kind: "near", who: EMPTY_WHO, target: "aisle", within: 0 },
+  nextTo: { ...HEAD, kind: "nextTo", people: [] },
   together: { ...HEAD, kind: "together", people: [] },
   apart: { ...HEAD, kind: "apart", people: [], distance: 1 },
   reserve: { ...HEAD, weight: 50, kind: "reserve", groups: [], seats: 1 },
@@ -34,6 +35,7 @@ export function isComplete(constraint: Constraint): boolean {
       return someone(constraint.who) && somewhere(constraint.where)
     case "near":
       return someone(constraint.who)
+    case "nextTo":
     case "together":
     case "apart":
       return constraint.people.length > 1

@@ -32,6 +32,10 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
   const tableOf = lazily(() => new Map(plan.tables.map((table) => [table.id, table.label])))
   const areaOf = lazily(() => new Map(plan.seats.map((seat) => [seat.area, seat.sectionName])))
 
+  // "together" and "apart" mean one thing at tables and another in rows.
+  const atTables = plan.tables.length > 0 ? plan.seats.filter(({ table }) => table !== undefined).length : 0
+  const furniture = atTables === 0 ? "rows" : atTables === plan.seats.length ? "tables" : "both"
+
   const listed = (words: readonly string[], more: "andMore" | "andMorePeople" = "andMore"): string =>
     words.length > SHOWN
       ? t(more, { names: words.slice(0, SHOWN).join(t("comma")), count: words.length })
@@ -80,10 +84,11 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
         return t(`sentences.${constraint.kind}`, { who: who(constraint.who), where: where(constraint.where) })
       case "near":
         return t("sentences.near", { who: who(constraint.who), target: constraint.target, within: constraint.within })
+      case "nextTo":
       case "together":
-        return t("sentences.together", { people: people(constraint.people) })
+        return t(`sentences.${constraint.kind}`, { people: people(constraint.people), furniture })
       case "apart":
-        return t("sentences.apart", { people: people(constraint.people), distance: constraint.distance })
+        return t("sentences.apart", { people: people(constraint.people), distance: constraint.distance, furniture })
       case "reserve":
         return t("sentences.reserve", { groups: groups(constraint.groups), seats: constraint.seats, assembly })
       case "contiguous":
@@ -105,5 +110,5 @@ export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups
     const named = proof.code === "block_too_small" ? groups(ids) : ids.length > 0 ? people(ids) : "none"
     return t(`facts.${proof.code}`, { people: 0, seats: 0, steps: 0, ...figures, names: named })
   }
-  return { t, assembly, name, people, who, where, seat, sentence, fact, listed }
+  return { t, assembly, furniture, name, people, who, where, seat, sentence, fact, listed }
 }

@@ -1,4 +1,4 @@
-import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
+import { mayEditArea, mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -153,7 +153,8 @@ export async function arrangePreview(
   if (!access || !situation?.hall || !situation.plan) return null
   const { plan, hall, participants } = situation
   const input = engineInput(situation, hall.geometry, access.event.settings, settings)
-  const result = seatHall(input)
+  // A preview of the tables for a diet would show who has it.
+  const result = seatHall(maySeePersonalData(actor, access.membership) ? input : { ...input, diets: undefined })
   const after = arrangedSeats(plan, input, result).all
   const moves = movesBetween(plan.seats, after)
   const nameOf = new Map(participants.map((person) => [person.id, person.name]))

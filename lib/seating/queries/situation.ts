@@ -2,6 +2,7 @@ import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
+import { needsFrom } from "@/lib/core/people/rules/needs"
 import type { Participant } from "@/lib/core/people/schema"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -9,6 +10,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
 import { type SeatingSituation, situationsOf } from "../rules/situation"
 import { planState } from "../schema"
+import type { Diet } from "../schema/table"
 import { type ReasonsOf, type SeatSelection, storedSeats } from "./stored-seats"
 
 const withHall = {
@@ -77,5 +79,21 @@ export async function situationsIn(
     reasonsOf,
     seatsOf && selectSeats(rows, seatsOf),
   )
-  return situationsOf(chosen, { participants, presence, plans: rows, halls, taken }, meetingId !== null)
+  const situations = situationsOf(chosen, { participants, presence, plans: rows, halls, taken }, meetingId !== null)
+  if (seatsOf || !situations.some(({ plan }) => plan?.tables.diets.length)) return situations
+  const diets = await loadDiets(tx, eventId)
+  return situations.map((situation) => ({ ...situation, diets }))
+}
+
+async function loadDiets(tx: Tx, eventId: string): Promise<Map<string, Diet>> {
+  const rows = await tx.participation.findMany({
+    where: { eventId, diet: { not: "" } },
+    select: { id: true, diet: true },
+  })
+  const diets = new Map<string, Diet>()
+  for (const row of rows) {
+    const { diet } = needsFrom(row.diet)
+    if (diet) diets.set(row.id, diet)
+  }
+  return diets
 }

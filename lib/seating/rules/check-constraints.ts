@@ -1,5 +1,5 @@
 import type { SeatingFinding } from "../schema"
-import type { Constraint } from "../schema/constraint"
+import { type Constraint, isBetweenPeople } from "../schema/constraint"
 import { type Asked, askedOf } from "./constraints/asked"
 import { blockOf } from "./constraints/breaches"
 import { judgeConstraints } from "./constraints/judge"
@@ -74,8 +74,7 @@ export function excusedFromOrder({ constraints, company, rules }: Asked): Readon
   const excused = new Set<string>()
   if (constraints.length === 0) return excused
   for (const constraint of constraints) {
-    if (constraint.kind === "together" || constraint.kind === "apart")
-      for (const id of constraint.people) excused.add(id)
+    if (isBetweenPeople(constraint)) for (const id of constraint.people) excused.add(id)
   }
   const sizes = new Map<string, number>()
   for (const person of company.people) sizes.set(blockOf(person), (sizes.get(blockOf(person)) ?? 0) + 1)

@@ -9,6 +9,7 @@ import { asRequired, checkConstraints } from "./check-constraints"
 import { checkDelegations } from "./check-delegations"
 import { checkLeaders } from "./check-leaders"
 import { checkStage } from "./check-stage"
+import { checkParties, checkTableClaims } from "./check-tables"
 import { askedOf } from "./constraints/asked"
 import { hallIndex } from "./constraints/hall-index"
 import { checkBlocks } from "./rotation/check-blocks"
@@ -67,6 +68,8 @@ export function checkSeating(plan: PlanToCheck): SeatingFinding[] {
   const asked = constraints.length > 0 ? askedOf(plan, constraints) : null
   findings.push(
     ...checkRanks(plan, sitting),
+    ...checkParties(plan, sitting),
+    ...checkTableClaims(plan, sitting),
     ...checkLeaders(plan, sitting, asked?.rules ?? []),
     ...(plan.geometry.tables.length > 0
       ? atTables(plan, sitting)

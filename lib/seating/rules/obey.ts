@@ -1,5 +1,5 @@
 import type { SeatGiven, SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../schema"
-import type { Constraint, ConstraintVerdict } from "../schema/constraint"
+import { type Constraint, type ConstraintVerdict, isBetweenPeople } from "../schema/constraint"
 import { type PlacedPeople, placedOf } from "./constraints/placed"
 import { withReasons, zonedReason } from "./constraints/reasons"
 import type { SeatRule } from "./constraints/seat-rules"
@@ -56,11 +56,7 @@ export function obeyConstraints(fields: ObeyInput): Obeyed {
 /** Who stays on their accessible seat: everybody but those whom a hard requirement may have to move. No wish outweighs it. */
 function keepAccessible({ assignments, constraints, rules }: ObeyInput, { index }: PlacedPeople): string[] {
   const isHard = ({ weight }: Constraint): boolean => weight === "hard"
-  const bound = new Set(
-    constraints
-      .filter(isHard)
-      .flatMap((hard) => (hard.kind === "together" || hard.kind === "apart" ? hard.people : [])),
-  )
+  const bound = new Set(constraints.filter(isHard).flatMap((hard) => (isBetweenPeople(hard) ? hard.people : [])))
   const mayStay = ({ participationId: id, seatId }: SeatGiven): boolean =>
     !bound.has(id) &&
     rules.every(

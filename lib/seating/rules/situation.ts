@@ -20,7 +20,7 @@ import {
   seatingSettings,
 } from "../schema"
 import { type Constraint, storedConstraints } from "../schema/constraint"
-import type { TableSettings } from "../schema/table"
+import type { Diet, TableSettings } from "../schema/table"
 import { attendingOf } from "./attending"
 import { withClosed } from "./closed-seats"
 import { openHolds } from "./hold"
@@ -58,6 +58,8 @@ export type SeatingSituation = {
   /** The hall of the meeting's room. */
   roomHallId: string | null
   plan: StoredPlan | null
+  /** By participation id; read only for a plan with a table for a diet. Personal data. */
+  diets?: ReadonlyMap<string, Diet>
 }
 
 type HallRow = { readonly id: string; readonly name: string; readonly description: unknown }
@@ -184,6 +186,8 @@ export function engineInput(
     settings,
     customs,
     constraints: plan?.constraints ?? [],
+    ...(plan && { tables: plan.tables, current: plan.seats }),
+    ...(situation.diets && { diets: situation.diets }),
   }
   return { ...input, locked: keptSeats(plan, input) }
 }

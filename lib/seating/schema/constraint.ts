@@ -61,6 +61,7 @@ export const CONSTRAINT_KINDS = [
   "noLoneSeat",
   "votingSeats",
   "tellers",
+  "nextTo",
 ] as const
 
 const head = {
@@ -91,7 +92,9 @@ export const constraint = z.discriminatedUnion("kind", [
   kind("reserve", { groups: z.array(idInput).max(200).default([]), seats: z.number().int().min(1).max(50) }),
   /** At most `within` seats from an aisle, a door … (0 = directly at it). */
   kind("near", { who, target: z.enum(NEAR_TARGETS), within: z.number().int().min(0).max(40).default(0) }),
-  /** Side by side in a row, or at one table. */
+  /** On neighbouring seats, in any order: around a table, along one side of it, or in a row. */
+  kind("nextTo", { people: people.min(2).max(24) }),
+  /** At one table, on any of its chairs. In rows, side by side. */
   kind("together", { people: people.min(2).max(24) }),
   /** At least `distance` seats apart (halls), or at different tables. */
   kind("apart", { people: people.min(2).max(200), distance: z.number().int().min(1).max(20).default(1) }),
@@ -104,6 +107,13 @@ export const constraint = z.discriminatedUnion("kind", [
 ])
 export type Constraint = z.output<typeof constraint>
 export type ConstraintKind = Constraint["kind"]
+
+/** True for a constraint about where its people sit relative to each other. */
+export const isBetweenPeople = (
+  rule: Constraint,
+): rule is Extract<Constraint, { kind: "nextTo" | "together" | "apart" }> =>
+  rule.kind === "nextTo" || rule.kind === "together" || rule.kind === "apart"
+
 export const constraints = z
   .array(constraint)
   .max(500)

@@ -2,13 +2,12 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
-import { seatHall } from "../rules/seat-hall"
-import { arrangedSeats } from "../rules/shared-hall"
+import { seatAnew } from "../rules/seat-rest"
 import { engineInput } from "../rules/situation"
-import type { ArrangeInput } from "../schema"
+import type { ArrangeInput, SeatingSettings, StepDone } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
-import { openPlan } from "./open"
+import { type OpenPlan, openPlan } from "./open"
 import { auditMoves, planData } from "./write"
 import { writeSeats } from "./write-seats"
 
@@ -29,18 +28,29 @@ export async function arrangeSeats(
 ): Promise<Outcome<Arranged, SeatingRefusal>> {
   const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
-  const { situation, hall, plan, event } = opened.value
-  const input = engineInput(situation, hall.geometry, event.settings, fields.settings)
-  const result = seatHall(input)
-  const { kept, placed, all } = arrangedSeats(plan, input, result)
+  const { seated, unseated } = await writeArrangement(tx, actor, opened.value, fields.settings, seatAnew)
+  return accept({ seated, unseated })
+}
+
+/** Seats an opened plan with `seat`, and stores seats and settings as one undo step. */
+export async function writeArrangement(
+  tx: Tx,
+  actor: Actor,
+  opened: OpenPlan,
+  settings: SeatingSettings,
+  seat: typeof seatAnew,
+): Promise<StepDone & Arranged> {
+  const { situation, hall, plan, event } = opened
+  const result = seat(plan, engineInput(situation, hall.geometry, event.settings, settings))
+  const { kept, placed, unseated } = result
   await tx.seatAssignment.deleteMany({
-    where: { planId: plan.id, participationId: { notIn: kept.map((seat) => seat.participationId) } },
+    where: { planId: plan.id, participationId: { notIn: kept.map(({ participationId }) => participationId) } },
   })
   await writeSeats(tx, plan.id, placed)
-  const data = planData(plan, fields.settings, result)
+  const data = planData(plan, settings, result)
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
-  const moves = movesBetween(plan.seats, all)
-  await auditMoves(tx, actor, opened.value, "seating.arrange", moves, { settings: fields.settings })
-  await keepWhole(tx, actor, opened.value, "seating.arrange", moves, data)
-  return accept({ seated: all.length, unseated: result.unseated.length })
+  const moves = movesBetween(plan.seats, [...kept, ...placed])
+  await auditMoves(tx, actor, opened, "seating.arrange", moves, { settings })
+  const made = await keepWhole(tx, actor, opened, "seating.arrange", moves, data)
+  return { revision: plan.revision + 1, made, seated: kept.length + placed.length, unseated }
 }

@@ -95,6 +95,11 @@ const findings: SeatingFinding[] = [
   { ...about, code: "last_rows_again", count: 3, name: "崔毅", session: 2 },
   { ...about, code: "empty_in_front", count: 1, onStage: "yes" },
   { ...about, code: "empty_in_front", count: 3, onStage: "no" },
+  { ...about, code: "party_split", names: { list: ["崔毅", "王芳"] } },
+  { ...about, code: "not_at_listed_table", table: "4", count: 1, names: { list: ["崔毅"] } },
+  { ...about, code: "listed_table_missing", table: "4", count: 2 },
+  { ...about, code: "listed_table_too_small", table: "4", count: 12, seats: 10 },
+  { ...about, code: "stranger_at_reserved_table", table: "4", count: 1, names: { list: ["崔毅"] } },
   ...CONSTRAINT_KINDS.flatMap((kind): SeatingFinding[] => [
     { ...about, code: "constraint_broken", number: 2, kind, count: 3, people: 3, name: "崔毅" },
     { ...about, code: "constraint_broken", number: 2, kind, count: 1, people: 0, name: "" },

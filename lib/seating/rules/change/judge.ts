@@ -103,6 +103,11 @@ function keyOf(finding: SeatingFinding): string {
       return `${finding.code}/${finding.onStage}`
     case "rotation_not_applied":
       return `${finding.code}/${finding.delegation}`
+    case "not_at_listed_table":
+    case "listed_table_missing":
+    case "listed_table_too_small":
+    case "stranger_at_reserved_table":
+      return `${finding.code}/${finding.table}`
     case "constraint_broken":
       return `${finding.code}/${finding.number}`
     case "without_seat":

@@ -1,6 +1,6 @@
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Seat } from "@/lib/core/venues/schema"
-import { partsOf } from "./hall-index"
+import { partsOf, seatsBeside } from "./hall-index"
 import { countsInBlock, inBlock, type Sitter, type Sitting } from "./placed"
 
 /** A violation: its size (0 = none), the people who cause it, and the seats concerned. */
@@ -63,7 +63,16 @@ export function isLone({ index, takenBy, kept, company }: Sitting, seat: number)
   return left !== undefined && right !== undefined && blockOf(left) === blockOf(right)
 }
 
-/** 相邻: the people outside the largest group of adjacent seats (or the fullest table). */
+/** The people outside the largest group on neighbouring seats. */
+export function notSideBySide({ index, seatOf }: Pick<Sitting, "index" | "seatOf">, ids: readonly string[]): Breach {
+  const seated = ids.filter((id) => seatOf.has(id))
+  const seatNumber = (id: string): number => seatOf.get(id) as number
+  const [largest = []] = partsOf(seated.map(seatNumber), seatsBeside(index))
+  const away = seated.filter((id) => !largest.includes(seatNumber(id)))
+  return away.length === 0 ? KEPT : broken(away, away.map(seatNumber))
+}
+
+/** The people who are not at the fullest table, or in rows outside the largest group of adjacent seats. */
 export function notTogether({ index, seatOf }: Sitting, ids: readonly string[]): Breach {
   const seated = ids.filter((id) => seatOf.has(id))
   const personAt = new Map(seated.map((id) => [seatOf.get(id) as number, id]))

@@ -1,4 +1,6 @@
+import { seatRuns } from "@/lib/core/venues/rules/seat-runs"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { oncePer } from "@/lib/kernel/recent"
 import { OVERLAP } from "../grid"
 
 /** A hall with its seats as indexes into `geometry.seats`, so that rules can count instead of search. */
@@ -66,6 +68,21 @@ export function hallIndex(geometry: HallGeometry): HallIndex {
   known.set(geometry, made)
   return made
 }
+
+/** For each seat, the one or two seats that are next to it. */
+export const seatsBeside = oncePer(({ geometry, at }: HallIndex): HallIndex["around"] => {
+  const beside: number[][] = geometry.seats.map(() => [])
+  for (const { seats, isRing } of seatRuns(geometry)) {
+    const numbers = seats.map(({ id }) => at.get(id) as number)
+    for (const [place, seat] of numbers.entries()) {
+      const next = numbers[isRing ? (place + 1) % numbers.length : place + 1]
+      if (next === undefined) continue
+      beside[seat]?.push(next)
+      beside[next]?.push(seat)
+    }
+  }
+  return beside
+})
 
 /** The rows of all areas in the order of the seats, each from left to right, and the rows of an area by index. */
 function rowsOf(seats: readonly Seat[]): { rows: number[][]; byArea: Map<string, number[][]> } {

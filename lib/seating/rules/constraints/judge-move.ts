@@ -1,7 +1,7 @@
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { SeatMove } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
-import { type Breach, closeTo, headsBehind, isLone, KEPT, notTogether, splitBlock } from "./breaches"
+import { type Breach, closeTo, headsBehind, isLone, KEPT, notSideBySide, notTogether, splitBlock } from "./breaches"
 import type { Sitting } from "./placed"
 import type { Requirements } from "./requirements"
 
@@ -79,6 +79,8 @@ function costNear(
         (sum, group) => sum + inGroup(constraint, sitting, requirements, group).cost,
         0,
       )
+    case "nextTo":
+      return people.some((id) => constraint.people.includes(id)) ? notSideBySide(sitting, constraint.people).cost : 0
     case "together":
       return people.some((id) => constraint.people.includes(id)) ? notTogether(sitting, constraint.people).cost : 0
     case "apart":
@@ -101,6 +103,7 @@ function binds(constraint: Constraint, requirements: Requirements, id: string): 
       return (
         isHead(requirements.personOf.get(id) ?? { duty: "" }) && groupsOf(constraint, requirements, [id]).length > 0
       )
+    case "nextTo":
     case "together":
     case "apart":
       return constraint.people.includes(id)

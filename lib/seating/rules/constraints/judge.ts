@@ -1,6 +1,6 @@
 import type { Constraint, ConstraintKind, ConstraintVerdict } from "../../schema/constraint"
 import { type Asked, askedOf } from "./asked"
-import { type Breach, closeTo, headsBehind, isLone, notTogether, splitBlock } from "./breaches"
+import { type Breach, closeTo, headsBehind, isLone, notSideBySide, notTogether, splitBlock } from "./breaches"
 import { inBlock, membersOf, type PlacedPeople, type PlanToJudge, placedOf } from "./placed"
 import { missingReserves } from "./reserves"
 import type { SeatRule } from "./seat-rules"
@@ -50,6 +50,7 @@ const KINDS: { [K in ConstraintKind]: Judge<K> } = {
         return { cost: missing, people: first ? [first.id] : [], seats: [] }
       }),
     ),
+  nextTo: ({ people }, placed) => notSideBySide(placed, people),
   together: ({ people }, placed) => notTogether(placed, people),
   apart: ({ people, distance }, placed) => {
     const close = people.map((id) => ({ id, others: closeTo(placed, id, people, distance) }))

@@ -1,3 +1,4 @@
+import { isBetweenPeople } from "../../schema/constraint"
 import type { InfeasibleFact } from "../../schema/infeasible"
 import { type ChosenSeats, chosenOf, type Element, type SeatingContext } from "./context"
 import { tooFewSeats } from "./count"
@@ -46,7 +47,7 @@ function tried(context: SeatingContext, chosen: ChosenSeats, budget: Budget): In
   }
   for (const ids of circles(chosen)) {
     const people = context.people.filter(({ id }) => ids.has(id))
-    const own = chosen.constraints.filter((constraint) => constraint.kind === "together" || constraint.kind === "apart")
+    const own = chosen.constraints.filter(isBetweenPeople)
     if (people.length < 2 || people.length > CIRCLE) continue
     const { answer } = searchAll(context, { ...chosen, constraints: own }, people, budget)
     if (answer === "impossible") return { code: "no_arrangement", people: people.length, ids: [...ids] }
@@ -55,6 +56,7 @@ function tried(context: SeatingContext, chosen: ChosenSeats, budget: Budget): In
 }
 
 const STRUCTURAL: ReadonlySet<string> = new Set([
+  "nextTo",
   "together",
   "apart",
   "contiguous",
@@ -67,7 +69,7 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
 function circles({ constraints }: ChosenSeats): Set<string>[] {
   let found: Set<string>[] = []
   for (const constraint of constraints) {
-    if (constraint.kind !== "together" && constraint.kind !== "apart") continue
+    if (!isBetweenPeople(constraint)) continue
     const joined = new Set(constraint.people)
     const others = found.filter((circle) => {
       const meets = constraint.people.some((id) => circle.has(id))

@@ -1,7 +1,8 @@
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SeatTaken } from "../../schema"
-import { headsBehind, notTogether, splitBlock, tooClose } from "../constraints/breaches"
+import { isBetweenPeople } from "../../schema/constraint"
+import { headsBehind, notSideBySide, notTogether, splitBlock, tooClose } from "../constraints/breaches"
 import { judgePlaced } from "../constraints/judge"
 import { membersOf, type PlacedPeople, placedOf } from "../constraints/placed"
 import { type ChosenSeats, domainOf, type SeatingContext } from "./context"
@@ -63,8 +64,7 @@ function inOrder(
 ): string[] {
   const circle = new Map<string, string>()
   for (const constraint of constraints) {
-    if (constraint.kind === "together" || constraint.kind === "apart")
-      for (const id of constraint.people) circle.set(id, circle.get(id) ?? constraint.id)
+    if (isBetweenPeople(constraint)) for (const id of constraint.people) circle.set(id, circle.get(id) ?? constraint.id)
   }
   const home = (person: Participant): string => circle.get(person.id) ?? person.groupId ?? ""
   const size = (person: Participant): number => domains.get(person.id)?.length ?? 0
@@ -105,6 +105,8 @@ function checksBy(
     else if (constraint.kind === "together") {
       for (const id of constraint.people) checks.get(id)?.push(reachOf(constraint.people))
       atLast(constraint.people, (placed) => notTogether(placed, constraint.people).cost === 0)
+    } else if (constraint.kind === "nextTo") {
+      atLast(constraint.people, (placed) => notSideBySide(placed, constraint.people).cost === 0)
     } else if (constraint.kind === "headsInFront") {
       for (const members of membersOf(constraint.groups, context.company).values()) {
         for (const { id } of members) checks.get(id)?.push((placed) => headsBehind(placed, members).cost === 0)
@@ -155,11 +157,7 @@ function likeBefore(
   { constraints, rules, locked }: ChosenSeats,
   { company }: SeatingContext,
 ): Map<string, string> {
-  const circles = new Set(
-    constraints.flatMap((constraint) =>
-      constraint.kind === "together" || constraint.kind === "apart" ? constraint.people : [],
-    ),
-  )
+  const circles = new Set(constraints.flatMap((constraint) => (isBetweenPeople(constraint) ? constraint.people : [])))
   const before = new Map<string, string>()
   const last = new Map<string, string>()
   const signs = new Map<string, string>()

@@ -1,7 +1,7 @@
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { InfeasibleFact } from "../../schema/infeasible"
-import { partsOf } from "../constraints/hall-index"
+import { partsOf, seatsBeside } from "../constraints/hall-index"
 import { membersOf } from "../constraints/placed"
 import { reservesWanted } from "../constraints/reserves"
 import { type ChosenSeats, domainOf, type SeatingContext } from "./context"
@@ -13,8 +13,8 @@ import { type ChosenSeats, domainOf, type SeatingContext } from "./context"
  */
 export function forbiddenByShape(context: SeatingContext, chosen: ChosenSeats): InfeasibleFact | null {
   for (const constraint of chosen.constraints) {
-    if (constraint.kind === "together") {
-      const found = noRun(context, chosen, constraint.people)
+    if (constraint.kind === "together" || constraint.kind === "nextTo") {
+      const found = noRun(context, chosen, constraint)
       if (found) return found
     }
     if (constraint.kind === "contiguous") {
@@ -47,13 +47,17 @@ export function forbiddenByShape(context: SeatingContext, chosen: ChosenSeats): 
   return null
 }
 
-function noRun(context: SeatingContext, chosen: ChosenSeats, people: readonly string[]): InfeasibleFact | null {
+function noRun(
+  context: SeatingContext,
+  chosen: ChosenSeats,
+  { kind, people }: { readonly kind: "together" | "nextTo"; readonly people: readonly string[] },
+): InfeasibleFact | null {
   const ids = people.filter((id) => context.company.personOf.has(id))
   const open = new Set(ids.flatMap((id) => domainOf(context, chosen, id)))
   const { left, right, seats } = context.index
-  let longest = 0
+  let longest = kind === "nextTo" ? (partsOf([...open], seatsBeside(context.index))[0]?.length ?? 0) : 0
   const tables = new Map<string, number>()
-  for (const seat of open) {
+  for (const seat of kind === "together" ? open : []) {
     const table = seats[seat]?.table
     if (table !== undefined) {
       const count = (tables.get(table) ?? 0) + 1

@@ -1,3 +1,4 @@
+import { seatRuns } from "@/lib/core/venues/rules/seat-runs"
 import type { Board } from "./board"
 import { maySit, wayBetween } from "./board"
 import type { Change } from "./score"
@@ -9,12 +10,12 @@ const TRIED = 120
  * become free, own delegation first. Nearby seats of their own delegation are tried first. Null when no step improves
  * the plan.
  */
-export function gather(board: Board, ids: readonly string[]): readonly Change[] | null {
+export function gather(board: Board, ids: readonly string[], isSideBySide = false): readonly Change[] | null {
   const seated = ids.filter((id) => board.placed.seatOf.has(id))
   const movable = seated.filter((id) => !board.fixed.has(id))
   if (seated.length < 2 || movable.length === 0) return null
   let best: { changes: readonly Change[]; gain: number } | null = null
-  for (const window of windowsFor(board, seated)) {
+  for (const window of mostPromising(board, seated, (isSideBySide ? neighbouringSeats : windowsFor)(board, seated))) {
     for (const order of [movable, [...movable].reverse()]) {
       const changes = fill(board, window, order, seated)
       const gain: number = changes ? board.score.gain(changes, best?.gain ?? 0) : 0
@@ -24,11 +25,22 @@ export function gather(board: Board, ids: readonly string[]): readonly Change[] 
   return best?.changes ?? null
 }
 
-/** Groups of adjacent seats (or places at one table) for this number of people, most promising first. */
-function windowsFor({ placed, unitOf, open }: Board, ids: readonly string[]): number[][] {
+/** Every group of neighbouring seats that these people could take. */
+function neighbouringSeats({ placed: { index, takenBy }, open }: Board, ids: readonly string[]): number[][] {
+  return seatRuns(index.geometry)
+    .filter(({ seats }) => seats.length >= ids.length)
+    .flatMap(({ seats, isRing }) => {
+      const numbers = seats.map(({ id }) => index.at.get(id) as number)
+      const line = isRing ? [...numbers, ...numbers] : numbers
+      return numbers.map((_, start) => line.slice(start, start + ids.length))
+    })
+    .filter((window) => window.length === ids.length)
+    .filter((window) => window.every((seat) => open.has(seat) || ids.includes(takenBy[seat] ?? "")))
+}
+
+/** Groups of adjacent seats (or places at one table) for this number of people. */
+function windowsFor({ placed, open }: Board, ids: readonly string[]): number[][] {
   const { index, seatOf, takenBy } = placed
-  const own = new Set(ids.flatMap(unitOf))
-  const home = seatOf.get(ids[0] ?? "") ?? 0
   const windows: number[][] = []
   const tables = new Map<string, number[]>()
   for (const start of [...open, ...ids.flatMap((id) => seatOf.get(id) ?? []).filter((seat) => !open.has(seat))]) {
@@ -47,6 +59,13 @@ function windowsFor({ placed, unitOf, open }: Board, ids: readonly string[]): nu
     if (seats.length >= ids.length)
       windows.push(seats.sort((a, b) => preference(a) - preference(b) || a - b).slice(0, ids.length))
   }
+  return windows
+}
+
+function mostPromising({ placed, unitOf }: Board, ids: readonly string[], windows: readonly number[][]): number[][] {
+  const { seatOf, takenBy } = placed
+  const own = new Set(ids.flatMap(unitOf))
+  const home = seatOf.get(ids[0] ?? "") ?? 0
   const strangers = (window: readonly number[]): number =>
     window.filter((seat) => takenBy[seat] !== null && !own.has(takenBy[seat] ?? "")).length
   return windows

@@ -1,7 +1,7 @@
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
-import type { Constraint } from "../../schema/constraint"
-import { isLone, notTogether, tooClose } from "../constraints/breaches"
+import { type Constraint, isBetweenPeople } from "../../schema/constraint"
+import { isLone, notSideBySide, notTogether, tooClose } from "../constraints/breaches"
 import { membersOf, type PlacedPeople } from "../constraints/placed"
 import type { SeatRule } from "../constraints/seat-rules"
 import { type Block, blockCosts, type Touched } from "./block-costs"
@@ -13,7 +13,7 @@ export type Change = { id: string; to: number }
 export const HARD = 1_000_000
 export const weightOf = ({ weight }: Constraint): number => (weight === "hard" ? HARD : weight)
 
-type Circle = { ids: readonly string[]; weight: number; distance: number }
+type Circle = { ids: readonly string[]; weight: number; distance: number; isSideBySide: boolean }
 
 /** Computes the cost of changes, looking only at what they affect. */
 export type Score = {
@@ -45,9 +45,9 @@ export function scoreOf(placed: PlacedPeople, constraints: readonly Constraint[]
   for (const constraint of constraints) {
     const weight = weightOf(constraint)
     if (constraint.kind === "noLoneSeat") lone += weight
-    if (constraint.kind === "together" || constraint.kind === "apart") {
+    if (isBetweenPeople(constraint)) {
       const distance = constraint.kind === "apart" ? constraint.distance : 0
-      const circle = { ids: constraint.people, weight, distance }
+      const circle = { ids: constraint.people, weight, distance, isSideBySide: constraint.kind === "nextTo" }
       for (const id of constraint.people) push(distance > 0 ? apart : together, id, circle)
     }
     if (constraint.kind === "contiguous" || constraint.kind === "headsInFront") {
@@ -87,7 +87,8 @@ export function scoreOf(placed: PlacedPeople, constraints: readonly Constraint[]
       total += alone(id) + tooNear(id, movers)
       for (const circle of together.get(id) ?? []) circles.add(circle)
     }
-    for (const { ids, weight } of circles) total += weight * notTogether(placed, ids).cost
+    for (const { ids, weight, isSideBySide } of circles)
+      total += weight * (isSideBySide ? notSideBySide : notTogether)(placed, ids).cost
     if (lone > 0) for (const seat of seats) if (isLone(placed, seat)) total += lone
     return total
   }

@@ -51,6 +51,9 @@ export const STEPS: { [K in ConstraintKind]: Step<K> | null } = {
   votingSeats: bySeat,
   tellers: bySeat,
   reserve: null,
+  nextTo: (board, { people }, _, take) => {
+    take(gather(board, people, true), people)
+  },
   together: (board, { people }, _, take) => {
     take(gather(board, people), people)
   },

@@ -69,7 +69,12 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
 }
 
 /** Older plans have no roles. Leaving out what the duty says keeps an unchanged person equal to theirs. */
-function withChosenRole({ optionIds: _options, guestOfId: _host, ...person }: Participant): Participant {
+function withChosenRole({
+  optionIds: _options,
+  guestOfId: _host,
+  tableName: _table,
+  ...person
+}: Participant): Participant {
   const { groupRole: _, ...others } = person
   return hasChosenRole(person) ? person : others
 }
