@@ -24,6 +24,7 @@ const reads = {
     "standsForId",
     "guestOfId",
     "forUnit",
+    "tableName",
     "category",
     "duty",
     "groupRole",
@@ -93,6 +94,7 @@ function facts(
         ? { entryKind: "placeholder" as const }
         : person.listedUntil && { entryKind: "former" as const }),
       ...(unitOf(person) && { forUnit: unitOf(person) }),
+      ...(person.tableName && { tableName: person.tableName }),
       ...(person.guestOfId && { guestOfId: person.guestOfId }),
       ...(chosen.has(person.id) && {
         optionIds: chosen

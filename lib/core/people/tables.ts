@@ -63,6 +63,7 @@ export const peopleTables = {
       presidiumDuty: label(),
       executiveGroup: label(),
       listNumber: whole,
+      tableName: prose(),
       diet: personal(),
       accessNeeds: personal(),
       wheelchair: personal(flag.schema),

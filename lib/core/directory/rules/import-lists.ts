@@ -5,6 +5,7 @@ const OF_EVENTS = [
   "groupRole",
   "presidiumDuty",
   "executiveGroup",
+  "tableName",
   "diet",
   "accessNeeds",
   "wheelchair",

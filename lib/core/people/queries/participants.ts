@@ -60,6 +60,7 @@ async function readPeople<Field extends keyof GroupedPerson>(
     kinds: Record<string, string> | null
     options: Record<string, string[]> | null
     hosts: Record<string, string> | null
+    tables: Record<string, string> | null
     units: Record<string, string> | null
     endedAt: Date | null
     histories: Record<string, PostHistory> | null
@@ -70,12 +71,13 @@ async function readPeople<Field extends keyof GroupedPerson>(
   const [row] = await tx.$queryRaw<Row[]>`
     SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt",
       json_object_agg(id, host) FILTER (WHERE ${withOptions} AND host IS NOT NULL) AS hosts,
+      json_object_agg(id, "listedTable") FILTER (WHERE ${withOptions} AND "listedTable" <> '') AS tables,
       json_object_agg(id, "forUnit") FILTER (WHERE ${withOptions} AND "forUnit" <> '') AS units,
       json_object_agg(id, options) FILTER (WHERE options IS NOT NULL) AS options,
       json_object_agg(id, "entryKind") FILTER (WHERE "entryKind" IS NOT NULL) AS kinds,
       json_object_agg(id, history) FILTER (WHERE history IS NOT NULL) AS histories
     FROM (
-      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host,
+      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host, place."tableName" AS "listedTable",
         CASE WHEN place."standsForId" IS NULL THEN place."forUnit"
           ELSE (SELECT "forUnit" FROM "Participation" WHERE id = place."standsForId") END AS "forUnit",
         CASE WHEN person."isPlaceholder" THEN 'placeholder' WHEN place."tasksOnly" THEN 'tasksOnly'
@@ -100,6 +102,8 @@ async function readPeople<Field extends keyof GroupedPerson>(
       if (row.options[person.id]) Object.assign(person, { optionIds: row.options[person.id] })
   if (row?.hosts)
     for (const person of people) if (row.hosts[person.id]) Object.assign(person, { guestOfId: row.hosts[person.id] })
+  if (row?.tables)
+    for (const person of people) if (row.tables[person.id]) Object.assign(person, { tableName: row.tables[person.id] })
   if (row?.units)
     for (const person of people) if (row.units[person.id]) Object.assign(person, { forUnit: row.units[person.id] })
   const kinds = row?.kinds

@@ -19,6 +19,7 @@ export const ROSTER_COLUMNS = [
   "presidiumDuty",
   "rank",
   "executiveGroup",
+  "tableName",
   "phone",
   "email",
   "needs",
@@ -30,7 +31,9 @@ export type RosterColumn = (typeof ROSTER_COLUMNS)[number]
 const hasNeeds = (row: RosterPerson): boolean => NEEDS_FIELDS.some((field) => row[field] !== fieldOf(field).blank)
 
 const hasValue = (row: RosterPerson, column: RosterColumn): boolean =>
-  column === "needs" ? hasNeeds(row) : column === "category" || row[column] !== fieldOf(column).blank
+  column === "needs"
+    ? hasNeeds(row)
+    : column === "category" || (row[column] !== undefined && row[column] !== fieldOf(column).blank)
 
 /** The columns in which somebody has a value. The others are filled in through the person's form or an import. */
 export const columnsInUse = (rows: readonly RosterPerson[]): RosterColumn[] =>
@@ -110,6 +113,7 @@ export const ROSTER_ORDER: Readonly<Record<string, (a: RosterPerson, b: RosterPe
   duty: (a, b) => byText(a.duty, b.duty),
   phone: (a, b) => byText(a.phone, b.phone),
   email: (a, b) => byText(a.email, b.email),
+  tableName: ({ tableName: a = "" }, { tableName: b = "" }) => (a && b ? NATURAL.compare(a, b) : byText(a, b)),
   diet: (a, b) => byText(a.diet, b.diet),
   accessNeeds: (a, b) => byText(a.accessNeeds, b.accessNeeds),
   presidiumDuty: (a, b) => byText(a.presidiumDuty, b.presidiumDuty) || (a.rank ?? 1e6) - (b.rank ?? 1e6),

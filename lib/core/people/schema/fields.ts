@@ -9,6 +9,7 @@ export const DIETS = ["", "halal", "vegetarian"] as const
 
 export const NAME_LIMIT = 50
 const TEXT_LIMIT = 200
+const TABLE_NAME_LIMIT = 40
 const NEEDS_LIMIT = 1000
 
 type Field = {
@@ -179,6 +180,15 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 12,
+  },
+  /** The number or name of their table at a meal. Older clients do not send it. */
+  tableName: {
+    ...line(TABLE_NAME_LIMIT),
+    owner: "participation",
+    open: true,
+    bulk: true,
+    width: 16,
+    input: z.string().trim().max(TABLE_NAME_LIMIT).optional(),
   },
   /** A code, or free text. */
   diet: { ...line(NEEDS_LIMIT), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },

@@ -204,6 +204,11 @@ export const PEOPLE_COLUMNS = {
     headings: "执行主席分组|执行主席组|执行主席|执行主席组别|Group of executive chairpersons",
     kind: readBy("一 to 六", readExecutiveGroup),
   },
+  tableName: {
+    headings:
+      "桌号|桌次|桌名|餐桌|餐桌号|用餐桌号|晚宴桌号|Table|Table number|Table no.|Table #|Table name|Dinner table|Table assignment|Assigned table",
+    kind: label(FIELDS.tableName.limit),
+  },
   diet: {
     headings:
       "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",

@@ -167,6 +167,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     listNumber: (cells.name?.names.length === 1 ? cells.listNumber : undefined) ?? position,
     rank: cells.rank?.[at] ?? null,
     executiveGroup: cells.executiveGroup ?? "",
+    tableName: cells.tableName ?? "",
     diet: allOf("diet") || dietInRemark(remark),
     accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),

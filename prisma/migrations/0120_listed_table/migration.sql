@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Participation" ADD COLUMN     "tableName" TEXT NOT NULL DEFAULT '';
