@@ -21,14 +21,19 @@ async function seatView(
   const mark = hall && place && seatMark(hall, place.id)
   if (!seat || !hall || !place || !mark) return null
   const room = tableRoom(hall, () => true)
+  // A congress has a rostrum also where none is drawn. On a floor plan the stage may stand anywhere.
+  const withoutStage = hall.zones
+    ? !hall.stage || hall.stage.y > place.y
+    : !hall.stage && !eventTraits(event).followsCongressRules
   return {
     around: room ? (placeAround(room, place) ?? "behind") : undefined,
     drawing: `/p/${link}/hall/${version.id}/${meetingId}/${mark.floor}`,
     page: `/p/${link}/seat/${meetingId}`,
     mark,
-    way: wayTo(place, hall),
+    way: wayTo(place, withoutStage ? { ...hall, axis: hall.width / 2 } : hall),
     onStage: place.area === "stage",
-    withoutStage: hall.stage === null && !eventTraits(event).followsCongressRules,
+    withoutStage,
+    tableName: hall.tables.find(({ id }) => id === place.table)?.name,
   }
 }
 

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import type { KeyboardEvent } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { isPlacedDoor } from "@/lib/core/venues/rules/doors"
 import { changeFixture, moveFixture } from "@/lib/core/venues/rules/edit/fixtures"
 import type { HallDescription, HallGeometry } from "@/lib/core/venues/schema"
 import { FIXTURES } from "@/lib/core/venues/schema/hall-parts"
@@ -68,7 +69,7 @@ export function FixtureTools({
     }
   }
   const doors = description.sections.flatMap((section, area) =>
-    (section.doors ?? []).flatMap((door, place) => (typeof door === "string" ? [] : [{ door, area, place }])),
+    (section.doors ?? []).flatMap((door, place) => (isPlacedDoor(door) ? [{ door, area, place }] : [])),
   )
   const changeDoor = (area: number, place: number, name: string | null) => ({
     ...description,
@@ -77,7 +78,7 @@ export function FixtureTools({
         ? {
             ...section,
             doors: (section.doors ?? []).flatMap((door, at) =>
-              at !== place || typeof door === "string" ? [door] : name === null ? [] : [{ ...door, name }],
+              at !== place || !isPlacedDoor(door) ? [door] : name === null ? [] : [{ ...door, name }],
             ),
           }
         : section,

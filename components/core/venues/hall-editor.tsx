@@ -8,13 +8,16 @@ import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import { withStableIds } from "@/lib/core/venues/rules/edit/parts"
+import { type HallPart, withStableIds } from "@/lib/core/venues/rules/edit/parts"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
+import { withoutPicture } from "@/lib/core/venues/rules/picture"
+import { withRowLabels } from "@/lib/core/venues/rules/row-labels"
 import type { HallDescription, HallDto, RoomLayout } from "@/lib/core/venues/schema"
 import { HallDrawing } from "./hall-drawing"
 import { HallFile } from "./hall-file"
 import { HallProblems } from "./hall-problems"
 import { freshKey, newHall, newSection } from "./new-hall"
+import { PlacedHall } from "./placed-hall"
 import { SectionFields } from "./section-fields"
 import { StageFields } from "./stage-fields"
 import { UnreadableFields } from "./typed-field"
@@ -33,9 +36,8 @@ export function HallEditor({
 }) {
   const t = useTranslations("venues")
   const words = useRefusalWords()
-  const [saved] = useState<HallDescription>(() =>
-    hall ? withStableIds(hall.description) : newHall(room.name, t("hall.firstFloor"), room),
-  )
+  const usual = (): HallDescription => newHall(room.name, t("hall.firstFloor"), room)
+  const [saved] = useState<HallDescription>(() => (hall ? withStableIds(hall.description) : usual()))
   const { value: form, change, undo, redo, canUndo, canRedo } = useHistory(saved)
   const changed = form !== saved
   const [removing, setRemoving] = useState(false)
@@ -65,20 +67,21 @@ export function HallEditor({
               <HallFile
                 description={form}
                 readSketch={actions.readSketch}
-                onRead={(read) => change(withStableIds(read))}
+                onRead={(read) => change(withStableIds(withoutPicture(read)))}
               />
             }
             padded
           >
             <TextField
               label={t("hall.name")}
+              hint={t("hall.reach")}
               value={form.name === "—" ? "" : form.name}
               maxLength={80}
               onChange={(event) => change({ ...form, name: event.target.value || "—" }, "name")}
               error={form.name === "—" ? t("hall.errors.name") : undefined}
             />
           </Panel>
-          <Parts room={room} form={form} change={change} />
+          {form.floorPlan ? null : <Parts room={room} form={form} change={change} />}
           {saving.refusal && !inUse ? <Callout tone="seal">{words(saving.refusal)}</Callout> : null}
           <div className="sticky bottom-0 z-10 flex flex-wrap items-center gap-3 border-line border-t bg-paper py-3">
             <Button
@@ -100,12 +103,16 @@ export function HallEditor({
           </div>
         </div>
         <div className="order-1 min-w-0 xl:sticky xl:top-4 xl:order-2">
-          <HallDrawing
-            description={description}
-            capacity={room.capacity}
-            history={{ undo, redo, canUndo, canRedo }}
-            onChange={change}
-          />
+          {description.floorPlan ? (
+            <PlacedHall description={description} onUndo={canUndo ? undo : null} onStartAgain={() => change(usual())} />
+          ) : (
+            <HallDrawing
+              description={description}
+              capacity={room.capacity}
+              history={{ undo, redo, canUndo, canRedo }}
+              onChange={change}
+            />
+          )}
           <HallProblems problems={problems} />
         </div>
         <ConfirmDialog
@@ -161,9 +168,12 @@ function Parts({
   change: (next: HallDescription, tag?: string) => void
 }) {
   const t = useTranslations("venues")
+  const printed = withRowLabels(form)
+  const labelsOf = (part: HallPart | undefined): string[] => part?.rows.map(({ label }) => label) ?? []
   return (
     <>
       <StageFields
+        rowLabels={labelsOf(printed.stage)}
         stage={form.stage}
         makeKey={freshKey}
         onChange={(stage, tag = "") => {
@@ -176,6 +186,7 @@ function Parts({
           room={room}
           key={section.key}
           section={section}
+          rowLabels={labelsOf(printed.sections[index])}
           index={index}
           makeKey={freshKey}
           onChange={(next, tag = "") =>

@@ -3,7 +3,7 @@
 import { useTranslations } from "next-intl"
 import { SelectField } from "@/components/ui/field"
 import { defaultHallNames } from "@/lib/core/venues/rules/default-names"
-import { readLabels, readWhole, writeLabels } from "@/lib/core/venues/rules/edit/typed"
+import { readLabels, readWhole } from "@/lib/core/venues/rules/edit/typed"
 import { rowLabels } from "@/lib/core/venues/rules/numbering"
 import type { HallNumbering } from "@/lib/core/venues/schema"
 import { NUMBERING_SCHEMES } from "@/lib/core/venues/schema/hall-parts"
@@ -24,10 +24,13 @@ function namesFor(count: number): string[] {
  */
 export function NumberingFields({
   numbering,
+  rows,
   blocks,
   onChange,
 }: {
   numbering: HallNumbering
+  /** The printed labels of the rows. */
+  rows: readonly string[]
   blocks: number
   onChange: (numbering: HallNumbering) => void
 }) {
@@ -67,15 +70,10 @@ export function NumberingFields({
         </SelectField>
       ) : null}
       {scheme === "explicit" ? (
-        <TypedField
-          label={t("hall.labels")}
-          hint={t("hall.labelsHint")}
-          value={writeLabels(numbering.labels)}
-          lines={5}
-          read={readLabels}
-          onCommit={(labels) => onChange({ ...numbering, labels })}
-          error=""
-          className="sm:col-span-2"
+        <SeatNumberFields
+          labels={numbering.labels ?? {}}
+          rows={rows}
+          onChange={(labels) => onChange({ ...numbering, labels })}
         />
       ) : (
         <>
@@ -119,4 +117,33 @@ export function NumberingFields({
       )}
     </div>
   )
+}
+
+type Labels = NonNullable<HallNumbering["labels"]>
+
+/** A field for each row. The numbers of a row that is gone stay in view until they are emptied. */
+function SeatNumberFields({
+  labels,
+  rows,
+  onChange,
+}: {
+  labels: Labels
+  rows: readonly string[]
+  onChange: (labels: Labels) => void
+}) {
+  const t = useTranslations("venues")
+  const known = new Map(Object.entries(labels))
+  const set = (row: string, numbers: string[]): void =>
+    onChange(Object.fromEntries([...new Map(known).set(row, numbers)].filter(([, own]) => own.length > 0)))
+  return [...new Set([...rows, ...known.keys()])].map((row) => (
+    <TypedField
+      key={row}
+      label={t("hall.labels", { row })}
+      value={known.get(row)?.join(" ") ?? ""}
+      read={readLabels}
+      onCommit={(numbers) => set(row, numbers)}
+      error={t("hall.errors.labels")}
+      className="sm:col-span-2"
+    />
+  ))
 }

@@ -2,16 +2,17 @@
 
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
+import { MAX_ROW } from "@/lib/core/venues/rules/check/limits"
 import { layoutKind } from "@/lib/core/venues/rules/edit/layouts"
 import type { HallPart, MakeKey } from "@/lib/core/venues/rules/edit/parts"
-import { groupsOf, keepRows, withGroup } from "@/lib/core/venues/rules/edit/rows"
-import { readBlocks, readWhole } from "@/lib/core/venues/rules/edit/typed"
-import { nextLabel } from "@/lib/core/venues/rules/row-groups"
+import { groupsOf, keepRows, withAisle, withGroup, withoutAisle } from "@/lib/core/venues/rules/edit/rows"
+import { readWhole } from "@/lib/core/venues/rules/edit/typed"
+import { freeLabel } from "@/lib/core/venues/rules/row-groups"
 import { TypedField } from "./typed-field"
 
 const readLabel = (text: string): string | null => (text.trim() === "" || text.trim().length > 12 ? null : text.trim())
 
-/** The rows as groups: "from row 5, 8 rows of 8/14/8", one line per group of equal rows. Also for sides and tables. */
+/** The rows as groups: "from row 5, 8 rows of 8, 14 and 8 seats", one line per group of equal rows. Also for sides and tables. */
 export function RowGroupFields<P extends HallPart>({
   part,
   isStage,
@@ -30,7 +31,11 @@ export function RowGroupFields<P extends HallPart>({
   const groups = groupsOf(part)
   const add = () => {
     const last = part.rows.at(-1)
-    const fresh = { label: nextLabel(last?.label ?? "0") ?? "1", blocks: [...(last?.blocks ?? [10])], key: makeKey() }
+    const fresh = {
+      label: freeLabel(part.rows.map(({ label }) => label)),
+      blocks: [...(last?.blocks ?? [10])],
+      key: makeKey(),
+    }
     onChange(keepRows(part, [...part.rows, fresh]))
   }
   const legend = isStage ? t("hall.stageRows") : around ? t(`hall.legend.${around}`) : t("hall.rows")
@@ -51,7 +56,7 @@ export function RowGroupFields<P extends HallPart>({
               read={readLabel}
               onCommit={(first) => set({ first })}
               error={t("hall.errors.first")}
-              className="w-20"
+              className={what === "tables" ? "w-36" : "w-20"}
             />
             <TypedField
               label={t(`hall.count.${what}`)}
@@ -64,15 +69,12 @@ export function RowGroupFields<P extends HallPart>({
               error={t("hall.errors.count")}
               className="w-20"
             />
-            <TypedField
+            <BlockFields
               label={what === "rows" ? t("hall.blocks") : t("hall.chairs")}
               hideLabel={index > 0}
-              value={group.blocks.join("/")}
-              maxLength={80}
-              read={readBlocks}
-              onCommit={(blocks) => set({ blocks })}
-              error={t("hall.errors.blocks")}
-              className="flex-1"
+              blocks={group.blocks}
+              hasAisles={what === "rows"}
+              onChange={(blocks) => set({ blocks })}
             />
             <Button
               size="sm"
@@ -90,6 +92,57 @@ export function RowGroupFields<P extends HallPart>({
         <Button size="sm" disabled={part.rows.length >= (isStage ? 20 : 300)} onClick={add}>
           {t(`hall.add.${what}`)}
         </Button>
+      </div>
+    </fieldset>
+  )
+}
+
+const MOST_BLOCKS = 20
+
+/** The number of seats in each block of a row, with an aisle between two fields. */
+function BlockFields({
+  label,
+  hideLabel,
+  blocks,
+  hasAisles,
+  onChange,
+}: {
+  label: string
+  hideLabel: boolean
+  blocks: readonly number[]
+  hasAisles: boolean
+  onChange: (blocks: number[]) => void
+}) {
+  const t = useTranslations("venues")
+  return (
+    <fieldset className="m-0 min-w-0 flex-1 border-0 p-0">
+      <legend className={hideLabel ? "sr-only" : "mb-1 p-0 text-[14px] text-ink-2"}>{label}</legend>
+      <div className="flex flex-wrap items-center gap-1">
+        {blocks.map((seats, block) => (
+          <TypedField
+            // biome-ignore lint/suspicious/noArrayIndexKey: a block is its place
+            key={block}
+            label={blocks.length > 1 ? t("hall.block", { number: block + 1 }) : label}
+            hideLabel
+            value={String(seats)}
+            maxLength={3}
+            numeric
+            read={(text) => readWhole(text, 0, MAX_ROW)}
+            onCommit={(count) => onChange(blocks.map((other, at) => (at === block ? count : other)))}
+            error={t("hall.errors.range", { least: 0, most: MAX_ROW })}
+            className="w-14"
+          />
+        ))}
+        {hasAisles ? (
+          <Button size="sm" disabled={blocks.length >= MOST_BLOCKS} onClick={() => onChange(withAisle(blocks))}>
+            {t("hall.addAisle")}
+          </Button>
+        ) : null}
+        {blocks.length > 1 ? (
+          <Button size="sm" onClick={() => onChange(withoutAisle(blocks))}>
+            {t("hall.removeAisle")}
+          </Button>
+        ) : null}
       </div>
     </fieldset>
   )

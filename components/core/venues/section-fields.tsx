@@ -6,10 +6,10 @@ import { Button } from "@/components/ui/button"
 import { CheckField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { HallPart, MakeKey } from "@/lib/core/venues/rules/edit/parts"
-import { readList, readWhole } from "@/lib/core/venues/rules/edit/typed"
+import { readWhole } from "@/lib/core/venues/rules/edit/typed"
 import type { HallSection, RoomLayout } from "@/lib/core/venues/schema"
-import { enumerated } from "@/lib/kernel/listed"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
+import { DoorFields } from "./door-fields"
 import { LayoutChoice } from "./layout-choice"
 import { NumberingFields } from "./numbering-fields"
 import { RowGroupFields } from "./row-group-fields"
@@ -21,6 +21,7 @@ type Change<P> = (part: P, tag?: string) => void
 /** The fields shared by stage and sections: name, rows, numbers, voting units. */
 export function PartFields<P extends HallPart>({
   part,
+  rowLabels,
   isStage,
   mayContinue = false,
   makeKey,
@@ -28,6 +29,8 @@ export function PartFields<P extends HallPart>({
   onChange,
 }: {
   part: P
+  /** As they are printed. */
+  rowLabels: readonly string[]
   isStage?: boolean
   mayContinue?: boolean
   makeKey: MakeKey
@@ -46,30 +49,35 @@ export function PartFields<P extends HallPart>({
         error={name.trim() === "" ? t("hall.errors.name") : undefined}
       />
       {before}
-      <RowGroupFields part={part} isStage={isStage} makeKey={makeKey} onChange={onChange} />
-      <RowNumberingFields
-        numbering={part.rowNumbering}
-        mayContinue={mayContinue}
-        onChange={(rowNumbering) => {
-          const { rowNumbering: _before, ...rest } = part
-          onChange((rowNumbering ? { ...rest, rowNumbering } : rest) as P)
-        }}
-      />
-      <NumberingFields
-        numbering={part.numbering ?? { scheme: "left-to-right" }}
-        blocks={Math.max(1, ...part.rows.map((row) => row.blocks.length))}
-        onChange={(numbering) => onChange({ ...part, numbering })}
-      />
-      {isCongressOffice() ? (
-        <CheckField
-          label={t("hall.votes")}
-          checked={part.votes !== false}
-          onChange={(event) => {
-            const { votes: _before, ...rest } = part
-            onChange((event.target.checked ? rest : { ...rest, votes: false }) as P)
-          }}
-        />
-      ) : null}
+      {part.rows.length === 0 ? null : (
+        <>
+          <RowGroupFields part={part} isStage={isStage} makeKey={makeKey} onChange={onChange} />
+          <RowNumberingFields
+            numbering={part.rowNumbering}
+            mayContinue={mayContinue}
+            onChange={(rowNumbering) => {
+              const { rowNumbering: _before, ...rest } = part
+              onChange((rowNumbering ? { ...rest, rowNumbering } : rest) as P)
+            }}
+          />
+          <NumberingFields
+            numbering={part.numbering ?? { scheme: "left-to-right" }}
+            rows={rowLabels}
+            blocks={Math.max(1, ...part.rows.map((row) => row.blocks.length))}
+            onChange={(numbering) => onChange({ ...part, numbering })}
+          />
+          {isCongressOffice() ? (
+            <CheckField
+              label={t("hall.votes")}
+              checked={part.votes !== false}
+              onChange={(event) => {
+                const { votes: _before, ...rest } = part
+                onChange((event.target.checked ? rest : { ...rest, votes: false }) as P)
+              }}
+            />
+          ) : null}
+        </>
+      )}
     </>
   )
 }
@@ -77,6 +85,7 @@ export function PartFields<P extends HallPart>({
 /** The fields of a section: layout, rows, numbers, doors, position. */
 export function SectionFields({
   section,
+  rowLabels,
   room,
   index,
   makeKey,
@@ -84,6 +93,7 @@ export function SectionFields({
   onRemove,
 }: {
   section: HallSection
+  rowLabels: readonly string[]
   room: RoomLayout
   index: number
   makeKey: MakeKey
@@ -91,8 +101,6 @@ export function SectionFields({
   onRemove?: (() => void) | undefined
 }) {
   const t = useTranslations("venues")
-  const placed = (section.doors ?? []).filter((door) => typeof door !== "string")
-  const written = (section.doors ?? []).filter((door) => typeof door === "string")
   return (
     <Panel
       title={section.name === "—" ? t("hall.section", { number: index + 1 }) : section.name}
@@ -108,18 +116,16 @@ export function SectionFields({
       <div className="flex flex-col gap-3">
         <PartFields
           part={section}
+          rowLabels={rowLabels}
           makeKey={makeKey}
           mayContinue={index > 0}
           onChange={onChange}
           before={<LayoutChoice room={room} section={section} makeKey={makeKey} onChange={onChange} />}
         />
-        <TypedField
-          label={t("hall.doors")}
-          hint={t("hall.doorsHint")}
-          value={enumerated(written)}
-          read={(text) => (readList(text).every((door) => door.length <= 40) ? readList(text) : null)}
-          onCommit={(doors) => onChange({ ...section, doors: [...doors, ...placed] })}
-          error={t("hall.errors.doors")}
+        <DoorFields
+          doors={section.doors ?? []}
+          rows={rowLabels}
+          onChange={(doors) => onChange({ ...section, doors })}
         />
         <div className="grid items-end gap-3 sm:grid-cols-3">
           <TypedField

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { MakeKey } from "@/lib/core/venues/rules/edit/parts"
+import { withoutSeats } from "@/lib/core/venues/rules/edit/rows"
 import type { HallStage } from "@/lib/core/venues/schema"
 import { isCongressOffice } from "@/lib/kernel/office-profile"
 import { PartFields } from "./section-fields"
@@ -13,10 +14,12 @@ const LECTERNS = ["right", "left", "center", "none"] as const
 /** The stage: whether there is one, its rows (row 1 is nearest to the audience) and the position of the lectern. */
 export function StageFields({
   stage,
+  rowLabels,
   makeKey,
   onChange,
 }: {
   stage: HallStage | undefined
+  rowLabels: readonly string[]
   makeKey: MakeKey
   onChange: (stage: HallStage | undefined, tag?: string) => void
 }) {
@@ -55,7 +58,22 @@ export function StageFields({
               ))}
             </SelectField>
           </div>
-          <PartFields part={stage} isStage makeKey={makeKey} onChange={onChange} />
+          <PartFields
+            part={stage}
+            rowLabels={rowLabels}
+            isStage
+            makeKey={makeKey}
+            onChange={onChange}
+            before={
+              <CheckField
+                label={t("hall.stageHasSeats")}
+                checked={stage.rows.length > 0}
+                onChange={(event) =>
+                  onChange(event.target.checked ? { ...stage, rows: fresh().rows } : withoutSeats(stage))
+                }
+              />
+            }
+          />
         </div>
       ) : (
         toggle

@@ -1,7 +1,7 @@
 "use client"
 
 import { createContext, useContext, useEffect, useId, useState } from "react"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { TextField } from "@/components/ui/field"
 
 /** Called by every field when its text becomes valid or invalid. */
 export const UnreadableFields = createContext<(id: string, unreadable: boolean) => void>(() => undefined)
@@ -19,14 +19,13 @@ type Props<T> = {
   error: string
   maxLength?: number
   numeric?: boolean
-  lines?: number
 }
 
 /**
  * A text field with a parsed value. It takes effect when the field loses the focus or on Enter, never while typing,
  * because temporarily missing rows would take people's seats away. Invalid text stays and is reported.
  */
-export function TypedField<T>({ value, read, onCommit, error, numeric, lines, ...rest }: Props<T>) {
+export function TypedField<T>({ value, read, onCommit, error, numeric, ...rest }: Props<T>) {
   const id = useId()
   const tell = useContext(UnreadableFields)
   const [draft, setDraft] = useState<string | null>(null)
@@ -50,7 +49,6 @@ export function TypedField<T>({ value, read, onCommit, error, numeric, lines, ..
     onChange: (event: { target: { value: string } }) => setDraft(event.target.value),
     onBlur: commit,
   }
-  if (lines) return <TextAreaField {...control} rows={lines} />
   return (
     <TextField
       {...control}

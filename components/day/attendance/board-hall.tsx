@@ -18,7 +18,7 @@ const PAINTS: Record<Whereabouts, { fill: string; stroke: string }> = {
 /** The hall filling up: one path for each state, however many seats there are. */
 export function BoardHall({ hall, lines }: { hall: RollHall; lines: readonly RollLine[] }) {
   const t = useTranslations("attendance")
-  const { width, height, stage, doors, free } = hall
+  const { width, height, stage, doors, free, furniture } = hall
   const squares = (some: readonly RollLine[]) =>
     some.map(({ person: { seat } }) => (seat ? `M${seat.x} ${seat.y}m-.35 -.35h.7v.7h-.7z` : "")).join("")
   // Only members are missed in red: the figures are theirs.
@@ -35,6 +35,7 @@ export function BoardHall({ hall, lines }: { hall: RollHall; lines: readonly Rol
           <rect width="0.13" height="0.3" fill="#b67a0c" />
         </pattern>
         {stage ? <rect {...pick(stage, ["x", "y", "width", "height"])} rx={0.4} fill="#f7e9e6" /> : null}
+        <path d={furniture} fill="#f3efe6" stroke="#dad5cb" strokeWidth={0.06} />
         <path d={free} stroke="#ece7dc" strokeWidth={0.8} strokeLinecap="square" />
         <path d={squares(lines)} fill="#ffffff" stroke="#b9b2a4" strokeWidth={0.08} />
         {ALL_WHEREABOUTS.map((where) => (
@@ -46,8 +47,17 @@ export function BoardHall({ hall, lines }: { hall: RollHall; lines: readonly Rol
             strokeLinejoin="round"
           />
         ))}
-        {doors.map(({ name, x, y }) => (
-          <text key={`${x} ${y}`} x={x} y={y} fontSize={0.9} textAnchor="middle" fill="#5b564d">
+        {doors.map(({ name, x, y, angle }) => (
+          <text
+            key={`${x} ${y}`}
+            x={x}
+            y={y}
+            dy={0.3}
+            transform={`rotate(${angle} ${x} ${y})`}
+            fontSize={0.9}
+            textAnchor="middle"
+            fill="#5b564d"
+          >
             {name}
           </text>
         ))}

@@ -1,25 +1,65 @@
 import { useTranslations } from "next-intl"
-import type { HallFixture, HallTable } from "@/lib/core/venues/schema"
-import { px, py, UNIT_X, UNIT_Y } from "./scale"
+import { boxAround, cornersOf } from "@/lib/core/venues/rules/floor-plan/turn"
+import { outlinePath } from "@/lib/core/venues/rules/outline"
+import type { HallFixture, HallTable, HallZone } from "@/lib/core/venues/schema"
+import { nameLines, visualLength } from "./name-lines"
+import { px, py, UNIT_X, UNIT_Y, UNITS } from "./scale"
 
-/** Tables under the chairs: round ones with their number, the main table in red, long ones as rectangles. */
+/** The font size at which a text fits a width, in drawing units. */
+const sizeToFit = (text: string, width: number, largest: number): number =>
+  Math.min(largest, width / Math.max(1, visualLength(text)))
+
+/** Tables under the chairs, with their number and name. The main table is red. */
 export function HallTables({ tables }: { tables: readonly HallTable[] }) {
-  return tables.map(({ id, label, shape, main, x, y, width, height }) => {
-    const rx = (width * UNIT_X) / 2
-    const ry = (height * UNIT_Y) / 2
-    const look = { fill: main ? "#f7e9e6" : "#f3efe6", stroke: main ? "#b3261e" : "#cfc8ba" }
+  return tables.map((table) => {
+    const { id, label, name, shape, main, x, y, width } = table
+    const room = width * UNIT_X - 12
+    const lines = !name
+      ? []
+      : shape === "round" && name.includes(" ") && sizeToFit(name, room, 10) < 10
+        ? nameLines(name)
+        : [name]
+    const top = py(y) + 5 - lines.length * 5.5
     return (
-      <g key={id}>
-        {shape === "round" ? (
-          <ellipse cx={px(x)} cy={py(y)} rx={rx} ry={ry} {...look} />
-        ) : (
-          <rect x={px(x) - rx} y={py(y) - ry} width={2 * rx} height={2 * ry} rx="2" {...look} />
-        )}
+      <g key={id} textAnchor="middle" fill={main ? "#8f1e18" : "#5b564d"}>
+        <path d={outlinePath(table, UNITS)} fill={main ? "#f7e9e6" : "#f3efe6"} stroke={main ? "#b3261e" : "#cfc8ba"} />
         {label ? (
-          <text x={px(x)} y={py(y) + 5} textAnchor="middle" fontSize="14" fill={main ? "#8f1e18" : "#5b564d"}>
+          <text x={px(x)} y={top} fontSize={sizeToFit(label, room, 14)}>
             {label}
           </text>
         ) : null}
+        {lines.map((line, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place
+          <text key={at} x={px(x)} y={top + 11 * (at + 1)} fontSize={sizeToFit(line, room, 10)}>
+            {line}
+          </text>
+        ))}
+      </g>
+    )
+  })
+}
+
+/** A stage without seats, and labelled areas such as a dance floor. */
+export function HallZones({ zones }: { zones: readonly HallZone[] }) {
+  return zones.map((zone, index) => {
+    const { left, right } = boxAround(cornersOf(zone))
+    const look =
+      zone.kind === "stage"
+        ? { fill: "#f7e9e6", stroke: "#d9a8a2" }
+        : { fill: "#faf8f3", stroke: "#b9b2a4", strokeDasharray: "5 3" }
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: zones have no identity of their own
+      <g key={index}>
+        <path d={outlinePath(zone, UNITS)} {...look} />
+        <text
+          x={px(zone.x)}
+          y={py(zone.y) + 4}
+          textAnchor="middle"
+          fontSize={sizeToFit(zone.name, px(right - left), 13)}
+          fill="#5b564d"
+        >
+          {zone.name}
+        </text>
       </g>
     )
   })
@@ -38,10 +78,12 @@ const LOOKS: Record<HallFixture["kind"], { fill: string; stroke: string; ink: st
 /** Ballot boxes, pillars, desks and screens, drawn to size with a label. */
 export function HallFixtures({ fixtures, chosen }: { fixtures: readonly HallFixture[]; chosen?: number | undefined }) {
   const t = useTranslations("venues")
-  return fixtures.map(({ kind, name, area, x, y, width, height }, index) => {
+  return fixtures.map((fixture, index) => {
+    const { kind, name, area, x, y } = fixture
+    const box = boxAround(cornersOf(kind === "pillar" ? { ...fixture, angle: 0 } : fixture))
     const look = LOOKS[kind]
-    const w = width * UNIT_X
-    const h = height * UNIT_Y
+    const w = (box.right - box.left) * UNIT_X
+    const h = (box.bottom - box.top) * UNIT_Y
     const text = name || t(`fixtures.${kind}`)
     const inside = w > text.length * 9 + 4 && h > 12
     return (
@@ -52,12 +94,8 @@ export function HallFixtures({ fixtures, chosen }: { fixtures: readonly HallFixt
         {kind === "pillar" ? (
           <ellipse cx={px(x)} cy={py(y)} rx={w / 2} ry={h / 2} fill={look.fill} stroke={look.stroke} />
         ) : (
-          <rect
-            x={px(x) - w / 2}
-            y={py(y) - h / 2}
-            width={w}
-            height={h}
-            rx="2"
+          <path
+            d={outlinePath(fixture, UNITS)}
             fill={look.fill}
             fillOpacity={kind === "ballotBox" ? 0.85 : 1}
             stroke={look.stroke}

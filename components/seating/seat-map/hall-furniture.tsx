@@ -1,8 +1,9 @@
+import { placeDoorName } from "@/lib/core/venues/rules/outline"
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import { HallFixtures, HallTables } from "./hall-fixtures"
+import { HallFixtures, HallTables, HallZones } from "./hall-fixtures"
 import { px, py } from "./scale"
 
-/** Everything that is not a seat: stage, lectern, tables, fixtures, doors, row labels and names of floors. */
+/** Everything that is not a seat: walls, zones, stage, lectern, tables, fixtures, doors, row labels and names of floors. */
 export function HallFurniture({
   geometry,
   lectern,
@@ -19,6 +20,12 @@ export function HallFurniture({
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: a <g> takes no focus; the seats' own names say row and floor
     <g aria-hidden="true" style={{ pointerEvents: "none" }}>
+      {geometry.zones ? (
+        <>
+          <rect width={px(geometry.width)} height={py(geometry.height)} fill="none" stroke="#b9b2a4" strokeWidth="3" />
+          <HallZones zones={geometry.zones} />
+        </>
+      ) : null}
       {stage ? (
         <>
           <path d={stagePath(stage, turned)} fill="#f7e9e6" stroke="#d9a8a2" />
@@ -83,20 +90,23 @@ export function HallFurniture({
           {mark.name}
         </text>
       ))}
-      {geometry.doors.map((door, index) => (
-        <text
-          // biome-ignore lint/suspicious/noArrayIndexKey: doors have no identity of their own
-          key={index}
-          x={px(door.x)}
-          y={py(door.y) + 4}
-          textAnchor="middle"
-          fontSize="10.5"
-          fontWeight="600"
-          fill="#2f6b4f"
-        >
-          {door.name.length > 5 ? `${door.name.slice(0, 4)}…` : door.name}
-        </text>
-      ))}
+      {geometry.doors
+        .map((door) => placeDoorName(door, geometry))
+        .map((door, index) => (
+          <text
+            // biome-ignore lint/suspicious/noArrayIndexKey: doors have no identity of their own
+            key={index}
+            x={px(door.x)}
+            y={py(door.y) + 4}
+            transform={door.angle === 0 ? undefined : `rotate(${door.angle} ${px(door.x)} ${py(door.y)})`}
+            textAnchor="middle"
+            fontSize="10.5"
+            fontWeight="600"
+            fill="#2f6b4f"
+          >
+            {door.name}
+          </text>
+        ))}
     </g>
   )
 }

@@ -11,3 +11,4 @@ export const NUMBER_FONT = 10.5
 
 export const px = (x: number): number => Math.round(x * UNIT_X * 10) / 10
 export const py = (y: number): number => Math.round(y * UNIT_Y * 10) / 10
+export const UNITS = { x: UNIT_X, y: UNIT_Y }

@@ -4,8 +4,7 @@ import { blockedPatternId, patternId } from "./palette"
 const LOOKS = Array.from({ length: GROUP_LOOKS }, (_, index) => ({ index, ...groupColour(index) }))
 
 /**
- * The patterns of a drawing (or only that of group `only`), once per <svg>. Light lines on a light background keep text
- * readable.
+ * The patterns of a drawing (or only that of group `only`), once per <svg>.
  */
 export function SeatPatterns({ prefix, only }: { prefix: string; only?: number }) {
   return (

@@ -5,7 +5,7 @@ import type { Detail } from "./detail"
 import { blockedPatternId, seatPaint } from "./palette"
 import { px, py, SEAT_HEIGHT, SEAT_WIDTH } from "./scale"
 import { type SeatLook, sameLook } from "./seat-look"
-import { SeatText } from "./seat-text"
+import { SeatText, textHeight } from "./seat-text"
 
 const EMPHASIS = { selected: "#b3261e", target: "#2f6b4f", found: "#2b5b84", problem: "#b3261e" } as const
 
@@ -35,6 +35,8 @@ export const SeatShape = memo(
         }
       : {}
     const turn = seatTurn(seat)
+    // A pattern shows only above and below the text.
+    const clear = paint.plain && !look?.kept && (look?.text || !seat.blocked) ? textHeight(look, detail) : 0
     return (
       <g
         data-seat={seat.id}
@@ -53,6 +55,9 @@ export const SeatShape = memo(
           strokeWidth={emphasis ? 2.4 : 0.9}
           strokeDasharray={look?.emphasis === "target" ? "4 2" : look?.kept ? "3 2" : undefined}
         />
+        {clear > 0 ? (
+          <rect x={left + 1} y={py(seat.y) - clear / 2} width={SEAT_WIDTH - 2} height={clear} fill={paint.plain} />
+        ) : null}
         <SeatText seat={seat} look={look} detail={detail} ink={paint.ink} />
         {seat.accessible ? <path d={`M${left + SEAT_WIDTH - 7} ${top}h7v7z`} fill="#2b5b84" /> : null}
         {look?.locked ? <rect x={left + 1.5} y={top + 1.5} width="4" height="4" fill="#1c1b19" /> : null}

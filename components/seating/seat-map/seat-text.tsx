@@ -2,7 +2,7 @@ import { isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import type { Seat } from "@/lib/core/venues/schema"
 import type { Detail } from "./detail"
 import { nameLines, visualLength } from "./name-lines"
-import { NUMBER_FONT, px, py, SEAT_FONT, SEAT_WIDTH } from "./scale"
+import { NUMBER_FONT, px, py, SEAT_FONT, SEAT_HEIGHT, SEAT_WIDTH } from "./scale"
 import type { SeatLook } from "./seat-look"
 
 const SURNAME_FONT = 14
@@ -13,6 +13,16 @@ const LONGEST_LINE = 12
 const SMALL = 5.4
 /** Red that can be read on the colour of every delegation. */
 const PROBLEM = "#8f1e18"
+
+/** The height that `SeatText` covers around the middle of its seat. */
+export function textHeight(look: SeatLook | undefined, detail: Detail): number {
+  const name = look?.text
+  if (detail === "blocks" || (!name && detail === "surname")) return 0
+  if (!name) return NUMBER_FONT + 1
+  if (detail === "surname") return SURNAME_FONT + 1
+  if (isAlphabetic(name) && name.includes(" ")) return ALPHABETIC_FONT * 2.4
+  return detail === "name" && nameLines(name).length === 1 ? SEAT_FONT + 3 : SEAT_HEIGHT - 2
+}
 
 /** The text on a seat at one level of detail. */
 export function SeatText({

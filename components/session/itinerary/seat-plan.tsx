@@ -11,7 +11,9 @@ export type SeatView = {
   mark: Mark
   way: SeatWay
   onStage?: boolean
+  /** There is no stage in front of the seat to tell its side by. */
   withoutStage?: boolean
+  tableName?: string
   /** Where people sit around tables, and there is no stage to face: the place at them, or "behind". */
   around?: PlaceAround | "behind"
 }
@@ -20,7 +22,7 @@ export type SeatView = {
 export function wayWords(
   { venues }: OwnWords,
   seat: NonNullable<ItineraryEntry["seat"]>,
-  { way, around, onStage, withoutStage }: SeatView,
+  { way, around, onStage, withoutStage, tableName = "" }: SeatView,
 ): string {
   if (around) return around === "behind" ? venues("way.behind") : venues("way.around", around)
   const { row, at } = seatValues(seat)
@@ -28,10 +30,12 @@ export function wayWords(
     row,
     at,
     numbered: String(/^\d+$/.test(row)),
+    name: tableName,
+    named: String(tableName !== ""),
     side: venues(`way.side.${way.side}`),
     door: way.door ?? "",
   }
   if (onStage) return venues("way.onStage", values)
-  if (withoutStage && at === "table") return venues(way.door ? "way.tableByDoor" : "way.table", values)
+  if (withoutStage) return venues(way.door ? "way.onPlanByDoor" : "way.onPlan", values)
   return way.door ? venues("way.full", values) : venues("way.noDoor", values)
 }

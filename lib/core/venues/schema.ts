@@ -9,6 +9,7 @@ import {
   hallLayout,
   hallNumbering,
   hallRow,
+  MAX_DOORS,
   placedFixture,
   placement,
   rowNumbering,
@@ -38,7 +39,7 @@ const hallSection = z.object({
   rows: z.array(hallRow).min(1).max(300),
   layout: hallLayout.optional(),
   numbering: hallNumbering,
-  doors: z.array(hallDoorInput).max(40).optional(),
+  doors: z.array(hallDoorInput).max(MAX_DOORS).optional(),
   accessible: z.array(z.string().max(30)).max(5000).optional(),
   /** Placed beside the previous section instead of behind it. */
   beside: z.boolean().optional(),

@@ -72,7 +72,7 @@ it("layouts are limited, renamed and deleted, and only by those who edit venues"
   const ids = []
   for (let at = 0; at < MAX_NAMED_LAYOUTS; at++) ids.push((await save(`L${at}`)).value.id)
   const [id] = ids
-  const clerk = await user(`clerk-${id}`, "CLERK", { eventId: own.eventId, areas: ["seating"] })
+  const clerk = await user(`clerk-${id}`, "CLERK", { eventId: own.eventId })
   const outcomes = [
     await save("One more"),
     await save("L0"),

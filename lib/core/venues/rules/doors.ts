@@ -1,10 +1,18 @@
 import type { DoorSide, HallDoor, HallSection, Seat } from "../schema"
+import type { WallDoor } from "../schema/hall-parts"
 
-/** "东门@6" → name and row. Without "@" the row is null (the door is at the last row). */
-export function readDoor(text: string): { name: string; row: string | null } {
-  const at = text.lastIndexOf("@")
-  return at < 0 ? { name: text.trim(), row: null } : { name: text.slice(0, at).trim(), row: text.slice(at + 1).trim() }
+type StoredDoor = NonNullable<HallSection["doors"]>[number]
+
+/** A door by its wall and row, also one that is written "东门@6". */
+export function doorInWall(door: string | WallDoor): WallDoor {
+  if (typeof door !== "string") return door
+  const at = door.lastIndexOf("@")
+  const name = (at < 0 ? door : door.slice(0, at)).trim()
+  return { name, side: doorSide(name), ...(at >= 0 && { row: door.slice(at + 1).trim() }) }
 }
+
+export const isPlacedDoor = (door: StoredDoor): door is Extract<StoredDoor, { x: number }> =>
+  typeof door !== "string" && "x" in door
 
 /**
  * The side of a door by its name. As on the offices' own plans, the stage is in the north: 西 is left of the hall, 东
@@ -32,9 +40,8 @@ export function placeDoors(section: HallSection, { area, shift, top, bottom, row
   const reach = seats.reduce((far, seat) => Math.max(far, Math.abs(seat.x - shift)), 0) + 2.3
   const crosswise = { back: 0, front: 0 }
   return (section.doors ?? []).map((door) => {
-    if (typeof door !== "string") return { ...door, area, x: door.x + shift, y: door.y + top }
-    const { name, row } = readDoor(door)
-    const side = doorSide(name)
+    if (isPlacedDoor(door)) return { ...door, area, x: door.x + shift, y: door.y + top }
+    const { name, row, side } = doorInWall(door)
     const at = section.rows.findIndex((candidate) => candidate.label === row)
     const y = rowY[at < 0 ? rowY.length - 1 : at] ?? top
     if (side === "left" || side === "right")

@@ -8,7 +8,7 @@ import { MAX_ROW, MAX_SEATS } from "./check/limits"
 import { checkPart } from "./check/part"
 import { checkPlaces } from "./check/places"
 import { type HallProblem, type Say, twice } from "./check/problem"
-import { readDoor } from "./doors"
+import { doorInWall, isPlacedDoor } from "./doors"
 import { readPretix } from "./exchange/read-pretix"
 import { hallGeometry } from "./geometry"
 import { isPlace, rowWidth, sectionId } from "./layout/slots"
@@ -47,11 +47,11 @@ export function validateHall(given: HallDescription): HallProblem[] {
   sections.forEach((section, index) => {
     checkPart(section, seatsOf(String(index)), say)
     checkLayout(section, say)
-    for (const what of section.doors ?? []) {
-      if (typeof what !== "string") continue
-      const { row } = readDoor(what)
-      if (row !== null && !section.rows.some((known) => known.label === row))
-        say("door_unknown_row", { section: section.name, row, what })
+    for (const door of section.doors ?? []) {
+      if (isPlacedDoor(door)) continue
+      const { name, row } = doorInWall(door)
+      if (row !== undefined && !section.rows.some((known) => known.label === row))
+        say("door_unknown_row", { section: section.name, row, what: typeof door === "string" ? door : name })
     }
   })
   // On a floor plan overlaps are marked, because things pass through each other while the room is rearranged.

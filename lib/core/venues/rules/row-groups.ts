@@ -3,18 +3,25 @@ import type { HallRow } from "../schema"
 /** Consecutive equal rows: "rows 5 to 12, 8/14/8". */
 export type RowGroup = { first: string; count: number; blocks: readonly number[] }
 
-/** The label after this one: 12 → 13, A → B, Z → AA, B9 → B10. Null when unknown. */
+/** The label after this one: 12 → 13, A → B, Z → AA, B9 → B10. Null for a name, such as VIP or 前. */
 export function nextLabel(label: string): string | null {
   const figures = /^(.*?)(\d{1,6})$/.exec(label)
   if (figures) return `${figures[1]}${Number(figures[2]) + 1}`
-  const letters = /^(.*?)([A-Za-z])$/.exec(label)
-  if (!letters) return null
-  const [, before = "", last = ""] = letters
+  if (!/(?:^|\P{Script=Latin})(?:[A-Z]{1,2}|[a-z])$/u.test(label)) return null
+  const before = label.slice(0, -1)
+  const last = label.slice(-1)
   if (last === "Z" || last === "z") {
     const first = last === "Z" ? "A" : "a"
     return `${before === "" ? first : (nextLabel(before) ?? before)}${first}`
   }
   return before + String.fromCharCode(last.charCodeAt(0) + 1)
+}
+
+/** The label for a row after these: the next one that is free, or else the lowest free number. */
+export function freeLabel(labels: readonly string[], after = labels.at(-1) ?? "0"): string {
+  let label = nextLabel(after) ?? "1"
+  while (labels.includes(label)) label = nextLabel(label) ?? "1"
+  return label
 }
 
 /** Groups rows, as few groups as possible. `numbered`: labels follow from a numbering and do not separate groups. */

@@ -144,10 +144,21 @@ const partV2 = {
   at: placementV2.optional(),
 }
 
-/** Adds floor plans. Every description of version 1 is also one of version 2. */
+const wallDoorV2 = z.object({
+  name: z.string(),
+  side: z.enum(["left", "right", "back", "front"]),
+  row: z.string().optional(),
+})
+
+/** Adds floor plans, and doors by their wall. Every description of version 1 is also one of version 2. */
 export const frozenDescriptionV2 = descriptionV1.extend({
   stage: descriptionV1.shape.stage.unwrap().extend(partV2).optional(),
-  sections: z.array(descriptionV1.shape.sections.element.extend(partV2)),
+  sections: z.array(
+    descriptionV1.shape.sections.element.extend({
+      ...partV2,
+      doors: z.array(z.union([doorV1, wallDoorV2])).optional(),
+    }),
+  ),
   floorPlan: z
     .object({
       ...sizeV2,

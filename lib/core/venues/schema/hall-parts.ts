@@ -140,8 +140,19 @@ export const placedFixture = z.object({
 export type PlacedFixture = z.output<typeof placedFixture>
 
 export const DOOR_SIDES = ["left", "right", "back", "front"] as const
-/** "东门@6" = beside row 6; or a door at its own position, like a fixture. */
+export const MAX_DOORS = 40
+export const MAX_DOOR_NAME = 40
+/** A door in a wall of its section. One in a side wall is beside the row with this label, or else beside the last. */
+const wallDoor = z.strictObject({
+  name: z.string().max(MAX_DOOR_NAME),
+  side: z.enum(DOOR_SIDES),
+  row: z.string().max(MAX_DOOR_NAME).optional(),
+})
+export type WallDoor = z.output<typeof wallDoor>
+
+/** "东门@6" = beside row 6, in the wall that its name says; a door at its own position, like a fixture; or one in a wall. */
 export const hallDoorInput = z.union([
-  z.string().max(40),
+  z.string().max(MAX_DOOR_NAME),
   z.object({ name: z.string().min(1).max(20), x: metre, y: metre, side: z.enum(DOOR_SIDES) }),
+  wallDoor,
 ])

@@ -11,6 +11,7 @@ import { isAway } from "@/lib/core/presence/rules/answer"
 import { absentOf, exclusionAt, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "@/lib/core/presence/rules/mandates"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { outlinePath, placeDoorName } from "@/lib/core/venues/rules/outline"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { oncePer } from "@/lib/kernel/recent"
@@ -49,14 +50,20 @@ export function seatsAtMeeting(plan: PlanSnapshot, meetingId: string) {
 
 const tenths = (value: number): number => Math.round(value * 10) / 10
 
-function usedHall({ width, stage, doors, seats }: HallGeometry, taken: ReadonlySet<Seat>): RollHall {
-  const height = Math.max(0, ...[...taken].map(({ y }) => y)) + 2
+/** Rows behind the last person are cut off. A floor plan is shown whole. */
+function usedHall(geometry: HallGeometry, taken: ReadonlySet<Seat>): RollHall {
+  const { width, stage, doors, seats, tables, zones } = geometry
+  const height = zones ? geometry.height : Math.max(0, ...[...taken].map(({ y }) => y)) + 2
   const free = seats.filter((seat) => seat.y < height - 0.5 && !taken.has(seat))
   return {
     width,
     height,
     stage,
-    doors: doors.filter(({ y }) => y < height),
+    doors: doors.map((door) => placeDoorName(door, geometry)).filter(({ y }) => y < height),
+    furniture: [...(zones ?? []), ...tables]
+      .filter(({ y }) => y < height)
+      .map((thing) => outlinePath(thing, { x: 1, y: 1 }))
+      .join(""),
     free: free.map(({ x, y }) => `M${tenths(x)} ${tenths(y)}h0`).join(""),
   }
 }

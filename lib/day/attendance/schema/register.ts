@@ -70,7 +70,12 @@ export type RollPerson = {
 }
 
 /** The part of a hall that is in use, in seat units. `free`: an SVG path of the seats nobody has. */
-export type RollHall = Pick<HallGeometry, "width" | "height" | "stage" | "doors"> & { readonly free: string }
+export type RollHall = Pick<HallGeometry, "width" | "height" | "stage"> & {
+  readonly doors: readonly { name: string; x: number; y: number; angle: number }[]
+  readonly free: string
+  /** The path of the tables and zones. */
+  readonly furniture: string
+}
 
 export type MeetingTimes = {
   readonly startsAt: number

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { LAYOUT_KINDS, withLayout } from "@/lib/core/venues/rules/edit/layouts"
-import { readBlocks, readLabels, readList, readWhole, writeLabels } from "@/lib/core/venues/rules/edit/typed"
+import { readLabels, readWhole } from "@/lib/core/venues/rules/edit/typed"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { validateHall } from "@/lib/core/venues/rules/hall-check"
 import { nextLabel, rowGroups, rowsOf } from "@/lib/core/venues/rules/row-groups"
@@ -19,6 +19,10 @@ test.each([
   ["B9", "B10"],
   ["c", "d"],
   ["前", null],
+  ["Row A", "Row B"],
+  ["Emerald Tech", null],
+  ["VIP", null],
+  ["Citroën", null],
 ])("after row %s comes row %s", (label, expected) => {
   expect(nextLabel(label)).toBe(expected)
 })
@@ -38,18 +42,6 @@ test("rows become groups and come back", () => {
 })
 
 test.each([
-  ["6/12/6", [6, 12, 6]],
-  ["6 12，6", [6, 12, 6]],
-  ["１７", [17]],
-  ["6/x", null],
-  ["", null],
-  ["401", null],
-  ["6/", null],
-])("blocks %s", (text, expected) => {
-  expect(readBlocks(text)).toEqual(expected)
-})
-
-test.each([
   ["12", 12],
   ["１２", 12],
   [" -3 ", -3],
@@ -61,11 +53,8 @@ test.each([
   expect(readWhole(text, -5, 300)).toBe(expected)
 })
 
-test("lists and labels as typed", () => {
-  expect(readList("东门@6、南门@20, 东门@6")).toEqual(["东门@6", "南门@20"])
-  const labels = { "1": ["甲", "乙"], A: ["1"] }
-  expect(readLabels(writeLabels(labels))).toEqual(labels)
-  expect(readLabels("no colon\n2： 1，2")).toEqual({ "2": ["1", "2"] })
+test("the seat numbers of a row as typed", () => {
+  expect(["5 3，1、 甲", "", "1 1234567890123"].map(readLabels)).toEqual([["5", "3", "1", "甲"], [], null])
 })
 
 describe("labels of rows", () => {

@@ -45,7 +45,10 @@ export default async function SeatPage({ params }: Props) {
         <p className="m-0 text-ink-2">
           {dayLabel(from, zone, locale)} {spanLabel(from, to, zone, locale)} · {placeOf(entry)}
         </p>
-        <p className="m-0 font-bold text-[1.6em] leading-tight">{seatWords(entry.seat, changes)}</p>
+        <p className="m-0 font-bold text-[1.6em] leading-tight">
+          {seatWords(entry.seat, changes)}
+          {view.tableName ? ` · ${view.tableName}` : null}
+        </p>
         <p className="m-0">{wayWords(words, entry.seat, view)}</p>
       </div>
       <section

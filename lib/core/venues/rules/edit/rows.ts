@@ -1,6 +1,6 @@
 import type { HallDescription, HallRow, HallSection, HallStage } from "../../schema"
 import { isPlace } from "../layout/slots"
-import { type RowGroup, rowGroups, rowsOf } from "../row-groups"
+import { freeLabel, nextLabel, type RowGroup, rowGroups, rowsOf } from "../row-groups"
 import { changePart, type MakeKey } from "./parts"
 
 /** Inserts a copy of the neighbouring row before index `at` (or at the end), with the given label and a new key. */
@@ -35,6 +35,15 @@ export const groupsOf = (part: HallSection | HallStage): RowGroup[] =>
 const range = (count: number, from = 0): number[] => Array.from({ length: count }, (_, index) => from + index)
 const total = (blocks: readonly number[]): number => blocks.reduce((sum, count) => sum + count, 0)
 
+/** Splits the last block of a row in two. No seat comes or goes, so all keep their ids. */
+export function withAisle(blocks: readonly number[]): number[] {
+  const last = blocks.at(-1) ?? 0
+  return [...blocks.slice(0, -1), Math.ceil(last / 2), Math.floor(last / 2)]
+}
+
+/** Joins the last two blocks of a row. */
+export const withoutAisle = (blocks: readonly number[]): number[] => [...blocks.slice(0, -2), total(blocks.slice(-2))]
+
 /**
  * The row with other numbers of seats in its blocks. Seats come and go at the outer end of their block, so that all
  * others keep their ids, and the people on them their seats.
@@ -59,7 +68,10 @@ function withBlocks(row: HallRow, blocks: number[]): HallRow {
   return usual ? { ...rest, blocks } : { ...rest, blocks, places }
 }
 
-/** Changes the rows of one group. Rows that remain keep their key and added seats, new ones get a new key. */
+/**
+ * Changes the rows of one group. Rows that remain keep their key and added seats, new ones get a new key. A name, which no label
+ * follows, is given to the first row alone.
+ */
 export function withGroup<P extends HallSection | HallStage>(
   part: P,
   group: number,
@@ -69,8 +81,12 @@ export function withGroup<P extends HallSection | HallStage>(
   const groups = groupsOf(part)
   const from = groups.slice(0, group).reduce((sum, run) => sum + run.count, 0)
   const old = part.rows.slice(from, from + (groups[group]?.count ?? 0))
-  const fresh = (typed ? rowsOf([typed]) : []).map((row, index): HallRow => {
+  const isNamed = typed !== null && nextLabel(typed.first) === null
+  const labels = part.rows.map(({ label }) => label)
+  const fresh = (typed ? rowsOf([typed]) : []).map((counted, index): HallRow => {
     const before = old[index]
+    const row = isNamed && index > 0 ? { ...counted, label: before?.label ?? freeLabel(labels) } : counted
+    labels.push(row.label)
     if (!before) {
       const { offset, votes } = old[0] ?? {}
       const like = { ...(offset === undefined ? {} : { offset }), ...(votes === undefined ? {} : { votes }) }
@@ -100,3 +116,11 @@ export function keepRows<P extends HallSection | HallStage>(part: P, rows: HallR
     )
   return next
 }
+
+/** A stage on which nobody sits. */
+export const withoutSeats = ({ name, lectern, fixtures }: HallStage): HallStage => ({
+  name,
+  rows: [],
+  ...(lectern && { lectern }),
+  ...(fixtures && { fixtures }),
+})

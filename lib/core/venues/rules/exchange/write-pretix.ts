@@ -1,6 +1,8 @@
-import { type HallDescription, type HallGeometry, hallDescription, type Seat } from "../../schema"
+import { type HallDescription, type HallGeometry, type HallTable, hallDescription, type Seat } from "../../schema"
 import { type PretixArea, type PretixPlan, pretixPlan } from "../../schema/pretix"
+import { cornersOf, type Rectangle } from "../floor-plan/turn"
 import { hallGeometry } from "../geometry"
+import { placeDoorName } from "../outline"
 
 /** Pixels per seat, as in pretix. */
 const PITCH = 30
@@ -79,6 +81,8 @@ function planOf(description: HallDescription): PretixPlan {
       },
     ]
   })
+  const [first] = zones
+  first?.areas.unshift(...roomShapes(geometry))
   const size = { width: whole(geometry.width), height: whole(geometry.height) }
   return { name: description.name, categories: [...CATEGORIES], zones, size }
 }
@@ -98,6 +102,21 @@ function rowsOf(seats: readonly Seat[]): PretixPlan["zones"][number]["rows"] {
     })),
   }))
 }
+
+/** What belongs to a floor plan as a whole: its zones and the names of its doors. */
+function roomShapes(geometry: HallGeometry): PretixArea[] {
+  if (!geometry.zones) return []
+  const doors = geometry.doors.map((door): PretixArea => {
+    const { name, x, y, angle } = placeDoorName(door, geometry)
+    return { shape: "text", position: { x: px(x), y: px(y) }, rotation: angle, text: { text: name, position: ORIGIN } }
+  })
+  return [
+    ...geometry.zones.map((zone) => board(zone, zone.kind === "stage" ? "#f7e9e6" : "#faf8f3", zone.name)),
+    ...doors,
+  ]
+}
+
+const titleOf = ({ label, name }: HallTable): string => (name ? `${label} ${name}` : label)
 
 function shapesOf(geometry: HallGeometry, area: string): PretixArea[] {
   const { stage, tables, fixtures } = geometry
@@ -126,10 +145,10 @@ function shapesOf(geometry: HallGeometry, area: string): PretixArea[] {
               border_color: "#8c867a",
               position: { x: px(table.x), y: px(table.y) },
               circle: { radius: whole(table.width / 2) },
-              text: text(table.label, ORIGIN),
+              text: text(titleOf(table), ORIGIN),
             },
           ]
-        : [board(table, "#f3efe6", table.label)],
+        : [board(table, "#f3efe6", titleOf(table))],
   )
   const things = fixtures.flatMap((fixture) =>
     fixture.area === area ? [board(fixture, "#e7e2d7", fixture.name || fixture.kind)] : [],
@@ -137,15 +156,17 @@ function shapesOf(geometry: HallGeometry, area: string): PretixArea[] {
   return [...platform, ...round, ...things]
 }
 
-const board = (
-  { x, y, width, height }: { x: number; y: number; width: number; height: number },
-  color: string,
-  words: string,
-): PretixArea => ({
-  shape: "rectangle",
-  color,
-  border_color: "#8c867a",
-  position: { x: px(x - width / 2), y: px(y - height / 2) },
-  rectangle: { width: whole(width), height: whole(height) },
-  ...(words ? { text: { text: words, position: { x: px(width / 2), y: px(height / 2) } } } : {}),
-})
+/** pretix turns a rectangle about its top left corner. */
+function board(shape: Rectangle, color: string, words: string): PretixArea {
+  const { width, height, angle } = shape
+  const [corner = shape] = cornersOf(shape)
+  return {
+    shape: "rectangle",
+    color,
+    border_color: "#8c867a",
+    position: { x: px(corner.x), y: px(corner.y) },
+    ...(angle ? { rotation: angle } : {}),
+    rectangle: { width: whole(width), height: whole(height) },
+    ...(words ? { text: { text: words, position: { x: px(width / 2), y: px(height / 2) } } } : {}),
+  }
+}
