@@ -9,7 +9,6 @@ import { groupsOf } from "@/lib/core/people/queries/participants"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { plainHall } from "@/lib/core/venues/queries/halls"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { chosenFindings } from "../checks"
@@ -18,7 +17,7 @@ import { checkSeating } from "../rules/check"
 import { requirementsDto } from "../rules/constraints/requirements"
 import { explainInfeasible } from "../rules/feasible/explain"
 import { movesBetween } from "../rules/moves"
-import { planInOtherHall } from "../rules/other-hall"
+import { layoutInOtherRoom, planInOtherHall } from "../rules/other-hall"
 import { seatHall } from "../rules/seat-hall"
 import { arrangedSeats } from "../rules/shared-hall"
 import { awayIdsOf, engineInput, type SeatingSituation, type StoredPlan } from "../rules/situation"
@@ -85,7 +84,8 @@ async function newHallOf(situation: SeatingSituation): Promise<SeatingPlanDto["n
   const { plan, hall, roomHallId } = situation
   const target = plan && hall && roomHallId !== null && roomHallId !== plan.hallId ? await plainHall(roomHallId) : null
   if (!target || !plan || !hall) return null
-  const moved = planInOtherHall(plan.seats, plan.holds, hall.geometry, hallGeometry(target.description))
+  const { geometry } = layoutInOtherRoom(plan.layout, target.description)
+  const moved = planInOtherHall(plan.seats, plan.holds, hall.geometry, geometry)
   return { name: target.description.name, kept: moved.seats.length, lost: moved.lost.length }
 }
 
@@ -152,9 +152,9 @@ export async function arrangePreview(
   const [situation] = access ? await seatingSituations(eventId, meetingId) : []
   if (!access || !situation?.hall || !situation.plan) return null
   const { plan, hall, participants } = situation
-  const input = engineInput(situation, hall.geometry, access.event.settings, settings)
-  // A preview of the tables for a diet would show who has it.
-  const result = seatHall(maySeePersonalData(actor, access.membership) ? input : { ...input, diets: undefined })
+  const known = maySeePersonalData(actor, access.membership) ? situation : withoutDiets(situation)
+  const input = engineInput(known, hall.geometry, access.event.settings, settings)
+  const result = seatHall(input)
   const after = arrangedSeats(plan, input, result).all
   const moves = movesBetween(plan.seats, after)
   const nameOf = new Map(participants.map((person) => [person.id, person.name]))

@@ -1,4 +1,7 @@
-import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { withoutPicture } from "@/lib/core/venues/rules/picture"
+import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
+import type { HallDescription, HallGeometry, Seat } from "@/lib/core/venues/schema"
 import type { SeatHold, SeatingSeat } from "../schema"
 
 /** The name of a seat. Positions differ between halls, but people know their seat as "7 排 5 座". */
@@ -31,4 +34,17 @@ export function planInOtherHall(
     if (seatId !== undefined && kept.has(hold.forParticipationId)) moved.holds.push({ ...hold, seatId })
   }
   return moved
+}
+
+/** Whether a session takes its layout to another room. Tables that were laid out for it go along. Rows belong to their room. */
+export const takesLayoutAlong = (layout: HallDescription | null): layout is HallDescription =>
+  layout !== null && hallGeometry(layout).seats.some(atRoundTable)
+
+/** The layout that a session with this one of its own has in another room, and its geometry. Null: it follows that room. */
+export function layoutInOtherRoom(
+  own: HallDescription | null,
+  room: HallDescription,
+): { layout: HallDescription | null; geometry: HallGeometry } {
+  const layout = takesLayoutAlong(own) ? { ...withoutPicture(own), name: room.name } : null
+  return { layout, geometry: hallGeometry(layout ?? room) }
 }

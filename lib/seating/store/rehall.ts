@@ -1,12 +1,11 @@
 import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import { plainHall } from "@/lib/core/venues/queries/halls"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
-import { planInOtherHall } from "../rules/other-hall"
+import { layoutInOtherRoom, planInOtherHall } from "../rules/other-hall"
 import type { PlanInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { openPlan } from "./open"
@@ -14,7 +13,7 @@ import { auditMoves, planData } from "./write"
 import { writeSeats } from "./write-seats"
 
 /**
- * Moves a plan to the hall of the meeting's new room. People whose seat exists there keep it; the others lose theirs.
+ * Moves a plan to the hall of the meeting's new room, with its own tables if it has any. People whose seat exists there keep it; the others lose theirs.
  * The plan no longer shares its hall, because only plans in one hall can. Refusals: no_such_event, not_allowed,
  * no_such_plan, meeting_without_hall.
  */
@@ -34,18 +33,21 @@ export async function takeToHall(
   const { plan, hall, situation, subject } = opened.value
   const target = situation.roomHallId === null ? null : await plainHall(situation.roomHallId, tx)
   if (!target) return refuse({ code: "meeting_without_hall", title: subject.title })
-  const moved = planInOtherHall(plan.seats, plan.holds, hall.geometry, hallGeometry(target.description))
+  const { layout, geometry } = layoutInOtherRoom(plan.layout, target.description)
+  const moved = planInOtherHall(plan.seats, plan.holds, hall.geometry, geometry)
+  const { reserved: _, ...unreserved } = plan.tables
+  const tables = layout ? plan.tables : { ...unreserved, diets: [] }
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id } })
   await writeSeats(tx, plan.id, moved.seats)
   await tx.seatingPlan.update({
     where: { id: plan.id },
     data: {
       hallId: target.id,
-      layout: Prisma.DbNull,
+      layout: layout ?? Prisma.DbNull,
       hallFromId: null,
-      ...planData({ closed: [], away: [], tables: { ...plan.tables, diets: [] } }, plan.settings, {
+      ...planData({ closed: [], away: [], tables }, plan.settings, {
         holds: moved.holds,
-        reserves: [],
+        reserves: layout ? plan.reserves : [],
       }),
     },
   })

@@ -2,7 +2,7 @@ import { roomIdsOf, roomsKey } from "@/lib/core/meetings/rules/rooms"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { PlanSnapshot, SnapshotMeeting } from "../schema"
-import { hallOfChart } from "./chart-hall"
+import { publishedLayout } from "./chart-hall"
 
 /** A meeting with those of its people who are in this plan: a record may have been erased or merged since. */
 export function amongListed(meeting: SnapshotMeeting, listed: ReadonlySet<string>): SnapshotMeeting {
@@ -12,15 +12,6 @@ export function amongListed(meeting: SnapshotMeeting, listed: ReadonlySet<string
 }
 
 const listedIn = ({ people }: PlanSnapshot): Set<string> => new Set(people.map(({ id }) => id))
-
-type Chart = PlanSnapshot["seating"][number]
-
-/** A closed meeting keeps its drawing when the room's layout has changed since. */
-function publishedLayout(chart: Chart, draft: PlanSnapshot, published: PlanSnapshot): Pick<Chart, "layout"> {
-  const was = hallOfChart(published, chart)?.description
-  const is = hallOfChart(draft, chart)?.description
-  return was && is && !isSame(was, is) ? { layout: was } : {}
-}
 
 /** The draft with its closed meetings and their seats as they were published, whoever has come, gone or changed sides since. */
 export function withClosed(draft: PlanSnapshot, published: PlanSnapshot, closedIds: readonly string[]): PlanSnapshot {

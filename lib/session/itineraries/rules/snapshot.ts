@@ -12,6 +12,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { frozenLists } from "@/lib/core/presence/rules/meeting-lists"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { withoutPicture } from "@/lib/core/venues/rules/picture"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import type { HallDescription } from "@/lib/core/venues/schema"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
@@ -125,7 +126,7 @@ function seatingOf(
     return {
       meetingId,
       hallId,
-      ...(layout && { layout }),
+      ...(layout && { layout: withoutPicture(layout) }),
       // Where a companion sits is seen by everybody in the hall; who needs one is not said.
       ...(companions.length > 0 ? { companions } : {}),
       seats: taken.flatMap(({ seatId, participationId }) => {

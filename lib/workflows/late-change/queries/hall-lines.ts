@@ -3,13 +3,12 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { plainHall } from "@/lib/core/venues/queries/halls"
-import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Tx } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
-import { planInOtherHall } from "@/lib/seating/rules/other-hall"
+import { layoutInOtherRoom, planInOtherHall, takesLayoutAlong } from "@/lib/seating/rules/other-hall"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { arrangedSeats } from "@/lib/seating/rules/shared-hall"
 import { engineInput } from "@/lib/seating/rules/situation"
@@ -58,14 +57,16 @@ export async function hallLines(
     const about = { ...touchedOf(meeting), planId: plan.id }
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || (roomHallId === null && plan.seats.length === 0)) continue
-    const offered = roomHallId === null ? offeredHall(meeting, room, wanted) : null
-    if (offered) undrawn.push(offered.line)
+    // A session that brings its tables needs no offer of seats.
+    const bringsTables = takesLayoutAlong(plan.layout) && room.layouts.length > 0
+    const offered = roomHallId === null ? offeredHall(meeting, room, bringsTables ? () => true : wanted) : null
+    if (offered && !bringsTables) undrawn.push(offered.line)
     const target = roomHallId === null ? offered?.hall : await plainHall(roomHallId, tx)
     if (!target) {
       lines.push({ ...about, hall: "", anew: false, seated: 0, unseated: plan.seats.length })
       continue
     }
-    const geometry = hallGeometry(target.description)
+    const { geometry } = layoutInOtherRoom(plan.layout, target.description)
     if (isRoundHall(geometry) && !isRoundHall(hall.geometry)) {
       const words = say((t) => t("place.roundTables", { title: meeting.title, room: room.name }))
       undrawn.push({ key: `tables ${meeting.id}`, tone: "warning", words })

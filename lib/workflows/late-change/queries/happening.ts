@@ -7,9 +7,9 @@ import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
-import type { SeatChange } from "@/lib/seating/schema/change"
 import { beforeLeave, beforeListEdit, beforeMoves, newcomersOf } from "../rules/before"
 import { leaveIdOf } from "../rules/record"
+import type { LateSeatChange } from "../rules/touched"
 import { absenceOf, meetingsOf, NO_SEATS, stillToCome } from "../rules/touched"
 import { type Decisions, isOfTimeOrRoom } from "../schema"
 import type { PlacesLines } from "../schema/lines"
@@ -20,7 +20,7 @@ import { FOLLOWERS } from "./places"
 /** A change whose own rows are written, as the modules are asked about it. `seats` null: no card is moved within a plan. */
 export type Happening = Pick<Change, "meetings" | "before"> &
   Partial<Pick<Change, "event" | "after" | "moved" | "absence" | "renaming" | "lostRoom" | "lastDay">> & {
-    readonly seats: SeatChange | null
+    readonly seats: LateSeatChange | null
     readonly places?: PlacesLines
     readonly undrawn?: readonly AnswerLine[]
     /** The responders that are not asked, as "<noun>.<responder>". */
@@ -86,12 +86,12 @@ async function ofListEdit({ tx, event, now, state }: Reading, record: ChangeReco
   return { before, meetings, renaming, seats: null }
 }
 
-const ofSeat = ({ now, state }: Reading, { subject, meetings }: ChangeRecord): Happening => ({
+const ofSeat = ({ now, state }: Reading, { subject, meetings, brokenAt }: ChangeRecord): Happening => ({
   before: state,
   meetings: state.meetings.filter(
     (meeting) => stillToCome(meeting, now) && meetings.some(({ meetingId }) => meetingId === meeting.id),
   ),
-  seats: { ...NO_SEATS, broken: [subject.id] },
+  seats: { ...NO_SEATS, broken: [subject.id], brokenAt },
 })
 
 async function ofMoves(reading: Reading, record: ChangeRecord, { answers }: Decisions): Promise<Happening> {

@@ -12,10 +12,10 @@ import { proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/p
 import { outOf, regroupedOf } from "@/lib/seating/rules/change/sort-out"
 import { sharedChange } from "@/lib/seating/rules/shared-hall"
 import type { SeatingSituation } from "@/lib/seating/rules/situation"
-import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
+import { CHANGE_METHODS, type ChangeMethod } from "@/lib/seating/schema/change"
 import { fewestMoves, findingsOf } from "../rules/fewest"
 import { cardLines, nameIn, rowStrip } from "../rules/seat-lines"
-import { touchedOf } from "../rules/touched"
+import { changeAt, type LateSeatChange, touchedOf } from "../rules/touched"
 import type { ChangeInput } from "../schema"
 import type { SeatsLine } from "../schema/lines"
 import type { SeatProblems } from "./problems"
@@ -38,7 +38,7 @@ const GENTLE = CHANGE_METHODS.filter((method) => method !== "reseat")
 export async function seatsLines(
   event: EventHead,
   { meetings, participants, presence }: Ground,
-  change: SeatChange,
+  lateChange: LateSeatChange,
   { chosen: wanted, compared }: { chosen: Seats; compared: string | null },
   tx: Tx,
 ): Promise<{ seats: SeatsLine[]; solved: Map<string, SolvedPlan>; problems: SeatProblems }> {
@@ -47,8 +47,7 @@ export async function seatsLines(
   const changed = new Set(
     situations.flatMap(({ meeting, plan }) => (plan && wanted[meeting.id] !== "none" ? plan.id : [])),
   )
-  const concerned = new Set([...outOf(change), ...regroupedOf(change)])
-  const broken = new Set(change.broken)
+  const concerned = new Set([...outOf(lateChange), ...regroupedOf(lateChange)])
   const solved = new Map<string, SolvedPlan>()
   const settled = await loadSettledMeetings(event.id, tx)
   const problems: Record<keyof SeatProblems, SeatedMeeting[]> = { worse: [], excused: [] }
@@ -56,6 +55,8 @@ export async function seatsLines(
     const { meeting, hall, plan, roomHallId } = situation
     if (!hall || !plan || (plan.seats.length === 0 && plan.hallId !== roomHallId)) return []
     const { hallFrom } = plan
+    const change = changeAt(lateChange, meeting.id)
+    const broken = new Set(change.broken)
     const theirs = hallFrom?.seats.some((seat) => concerned.has(seat.participationId) || broken.has(seat.seatId))
     if (hallFrom && changed.has(hallFrom.planId) && theirs) {
       const follows = hallFrom.title

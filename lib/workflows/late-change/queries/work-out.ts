@@ -6,8 +6,8 @@ import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Tx } from "@/lib/platform/db"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
-import type { SeatChange } from "@/lib/seating/schema/change"
 import { PROBLEMS } from "../rules/problems"
+import type { LateSeatChange } from "../rules/touched"
 import { cardsToMove, NO_SEATS, newChairs, touchedOf, withMeetings } from "../rules/touched"
 import type { Decisions } from "../schema"
 import type { ChangeLines } from "../schema/lines"
@@ -22,7 +22,7 @@ export type WorkedOut = {
   /** Identifies all lines; the same plan and the same decisions give the same. */
   readonly shown: string
   /** The change as the seating plans see it. */
-  readonly change: SeatChange
+  readonly change: LateSeatChange
   /** How the seats change, by the id of the plan. */
   readonly solved?: ReadonlyMap<string, SolvedPlan>
   /** The answers of the nouns, in the order in which they are applied. */

@@ -1,9 +1,9 @@
 import type { Bar } from "@/lib/core/presence/schema"
-import type { SeatChange } from "@/lib/seating/schema/change"
 import { isOfPlace } from "../schema"
 import type { ChangeLines } from "../schema/lines"
 import type { Answered, ChangeRecord } from "../schema/record"
 import { newcomersOf } from "./before"
+import { changeAt, type LateSeatChange } from "./touched"
 
 /** What has happened, with whatever else is known of it. */
 export type Facts = Pick<ChangeRecord, "what" | "subject"> & Partial<ChangeRecord>
@@ -39,7 +39,7 @@ export const recordOf = (facts: Facts): ChangeRecord => ({
 
 type Arranged = Pick<ChangeRecord, "recastIds" | "planMarks" | "answers" | "told"> & {
   readonly lines: ChangeLines
-  readonly change: SeatChange
+  readonly change: LateSeatChange
 }
 
 /** What is still worth a look after an absence has been followed, the review has said again. Whom to call stays. */
@@ -59,8 +59,8 @@ export const withArrangement = (
     cards.length === 0 ? [] : { meetingId, title, startsAt, planId, strip, cards: [...cards] },
   ),
   halls: [...lines.halls],
-  closed: lines.seats.flatMap(({ planId, method }) =>
-    method === "none" ? [] : change.broken.map((seatId) => ({ planId, seatId })),
+  closed: lines.seats.flatMap(({ meetingId, planId, method }) =>
+    method === "none" ? [] : changeAt(change, meetingId).broken.map((seatId) => ({ planId, seatId })),
   ),
 })
 

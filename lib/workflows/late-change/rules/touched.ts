@@ -15,6 +15,15 @@ import type { MeetingTouched, SeatsLine } from "../schema/lines"
 
 export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
 
+/** A change of seats in several meetings. `brokenAt`: as in its record. */
+export type LateSeatChange = SeatChange & { readonly brokenAt?: Readonly<Record<string, string>> | undefined }
+
+/** The change as it applies to the layout of one meeting. */
+export function changeAt({ brokenAt, ...change }: LateSeatChange, meetingId: string): SeatChange {
+  const seatId = brokenAt?.[meetingId]
+  return seatId === undefined ? change : { ...change, broken: [seatId] }
+}
+
 export const touchedOf = ({ id: meetingId, title, from }: MeetingPlan): MeetingTouched => ({
   meetingId,
   title,

@@ -102,6 +102,8 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
     .default(null),
   /** `drafted`: the unpublished place that a move has replaced. An undo before publication goes back there. */
   places: z.array(recordV2.shape.places.element.extend({ drafted: place.optional() })),
+  /** The id of a broken seat in each meeting's layout, by the id of the meeting. Without it, all have the subject's. */
+  brokenAt: z.record(z.string(), z.string()).optional(),
   /** The places that a unit got besides `newcomer`. */
   furtherIds: z.array(z.string()).optional(),
   /** The group to which it has changed. Null also in records that did not keep it. */

@@ -39,8 +39,13 @@ async function writeHappened(
   if (happened.what !== "seat") return writeMoves(editing, state, input)
   const seat = await brokenSeat(event, happened, tx)
   if (!seat) return refuse({ code: "no_seat_called", input: "seat" })
-  const meetings = state.meetings.filter((meeting) => seat.meetingIds.has(meeting.id) && stillToCome(meeting, now))
-  return accept({ what: "seat", subject: { id: seat.id, name: seat.name }, meetings: meetings.map(touchedOf) })
+  const meetings = state.meetings.filter((meeting) => meeting.id in seat.seatIds && stillToCome(meeting, now))
+  return accept({
+    what: "seat",
+    subject: { id: seat.id, name: seat.name },
+    brokenAt: seat.seatIds,
+    meetings: meetings.map(touchedOf),
+  })
 }
 
 /** Before the first version there is no review to wait for. */

@@ -89,7 +89,9 @@ async function takeAlong(
 
 /** A fingerprint of all that putting a plan back would overwrite. Later changes that have been undone leave it the same. */
 export async function planMark(tx: Tx, planId: string): Promise<string> {
-  const { seats = [], settings, hallId, hallFromId } = (await keepPlan(tx, planId)) ?? {}
+  const { seats = [], settings, hallId, hallFromId, layout } = (await keepPlan(tx, planId)) ?? {}
   const taken = seats.map(({ seatId, participationId, locked }) => [seatId, participationId, locked].join()).sort()
-  return fingerprint(JSON.stringify([taken, planState.parse(settings ?? {}), hallId, hallFromId]))
+  return fingerprint(
+    JSON.stringify([taken, planState.parse(settings ?? {}), hallId, hallFromId, ...(layout ? [layout] : [])]),
+  )
 }

@@ -4,6 +4,7 @@ import type { Tx } from "@/lib/platform/db"
 import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
 import { changeSeats, changeSeatsAsSolved } from "@/lib/seating/store/change"
 import type { WorkedOut } from "../queries/work-out"
+import { changeAt } from "../rules/touched"
 
 /** Moves the cards of all meetings as they were shown. */
 export async function writeSeats(
@@ -16,7 +17,7 @@ export async function writeSeats(
     solved,
   }: Pick<WorkedOut, "change" | "solved"> & { readonly lines: Pick<WorkedOut["lines"], "seats"> },
 ): Promise<Outcome<null, SeatingRefusal>> {
-  for (const { planId, method, cards } of lines.seats) {
+  for (const { meetingId, planId, method, cards } of lines.seats) {
     if (method === "none" || method === "print" || (cards.length === 0 && change.broken.length === 0)) continue
     const shown = cards.map(({ participationId, from, to }) => ({
       participationId,
@@ -24,7 +25,14 @@ export async function writeSeats(
       to: to?.seatId ?? null,
     }))
     const solution = solved?.get(planId)
-    const input = { eventId, planId, change, method, shown, isSettled: solution?.isSettled }
+    const input = {
+      eventId,
+      planId,
+      change: changeAt(change, meetingId),
+      method,
+      shown,
+      isSettled: solution?.isSettled,
+    }
     const done = await (solution ? changeSeatsAsSolved(tx, actor, input, solution) : changeSeats(tx, actor, input))
     if (!done.ok) return done
   }

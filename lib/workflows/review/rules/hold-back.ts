@@ -3,6 +3,7 @@ import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { inOnlyOne } from "@/lib/kernel/in-only-one"
 import { pick } from "@/lib/kernel/pick"
 import { byId } from "@/lib/kernel/tables/rows"
+import { publishedLayout } from "@/lib/session/itineraries/rules/chart-hall"
 import type { PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import { keyOf, type PartKind } from "../schema"
 import { type Chart, LISTS, type ListName, MEETING_FIELDS, MEETING_PARTS, type PlanPair } from "./compare"
@@ -144,21 +145,28 @@ export function withoutHeld(
     )
     .map((chart) => ({ ...chart, seats: chart.seats.filter((seat) => holding.listed.has(seat.participationId)) }))
     .sort((a, b) => a.meetingId.localeCompare(b.meetingId))
+  // A session that has a layout of its own, published or drafted, does not hold the room's back from the others.
   const isHallHeld = (id: string): boolean =>
-    seating.some((chart) => chart.hallId === id && keepsChart(chart.meetingId))
+    seating.some(
+      ({ hallId, meetingId, layout }) =>
+        hallId === id && keepsChart(meetingId) && !layout && !pair.charts.is.get(meetingId)?.layout,
+    )
+  const halls = needed(
+    was.halls,
+    is.halls,
+    seating.map(({ hallId }) => hallId),
+    isHallHeld,
+  )
   return {
     ...pick(is, ["format"]),
     event: isHeld("event") ? was.event : is.event,
     groups,
     people,
     rooms: needed(was.rooms, is.rooms, meetings.flatMap(roomIdsOf), (id) => isHeld("room", id)),
-    halls: needed(
-      was.halls,
-      is.halls,
-      seating.map(({ hallId }) => hallId),
-      isHallHeld,
-    ),
+    halls,
     meetings,
-    seating,
+    seating: seating.map((chart) =>
+      keepsChart(chart.meetingId) ? { ...chart, ...publishedLayout(chart, { halls }, was) } : chart,
+    ),
   }
 }

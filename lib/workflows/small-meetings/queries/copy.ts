@@ -18,7 +18,8 @@ async function loadChart(tx: Tx, meetingId: string): Promise<MeetingCopy["chart"
     orderBy: { participationId: "asc" },
   })
   // Prisma's JSON type also allows undefined values, which the database never returns.
-  return { ...pick(plan, ["hallId", "settings", "constraints"]), seats } as MeetingCopy["chart"]
+  const layout = plan.layout === null ? {} : { layout: plan.layout }
+  return { ...pick(plan, ["hallId", "settings", "constraints"]), ...layout, seats } as MeetingCopy["chart"]
 }
 
 /** A small meeting as this transaction has it. Callers check permissions. */

@@ -3,6 +3,8 @@ import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 
 const chartV1 = z.object({
   hallId: z.string(),
+  /** Left out when the meeting follows its room. */
+  layout: z.json().optional(),
   settings: z.json(),
   constraints: z.json(),
   seats: z.array(z.object({ participationId: z.string(), seatId: z.string(), locked: z.boolean(), reason: z.json() })),

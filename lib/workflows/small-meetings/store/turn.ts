@@ -34,7 +34,7 @@ async function findChanged(
     chart?.seats
       .filter(({ participationId }) => !away.includes(participationId))
       .map(({ participationId, seatId, locked }) => [participationId, seatId, locked])
-  if (isSame(seatsOf(left), seatsOf(current))) return undefined
+  if (isSame(seatsOf(left), seatsOf(current)) && isSame(left.chart?.layout, current.chart?.layout)) return undefined
   return (await tx.seatingPlan.findUnique({ where: { meetingId: id }, select: { id: true } }))?.id ?? id
 }
 

@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { findParts, PlanPair } from "@/lib/workflows/review/rules/compare"
 import { groupParts, heldParts } from "@/lib/workflows/review/rules/dependencies"
 import { withoutHeld } from "@/lib/workflows/review/rules/hold-back"
 import { holdingBack, releasing } from "@/lib/workflows/review/rules/needs"
+import { keyOf } from "@/lib/workflows/review/schema"
 import { pickerOf, randomOf } from "@/tests/support/random"
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed + 1)
@@ -234,3 +236,24 @@ test("a meeting that takes the place of another is held back with it, and the ot
   expect([...heldParts(changes, ["place:opening"])].sort()).toEqual(["place:closing", "place:opening"])
   expect(releasing(changes, ["place:opening", "place:closing"], ["place:closing"])).toEqual([])
 })
+
+test.each([
+  ["has had", { layout: { name: "tables" } }, "tables"],
+  ["has got", {}, "old"],
+])(
+  "a chart that %s its own layout is held back with its drawing, and the room's new one goes out",
+  (_, published, kept) => {
+    const planWith = (name, dinner) => ({
+      ...{ event: {}, groups: [], people: [], rooms: [{ id: "r1" }] },
+      halls: [{ id: "h", description: { name } }],
+      meetings: ["dinner", "talk"].map((id, at) => ({ ...meeting(id, at + 1, "r1", "all"), attend: [] })),
+      seating: [
+        { meetingId: "dinner", hallId: "h", seats: [], ...dinner },
+        { meetingId: "talk", hallId: "h", seats: [] },
+      ],
+    })
+    const pair = new PlanPair(planWith("old", published), planWith("new", { layout: { name: "drafted" } }))
+    const next = withoutHeld(pair, new Set([keyOf("seats", "dinner")]), new Map())
+    expect(next.seating.map((chart) => hallOfChart(next, chart).description.name)).toEqual([kept, "new"])
+  },
+)

@@ -8,6 +8,7 @@ import {
   setMeetingCheckerAction,
 } from "@/app/(office)/meetings/actions"
 import { db, inTransaction } from "@/lib/platform/db"
+import { editLayout } from "@/lib/seating/store/layout"
 import { moveSeats } from "@/lib/seating/store/move"
 import { taskPageData } from "@/lib/session/tasks/queries/tasks"
 import { eraseByRule } from "@/lib/workflows/privacy/store/erase"
@@ -124,6 +125,18 @@ describe("undoing an edit", () => {
       expect(await state(), `${button} to ${at}`).toEqual(states[at])
       expect(await deliver()).toContain(EVERYBODY[0])
     }
+  })
+
+  test("gives a meeting its own layout back with its room", async () => {
+    const { admin, eventId, meetingId, edit, turn, hallId } = office
+    const plan = () => db().seatingPlan.findUniqueOrThrow({ where: { meetingId } })
+    const pillar = { op: "add", key: "p", what: "pillar", name: "" }
+    accepted(await editLayout(admin, { eventId, planId: (await plan()).id, edit: pillar }))
+    const before = [(await plan()).layout, await state()]
+    await edit({ roomId: hallId })
+    expect((await plan()).layout).toBeNull()
+    accepted(await turn("undo"))
+    expect([(await plan()).layout, await state()]).toEqual(before)
   })
 
   test("brings back a person whom it had deleted, unless they have been erased", async () => {
