@@ -104,6 +104,10 @@ test.each([
     "Name,Email,Partner\nVera Egan,v@example.org,Niall Egan\nNiall Egan,,Vera Egan\nAl Orr,a@example.org,Bo Orr\nBo Orr,b@example.org,Al Orr",
     { "Niall Egan": "Vera Egan" },
   ],
+  [
+    "Name,Email,Partner\nTom Quill,,Ada Quill\nAda Quill,a@example.org,\nKate Healy,k@example.org,\nGuest of Kate Healy,,",
+    { "Tom Quill": "Ada Quill", "Guest of Kate Healy": "Kate Healy" },
+  ],
 ])("%j makes the parties %j, once", async (file, parties) => {
   const { addPeople, preview, table } = await conference()
   accepted(await addPeople(file))

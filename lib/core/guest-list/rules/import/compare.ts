@@ -1,5 +1,6 @@
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import type { Imported } from "@/lib/core/people/rules/import/changes"
+import { hostInGuestName } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Attendee, Question, Reply } from "../../schema"
@@ -33,6 +34,13 @@ const labelsOf = (who?: Attendee, question?: Question): string[] =>
 
 const word = (key: string): Shown => ({ word: `guestList.${key}` })
 
+/** The host whom a row without an address names: as its only partner, or in a name such as "Guest of Kate Healy". "" = none. */
+function hostNamedIn({ write: { values } }: PlannedPerson, row?: RowAnswers): string {
+  const [partner, ...others] = row?.guests ?? []
+  if (values.email !== "" || others.length > 0) return ""
+  return partner ?? hostInGuestName(values.name)
+}
+
 /**
  * Finds what the file changes, and adds that to the people's preview. A value counts only if the last file had another, so that a
  * repeated file does not overwrite a later answer.
@@ -45,6 +53,8 @@ export function compareAnswers(
   const known = new Map(attendees.map((attendee) => [attendee.id, attendee]))
   const parties = groupedBy(attendees, ({ guestOfId }) => guestOfId)
   const rowsNamed = groupedBy([...people.keys()], (at) => people[at]?.write.values.name)
+  const rowOf = (name: string): number[] => (rowsNamed.get(name)?.length === 1 ? (rowsNamed.get(name) ?? []) : [])
+  const brought = groupedBy(people.keys(), (at) => rowOf(hostNamedIn(people[at] as PlannedPerson, rows[at]))[0])
   const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
   const tickets = columns.find(({ use }) => use === "days")
   const inParty = new Set<number>()
@@ -86,9 +96,9 @@ export function compareAnswers(
         found.answers[heading] = labels
     }
     // Somebody who has a row of their own is no further person. Without an address of their own, they join the party.
-    const partners = (row.guests ?? []).flatMap((name) =>
-      rowsNamed.get(name)?.length === 1 ? (rowsNamed.get(name) ?? []) : [],
-    )
+    const partners = [
+      ...new Set([...(row.guests ?? []).flatMap(rowOf), ...(write.values.email ? (brought.get(at) ?? []) : [])]),
+    ]
     const joining = partners.filter((other) => {
       const { listed, values } = (people[other] as PlannedPerson).write
       return (

@@ -11,6 +11,10 @@ export function guestName(host: string, at: number, locale: Locale = officeLocal
   return { "zh-CN": `${host}的同伴${number}`, en: `Guest${number} of ${host}` }[locale].slice(0, NAME_LIMIT)
 }
 
+/** The host in a name such as `guestName` writes; "" for any other name. */
+export const hostInGuestName = (name: string): string =>
+  /^guest(?: \d+)? of (.+)$/i.exec(name)?.[1] ?? /^(.+)的同伴(?: \d+)?$/u.exec(name)?.[1] ?? ""
+
 /** The heading of a column that names whom somebody brings. */
 export const GUEST_HEADING =
   /^(?!.*(?:guest of|e-?mail|phone|type|categ|diet|meal|course|allerg|organi[sz]|company|speaker|business|电话|类[别型]))(?:.*(?:plus[ -]?one|\+ ?1\b|\bspouse|accompanying|bring.*\bguests?\b|\b(?:your|dinner|of|additional) guests?\b|随行(?:人员|家属)|同伴|携[带伴])|partner(?:['’]s)?(?: name)?$|guests?$)/i
