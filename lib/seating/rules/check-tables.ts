@@ -80,7 +80,9 @@ export function checkTableClaims(plan: PlanToCheck, sitting: readonly SeatedPers
       })
     for (const { person, seat } of seated) if (own.has(seat.table ?? "")) atListedTable.add(person.id)
     const away = seated.filter(({ person }) => !atListedTable.has(person.id))
-    if (away.length > 0) findings.push({ ...warningAbout(away), ...counted(away), code: "not_at_listed_table", table })
+    // Where its own people fill the table, its size is the only problem.
+    if (away.length > 0 && seated.length - away.length < chairs.length)
+      findings.push({ ...warningAbout(away), ...counted(away), code: "not_at_listed_table", table })
   }
   const reserved = reservedTables(people, plan.tables)
   for (const { id, name, label } of tables) {

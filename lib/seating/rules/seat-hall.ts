@@ -1,12 +1,13 @@
 import { unknownOf, withoutListNumber } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
-import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven, SeatHallInput, SeatHallResult, SeatHold, SeatingNote, Unseated } from "../schema"
+import { type Constraint, constraint } from "../schema/constraint"
 import { seatedApart } from "./accessible"
 import { seatAround } from "./around/seat-around"
 import { isOnHeadSide, tableRoom } from "./around/sides"
 import { hallIndex } from "./constraints/hall-index"
+import { judgeConstraints } from "./constraints/judge"
 import { inputNotes, reserveNotes } from "./constraints/notes"
 import { reservesWanted } from "./constraints/reserves"
 import { seatRulesOf } from "./constraints/seat-rules"
@@ -15,11 +16,13 @@ import { companyOf } from "./constraints/who-where"
 import { fillLeftOver } from "./left-over"
 import { readLocks } from "./locks"
 import { strokeRanks } from "./name-order"
-import { obeyConstraints } from "./obey"
+import { type Obeyed, type ObeyInput, obeyConstraints } from "./obey"
+import { partiesOf } from "./parties"
 import { blockShift, turnOf } from "./rotation/turn"
 import { type StageResult, seatStage } from "./seat-stage"
 import { seatZones } from "./seat-zones"
 import { stagePeople } from "./stage-people"
+import { numberedTables } from "./tables/claims"
 import { seatTables } from "./tables/seat-tables"
 import { seatsByGivenRank } from "./top-table"
 import { seatUnitsTogether } from "./units-together"
@@ -33,9 +36,9 @@ const NOBODY_ON_STAGE: StageResult = { given: [], left: [], notes: [] }
  * requirements with as few changes as possible. Locked people keep their seats and are not in the result. Everybody
  * else is in `assignments`, with a reason, or in `unseated`. `holds`: seats kept for companions. `reserves`: seats kept
  * for late additions. `notes`: problems of the input. `verdicts`: results of the requirements. The same input, in any
- * order, always gives the same plan.
+ * order, always gives the same plan. A hall with numbered tables is seated by `seatTables`, which gets `maySplit`.
  */
-export function seatHall(input: SeatHallInput): SeatHallResult {
+export function seatHall(input: SeatHallInput, maySplit = true): SeatHallResult {
   const { geometry, settings, customs } = input
   const constraints = (input.constraints ?? []).filter((constraint) => constraint.active)
   const company = companyOf(input)
@@ -48,8 +51,9 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
   const people = keptOffStage(stagePeople(input, rank), rules, geometry)
   const isFree = (seat: Seat): boolean => !seat.blocked && !lockedSeats.has(seat.id)
   const tables = tableRoom(geometry, isFree)
-  const banquet = isRoundHall(geometry)
-  const stage = tables || banquet ? NOBODY_ON_STAGE : seatStage(geometry, people, customs, lockedSeat)
+  const banquet = numberedTables(geometry).length > 0
+  const stage =
+    tables || (banquet && !geometry.stage) ? NOBODY_ON_STAGE : seatStage(geometry, people, customs, lockedSeat)
   const ranked = stage.given.filter((assignment) => !lockedSeat.has(assignment.participationId))
   const called = calledToStage(attending, rules, geometry, [...stage.given, ...locks])
   const onStage = [...ranked, ...called]
@@ -60,18 +64,18 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
   const reserve = reservesWanted(constraints, company)
   const bare = { holds: [], reserves: [], notes: [] }
   const hall = banquet
-    ? { ...bare, ...seatTables(input, inHall, locks) }
+    ? { ...bare, ...seatTables(input, inHall, [...locks, ...onStage], maySplit) }
     : tables
       ? { ...bare, ...seatAround(input, tables, inHall, rank) }
       : seatZones({ input, people: inHall, isFree, rank, rules, reserve })
 
-  const rest = fillLeftOver(geometry, hall, isFree)
+  const rest = banquet ? hall : fillLeftOver(geometry, hall, isFree)
   const kept = new Set([...rest.holds, ...rest.reserves].map(({ seatId }) => seatId))
   const mayGive = (seat: Seat): boolean =>
     isFree(seat) && !kept.has(seat.id) && !(tables && isOnHeadSide(tables, seat.id))
   const given = settings.hostsByRank && !banquet ? withUnitsTogether(input, inHall, rest.given, mayGive) : rest.given
   const built = { assignments: [...onStage, ...given], holds: rest.holds, reserves: rest.reserves }
-  const obeyed = obeyConstraints({ input, company, constraints, rules, locks, ...built })
+  const obeyed = (banquet ? judged : obeyWithParties)({ input, company, constraints, rules, locks, ...built })
   const unseated: Unseated[] = [
     ...rest.left.map(({ id }) => ({ participationId: id, reason: { code: "no_seat_left" as const } })),
     ...waiting
@@ -95,6 +99,29 @@ export function seatHall(input: SeatHallInput): SeatHallResult {
       ...rotated(input, inHall),
     ],
   }
+}
+
+/** At tables the requirements are part of the search, and moving single people afterwards would split parties. */
+function judged({ input, constraints, locks, assignments, holds, reserves }: ObeyInput): Obeyed {
+  const verdicts = judgeConstraints({ ...input, seats: [...assignments, ...locks], holds }, constraints)
+  return { assignments, holds, reserves, verdicts }
+}
+
+/** In rows, each party below the stage is a wish of the highest weight to sit side by side. */
+function obeyWithParties(fields: ObeyInput): Obeyed {
+  const { company, constraints, assignments, locks } = fields
+  const onStage = new Set(
+    [...assignments, ...locks].filter(({ seatId }) => seatId.startsWith("stage/")).map((seat) => seat.participationId),
+  )
+  const parties = partiesOf(company.people.filter(({ id }) => !onStage.has(id)))
+    .filter(({ length }) => length > 1)
+    .flatMap((party, at): Constraint[] => {
+      const wish = { id: `party-of-${at}`, kind: "nextTo", weight: 100, people: party.map(({ id }) => id) }
+      const { data } = constraint.safeParse(wish)
+      return data ? [data] : []
+    })
+  const obeyed = obeyConstraints({ ...fields, constraints: [...constraints, ...parties] })
+  return { ...obeyed, verdicts: obeyed.verdicts.slice(0, constraints.length) }
 }
 
 function withUnitsTogether(

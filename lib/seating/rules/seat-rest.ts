@@ -38,7 +38,7 @@ export function seatOthers(plan: Plan, input: SeatHallInput): Reseated {
     input.geometry,
     [...holds, ...plan.reserves].map(({ seatId }) => seatId),
   )
-  const result = seatHall({ ...input, geometry, locked: staying })
+  const result = seatHall({ ...input, geometry, locked: staying }, false)
   const kept = staying.filter(({ participationId }) => !result.voidLocks.includes(participationId))
   const split = new Set(
     splitParties(geometry, input.participants, [...kept, ...result.assignments])

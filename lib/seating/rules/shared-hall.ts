@@ -114,13 +114,15 @@ export function awayNow(awayIds: readonly string[], from: HallFrom | null, seats
 
 /**
  * People the engine does not move: locked ones, and in a shared hall those seated by the other plan who do not belong
- * on this stage.
+ * on this stage. Where diets are not known, those at a table for a diet stay too.
  */
 export function keptSeats(
   plan: { seats: readonly SeatingSeat[]; hallFrom: HallFrom | null; away: readonly string[] } | null,
   input: Omit<SeatHallInput, "locked">,
 ): SeatingSeat[] {
-  const locked = plan?.seats.filter((seat) => seat.locked) ?? []
+  const dietTables = input.diets ? [] : (input.tables?.diets ?? [])
+  const isAtDietTable = (seatId: string): boolean => dietTables.some(({ tableId }) => seatId.startsWith(`${tableId}/`))
+  const locked = plan?.seats.filter((seat) => seat.locked || isAtDietTable(seat.seatId)) ?? []
   if (!plan?.hallFrom) return locked
   const { front, behind } = stagePeople(input, new Map())
   const ofStage = new Set([...front, ...behind].map(({ person }) => person.id))

@@ -164,6 +164,9 @@ export function situationsOf(
   })
 }
 
+/** The situation for somebody who may not see diets. Seating people by diet would show them who has one. */
+export const withoutDiets = ({ diets: _, ...situation }: SeatingSituation): SeatingSituation => situation
+
 /** The part of a situation that the engine and the checks need. */
 export function engineInput(
   situation: SeatingSituation,

@@ -2,7 +2,7 @@ import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import type { Category } from "@/lib/core/people/schema"
 import type { ListValue } from "@/lib/kernel/sentence"
-import type { TableWeight } from "./table-search"
+import type { TableWeight } from "./table-problem"
 
 export const DIETS = ["halal", "vegetarian"] as const
 export type Diet = (typeof DIETS)[number]

@@ -1,9 +1,10 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
 import { seatAnew } from "../rules/seat-rest"
-import { engineInput } from "../rules/situation"
+import { engineInput, withoutDiets } from "../rules/situation"
 import type { ArrangeInput, SeatingSettings, StepDone } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
@@ -40,8 +41,9 @@ export async function writeArrangement(
   settings: SeatingSettings,
   seat: typeof seatAnew,
 ): Promise<StepDone & Arranged> {
-  const { situation, hall, plan, event } = opened
-  const result = seat(plan, engineInput(situation, hall.geometry, event.settings, settings))
+  const { situation, hall, plan, event, membership } = opened
+  const known = maySeePersonalData(actor, membership) ? situation : withoutDiets(situation)
+  const result = seat(plan, engineInput(known, hall.geometry, event.settings, settings))
   const { kept, placed, unseated } = result
   await tx.seatAssignment.deleteMany({
     where: { planId: plan.id, participationId: { notIn: kept.map(({ participationId }) => participationId) } },

@@ -5,6 +5,8 @@ import { openDraft } from "@/lib/core/events/store/draft"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -17,7 +19,7 @@ import { type CreatePlanInput, type SeatingSettings, seatingSettings } from "../
 import type { Constraint } from "../schema/constraint"
 import type { SeatingRefusal } from "../schema/refusals"
 import { arrange } from "./arrange"
-import { prepareHall } from "./prepare-hall"
+import { mealLayout, prepareHall } from "./prepare-hall"
 
 type NewPlan = { planId: string; settings: SeatingSettings }
 
@@ -45,6 +47,8 @@ export async function writePlan(
   if (byGivenRank) await prepareHall(tx, actor, opened.value, found)
   const [situation = found] = byGivenRank ? await seatingSituations(input.eventId, input.meetingId, tx) : []
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
+  const layout = byGivenRank ? await mealLayout(tx, found, situation) : null
+  const geometry = layout ? hallGeometry(layout) : situation.hall?.geometry
   const settings = usualSettings(opened.value.event, situation)
   // Whoever makes a chart wants assigned seats, also after the chart is taken back.
   if (found.meeting.freeSeating)
@@ -55,7 +59,8 @@ export async function writePlan(
       meetingId: input.meetingId,
       hallId: situation.roomHallId,
       settings,
-      constraints: usualConstraints(opened.value.event, situation),
+      constraints: geometry ? usualConstraints(opened.value.event, situation, geometry) : [],
+      ...(layout && { layout }),
     },
   })
   await writeAudit(tx, actor, {
@@ -84,10 +89,13 @@ function usualSettings(event: EventHead, { participants, meeting, hall }: Seatin
 }
 
 /** 常用要求: the initial requirements of a new plan. The office may change them. */
-function usualConstraints(event: EventHead, { hall, participants, meeting }: SeatingSituation): Constraint[] {
-  if (!hall) return []
+function usualConstraints(
+  event: EventHead,
+  { participants, meeting }: SeatingSituation,
+  geometry: HallGeometry,
+): Constraint[] {
   const speakerIds = [...resolveScope(meeting.scopes, participants, ["SPEAK"])]
-  return defaultConstraints({ geometry: hall.geometry, speakerIds, customs: event.settings })
+  return defaultConstraints({ geometry, speakerIds, customs: event.settings })
 }
 
 /** Creates a plan and arranges it with the usual settings in one step. */

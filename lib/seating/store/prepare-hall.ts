@@ -5,9 +5,14 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
+import { layOutTables } from "@/lib/core/venues/rules/floor-plan/first-layout"
+import { diningLayout, usualTableSize } from "@/lib/core/venues/rules/usual-hall"
+import type { HallDescription } from "@/lib/core/venues/schema"
+import { MAX_TABLES } from "@/lib/core/venues/schema/floor-plan"
 import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
+import { firstTables } from "../rules/first-tables"
 import type { SeatingSituation } from "../rules/situation"
 import { LONGEST_TOP_TABLE, topTablePeople } from "../rules/top-table"
 
@@ -57,4 +62,23 @@ export async function prepareHall(
     isForMeals: seated.every(({ kind }) => kindRules(kind).meal === "isMeal"),
     atTopTable: Math.min(LONGEST_TOP_TABLE, Math.max(0, ...needed)),
   })
+}
+
+/**
+ * The own layout with which a meal starts: round tables for its guests. Null if it is no meal, nobody comes yet, or the room was drawn with
+ * tables to eat at. `before` and `after`: the meeting's seating before and after `prepareHall`.
+ */
+export async function mealLayout(
+  tx: Tx,
+  before: SeatingSituation,
+  after: SeatingSituation,
+): Promise<HallDescription | null> {
+  const { meeting, attendIds, hall } = after
+  if (kindRules(meeting.kind).meal !== "isMeal" || attendIds.length === 0 || !hall) return null
+  const hasDesks = before.hall?.description.sections.some(({ layout }) => layout?.kind === "classroom")
+  if (before.hall?.geometry.tables.length && !hasDesks) return null
+  const usual = diningLayout((await plainRooms(tx)).find(({ id }) => id === meeting.roomId)?.layouts ?? [])
+  const size = usualTableSize(usual ?? { layout: "", capacity: attendIds.length })
+  const tables = firstTables(after, { guests: attendIds.length, size: Math.max(2, size) })
+  return tables.length > MAX_TABLES ? null : layOutTables(hall.name, tables)
 }

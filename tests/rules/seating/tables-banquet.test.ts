@@ -1,22 +1,20 @@
 import { describe, expect, test } from "vitest"
 import { movesBetween } from "@/lib/seating/rules/moves"
-import { compileTables } from "@/lib/seating/rules/tables/compile"
+import { seatAnew, seatOthers } from "@/lib/seating/rules/seat-rest"
+import { keptSeats } from "@/lib/seating/rules/shared-hall"
 import { banquetFaults } from "@/lib/seating/rules/tables/faults"
 import { tableFindings } from "@/lib/seating/rules/tables/findings"
-import { layTables } from "@/lib/seating/rules/tables/lay"
 import { filledByRank } from "@/lib/seating/rules/tables/main-table"
 import { placesAround } from "@/lib/seating/rules/tables/places-around"
 import { buildTables, type TablesInput } from "@/lib/seating/rules/tables/problem"
 import { tableRings } from "@/lib/seating/rules/tables/ring"
-import { keepTables } from "@/lib/seating/rules/tables/same-tables"
-import { scoreTables } from "@/lib/seating/rules/tables/score"
-import { advanceSearch, startSearch } from "@/lib/seating/rules/tables/search"
 import { tableWishes } from "@/lib/seating/rules/tables/wishes"
 import type { SeatingSeat } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
 import type { TableFinding, TableWish } from "@/lib/seating/schema/table"
 import { tableSettings } from "@/lib/seating/schema/table"
 import { banquetHall, banquetInput, company, guest } from "../../support/tables/banquet-hall"
+import { ask, person } from "./sample"
 
 /** Clockwise from the host: the seat before is at his right, the seat after at his left. */
 describe("the order around one table", () => {
@@ -57,20 +55,31 @@ describe("the order around one table", () => {
   })
 })
 
-/** The plan after a search of so many steps, by the names of the seats. */
-function arranged(
-  input: TablesInput,
-  steps = 60_000,
-): { seats: SeatingSeat[]; tableOf: Map<string, string>; hard: number } {
-  const built = buildTables(input)
-  const found = advanceSearch(compileTables(built.problem), startSearch(built.problem, 1, built.now), steps)
-  const seats = layTables(built, input.seats, found.best)
-  const tableOfSeat = new Map(input.geometry.seats.map((seat) => [seat.id, seat.table ?? ""]))
-  return {
-    seats,
-    tableOf: new Map(seats.map((one) => [one.participationId, tableOfSeat.get(one.seatId) ?? ""])),
-    hard: scoreTables(built.problem, found.best).hard,
-  }
+/** The plan after the engine has run, and the table of each person. */
+function arranged(input: TablesInput, seat = seatAnew): { seats: SeatingSeat[]; tableOf: Map<string, string> } {
+  const { geometry, people, settings, wishes, knowsDiets } = input
+  const plan = { seats: [...input.seats], holds: [], reserves: [], away: [], hallFrom: null }
+  const asked = ask(
+    geometry,
+    people.map(({ id, category, groupId, rank, leads }) =>
+      person(id, { category, groupId, rank, duty: leads ? "团长" : "" }),
+    ),
+    {
+      tables: settings,
+      current: input.seats,
+      constraints: constraints.parse(
+        wishes.map(({ kind, people: ids, tables, ...head }) => ({
+          ...{ ...head, people: ids, who: { people: ids }, where: { tables } },
+          kind: { only: "zone", never: "keepOut" }[kind] ?? kind,
+        })),
+      ),
+      diets: knowsDiets ? new Map(people.flatMap(({ id, diet }) => (diet ? [[id, diet]] : []))) : undefined,
+    },
+  )
+  const { kept, placed } = seat(plan, { ...asked, locked: keptSeats(plan, asked) })
+  const seats = [...kept, ...placed]
+  const tableOfSeat = new Map(geometry.seats.map(({ id, table }) => [id, table ?? ""]))
+  return { seats, tableOf: new Map(seats.map((one) => [one.participationId, tableOfSeat.get(one.seatId) ?? ""])) }
 }
 const labels = (input: TablesInput): string[] => input.geometry.tables.map((table) => table.id)
 
@@ -91,10 +100,10 @@ describe("a whole banquet", () => {
         diets: [{ tableId: second, diet: "halal" }],
       },
     })
-    const { seats, tableOf, hard } = arranged(input, 200_000)
+    const { seats, tableOf } = arranged(input)
     expect(seats.length).toBe(28 + 6)
-    // 25 ordinary guests for two tables of ten: five find no place that keeps everything, and are shown as such.
-    expect(hard).toBeGreaterThan(0)
+    // 25 ordinary guests for two tables of ten: four fill the main table, and only one sits among the halal guests.
+    expect([main, second].map((id) => [...tableOf.values()].filter((table) => table === id).length)).toEqual([10, 4])
     expect(vips.map(({ id }) => tableOf.get(id))).toEqual(vips.map(() => main))
     const [ring] = tableRings(geometry)
     const around = (place: number) =>
@@ -120,8 +129,7 @@ describe("a whole banquet", () => {
       wishes,
       settings: { host: "h", guests: ["v1"], hostEach: "must", diets: [{ tableId: small, diet: "halal" }] },
     })
-    const { seats, tableOf, hard } = arranged(input, 200_000)
-    expect(hard).toBe(0)
+    const { seats, tableOf } = arranged(input)
     expect(["p9", "p18", "p27"].map((id) => tableOf.get(id))).toEqual([small, small, small])
     expect([...tableOf.values()].filter((table) => table === small).length).toBe(3)
     expect([...tableOf.values()].filter((table) => table === main).length).toBe(2)
@@ -136,7 +144,7 @@ describe("a whole banquet", () => {
     }
   })
 
-  test("locked people stay, and a table whose company stays keeps its seats", () => {
+  test("locked people stay, and their delegations join them", () => {
     const geometry = banquetHall([4, 4, 4])
     const people = company(8, 4)
     const seat = (participationId: string, seatId: string, locked = false): SeatingSeat => ({
@@ -150,35 +158,26 @@ describe("a whole banquet", () => {
       seat("p5", "0/2/3", true),
     ]
     const after = arranged(banquetInput(geometry, people, { seats: now, settings: { least: 0 } })).seats
-    const moves = movesBetween(now, after)
-    expect(moves.map((move) => move.participationId).sort()).toEqual(["p6", "p7", "p8"])
+    expect(people.map(({ id }) => after.find((one) => one.participationId === id)?.seatId[2]).join("")).toBe("11112222")
+    expect(after.find((one) => one.participationId === "p3")).toMatchObject({ seatId: "0/1/0", locked: true })
     expect(after.find((one) => one.participationId === "p5")).toMatchObject({ seatId: "0/2/3", locked: true })
     expect(new Set(after.map((one) => one.seatId)).size).toBe(8)
   })
 
-  test("a company carried to another table comes back to its own, unless something is asked of the tables", () => {
+  test("with a weight for staying, delegations keep their tables", () => {
     const geometry = banquetHall([4, 4, 4, 4])
-    const [, second = ""] = geometry.tables.map((table) => table.id)
     const people = company(12, 4)
     const seats = people.map(
       (person, n): SeatingSeat => ({
         participationId: person.id,
-        seatId: `0/${Math.floor(n / 4) + 1}/${n % 4}`,
+        seatId: `0/${3 - Math.floor(n / 4)}/${n % 4}`,
         locked: false,
         reason: null,
       }),
     )
-    const carried = (input: TablesInput) => {
-      const built = buildTables(input)
-      const at = [...built.now.slice(0, 4), ...built.now.slice(8, 16), ...built.now.slice(4, 8)]
-      return { built, back: keepTables(compileTables(built.problem), built.now, at), at }
-    }
-    const free = carried(banquetInput(geometry, people, { seats, settings: { least: 0 } }))
-    expect(free.back).toEqual(free.built.now)
-    expect(movesBetween(seats, layTables(free.built, seats, free.back))).toEqual([])
-    const wish: TableWish = { id: "w", kind: "only", weight: "hard", people: ["p5"], tables: [second], note: "" }
-    const bound = carried(banquetInput(geometry, people, { seats, wishes: [wish], settings: { least: 0 } }))
-    expect(scoreTables(bound.built.problem, bound.back).hard).toBe(scoreTables(bound.built.problem, bound.at).hard)
+    const tableOfFirst = (stay: number) =>
+      arranged(banquetInput(geometry, people, { seats, settings: { stay } })).tableOf.get("p1")
+    expect([0, 5].map(tableOfFirst)).toEqual(["0/1", "0/3"])
   })
 
   test("one newcomer moves nobody else", () => {
@@ -192,9 +191,8 @@ describe("a whole banquet", () => {
         reason: null,
       }),
     )
-    const built = buildTables(banquetInput(geometry, people, { seats }))
-    const at = built.now.map((guest, seat) => (seat === 4 ? 2 : guest))
-    expect(movesBetween(seats, layTables(built, seats, at)).map((move) => move.participationId)).toEqual(["p3"])
+    const after = arranged(banquetInput(geometry, people, { seats }), seatOthers).seats
+    expect(movesBetween(seats, after).map((move) => move.participationId)).toEqual(["p3"])
   })
 
   test("where diets are not known, diet tables are left as they are", () => {
@@ -207,8 +205,7 @@ describe("a whole banquet", () => {
       knowsDiets: false,
       settings: { diets: [{ tableId: second, diet: "halal" }] },
     })
-    const { tableOf, hard } = arranged(input)
-    expect(hard).toBe(0)
+    const { tableOf } = arranged(input)
     expect([...tableOf].filter(([, table]) => table === second)).toEqual([["p6", second]])
     expect(JSON.stringify(buildTables(input).problem)).not.toContain("halal")
   })
@@ -216,7 +213,7 @@ describe("a whole banquet", () => {
   test("equal input, equal plan; the order of the lists given plays no role for who is with whom", () => {
     const input = banquetInput(banquetHall([6, 6, 6]), company(18, 6))
     expect(arranged(input)).toEqual(arranged(input))
-    expect(arranged(input).hard).toBe(0)
+    expect(arranged({ ...input, people: input.people.toReversed() })).toEqual(arranged(input))
   })
 })
 
@@ -317,7 +314,7 @@ describe("what cannot be is said by counting", () => {
     const found = tableFindings(input, buildTables(input))
     expect(found).toContainEqual(expect.objectContaining(expected))
     // The rest is kept: a plan is made all the same, nobody twice, no seat twice.
-    const { seats } = arranged(input, 3000)
+    const { seats } = arranged(input)
     expect(new Set(seats.map((one) => one.seatId)).size).toBe(seats.length)
     expect(new Set(seats.map((one) => one.participationId)).size).toBe(seats.length)
   })
@@ -397,14 +394,14 @@ describe("the host's seat at the main table", () => {
     ["there is only a deputy host", { deputyHost: "p2", guests: ["p1", "p3", "p4"] }, "p2"],
   ])("goes to the first in order when %s, and the host is asked for", (_, settings, name) => {
     const input = banquetInput(geometry, people, { settings })
-    expect(atTheHead(arranged(input, 3000).seats)).toBe(name)
+    expect(atTheHead(arranged(input).seats)).toBe(name)
     expect(findingsOf(input)).toContainEqual({ code: "main_without_host", wishes: [], name })
   })
 
   test("goes to a host who is named later, although the same people stay at the table", () => {
-    const { seats } = arranged(banquetInput(geometry, people, { settings: { guests: ["p1", "p2", "p3", "p4"] } }), 3000)
+    const { seats } = arranged(banquetInput(geometry, people, { settings: { guests: ["p1", "p2", "p3", "p4"] } }))
     const again = banquetInput(geometry, people, { seats, settings: { host: "p3", guests: ["p1", "p2", "p4"] } })
-    expect(atTheHead(arranged(again, 3000).seats)).toBe("p3")
+    expect(atTheHead(arranged(again).seats)).toBe("p3")
   })
 
   test.each([

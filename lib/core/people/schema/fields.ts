@@ -9,6 +9,7 @@ export const DIETS = ["", "halal", "vegetarian"] as const
 
 export const NAME_LIMIT = 50
 const TEXT_LIMIT = 200
+/** As long as the name of a table on a floor plan. */
 const TABLE_NAME_LIMIT = 40
 const NEEDS_LIMIT = 1000
 

@@ -51,12 +51,17 @@ const filled = (capacity: number, length: number): HallRow[] =>
 /** "Rounds of 8", "8 per table", "8-tops", 每桌8人, 8人桌. */
 const TABLE_SIZE = /(?:(?:rounds?|tables?) (?:of|for) |每桌\s*)(\d+)|\b(\d{1,3}) ?(?:per table|-?tops?\b|人[一/圆]?桌)/i
 
-/** Round tables for a room's capacity, of the size that the name of its layout gives. */
-export function roundTables({ layout, capacity }: RoomLayout): Furnished {
+/** The chairs at each round table: as the name of the layout says, or else 10. A small room has one table. */
+export function usualTableSize({ layout, capacity }: RoomLayout): number {
   const match = TABLE_SIZE.exec(layout.normalize("NFKC"))
   const named = Number(match?.[1] ?? match?.[2])
   const usual = capacity <= MOST_AT_ONE_TABLE ? capacity : 10
-  const size = named >= 2 && named <= MOST_AT_ONE_TABLE && capacity <= named * MOST_AROUND ? named : usual
+  return named >= 2 && named <= MOST_AT_ONE_TABLE && capacity <= named * MOST_AROUND ? named : usual
+}
+
+/** Round tables for a room's capacity. */
+export function roundTables({ layout, capacity }: RoomLayout): Furnished {
+  const size = usualTableSize({ layout, capacity })
   const tables = filled(Math.min(capacity, size * MOST_AROUND), size)
   const rows = tables.map((table, index) => (index === 0 ? { ...table, main: true } : table))
   return { rows, layout: { kind: "round", columns: Math.ceil(Math.sqrt(rows.length)) }, numbering: IN_ORDER }

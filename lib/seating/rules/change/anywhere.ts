@@ -1,9 +1,14 @@
+import type { Participant } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven } from "../../schema"
 import { companySeats, giveAccessible } from "../accessible"
-import { seatsByGivenRank, topTableSeats } from "../top-table"
+import { withClosed } from "../closed-seats"
+import { partiesOf } from "../parties"
+import { numberedTables } from "../tables/claims"
+import { seatTables } from "../tables/seat-tables"
+import { seatsByGivenRank } from "../top-table"
 import { slotMap } from "./slots"
-import { type SortedOut, sitsByTable } from "./sort-out"
+import type { SortedOut } from "./sort-out"
 
 /** A neighbour sits closer than this, in seats. Having one is worth sitting that much further from the group. */
 const BESIDE = 1.5
@@ -31,29 +36,56 @@ export function seatWheelchairUsers(plan: SortedOut, ids: readonly string[], at:
   return given
 }
 
+/** Seats these people in whole parties on free seats, and moves nobody. Adds to `at`. */
+function seatParties(
+  { input, holds, reserves }: SortedOut,
+  people: readonly Participant[],
+  at: Map<string, string>,
+): void {
+  if (people.length === 0) return
+  const geometry = withClosed(
+    input.geometry,
+    [...holds, ...reserves].map(({ seatId }) => seatId),
+  )
+  const taken = Array.from(at, ([participationId, seatId]) => ({ participationId, seatId }))
+  const { given } = seatTables({ ...input, geometry }, people, taken, false)
+  for (const { participationId, seatId } of given) at.set(participationId, seatId)
+}
+
 /**
  * Seats newcomers for whom their block has no room: on the free hall seat nearest to their own people, or else on the first
- * one. Accessible seats go only to wheelchair users, and kept seats stay free. At an ordinary event the head table is the last resort for
- * people without a rank, and their group's table the first choice. Adds to `at`.
+ * one. Accessible seats go only to wheelchair users, and kept seats stay free. Parties get neighbouring seats if there are any.
+ * At numbered tables, `seatTables` decides alone. Adds to `at`.
  */
 export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
-  const byTable = sitsByTable(plan.input)
   const byGivenRank = seatsByGivenRank(plan.input.customs)
   const without = [...plan.waiting, ...(byGivenRank || plan.input.isSettled ? plan.at.keys() : [])].filter(
     (id) => !at.has(id) && !plan.out.has(id),
   )
   if (without.length === 0) return
-  seatWheelchairUsers(plan, without, at)
   const { participants, geometry } = plan.input
+  const lacking = new Set(without)
+  const newcomers = participants.filter(({ id }) => lacking.has(id))
+  if (numberedTables(geometry).length > 0) {
+    seatParties(plan, newcomers, at)
+    return
+  }
+  seatWheelchairUsers(plan, without, at)
+  const parties = partiesOf(participants.filter(({ id }) => lacking.has(id) || at.has(id)))
+  const inParties = parties.filter(({ length }) => length > 1).flat()
+  seatParties(
+    plan,
+    inParties.filter(({ id }) => !at.has(id)),
+    at,
+  )
   const { placeOf } = slotMap(geometry)
   const person = new Map(participants.map((participant) => [participant.id, participant]))
   const taken = new Set([...at.values(), ...[...plan.holds, ...plan.reserves].map((kept) => kept.seatId)])
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
-  const top = byGivenRank ? topTableSeats(geometry) : new Set<string>()
   for (const id of without) {
     if (at.has(id)) continue
     const own = person.get(id)
-    const sitsInZone = !byGivenRank && !byTable && own?.category !== "DEPUTY"
+    const sitsInZone = !byGivenRank && own?.category !== "DEPUTY"
     const partyOf = (other: string): string => person.get(other)?.guestOfId ?? other
     const party = new Set([...at.keys()].filter((other) => partyOf(other) === partyOf(id)))
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
@@ -68,10 +100,6 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
         (least, other) => Math.min(least, Math.hypot(other.x - seat.x, other.y - seat.y)),
         Number.MAX_SAFE_INTEGER,
       )
-    const stillToSeat = without.filter((other) => !at.has(other) && partyOf(other) === partyOf(id)).length
-    const isRanked = typeof own?.rank === "number"
-    const ownTables = new Set(near.map(({ table }) => table))
-    const usedTables = new Set(Array.from(at.values(), (seatId) => placeOf.get(seatId)?.seat.table))
     const categoryAt = new Map(Array.from(at, ([other, seatId]) => [seatId, person.get(other)?.category]))
     const isAmongDeputies = (seat: Seat): boolean => {
       const [neighbour] = (placeOf.get(seat.id)?.rowSeats ?? [])
@@ -83,11 +111,7 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
       // A gap among the deputies, or in front of the zone, may be the seat of somebody on leave.
       if (sitsInZone && isAmongDeputies(seat)) return 3
       if (sitsInZone && near.every(({ rowIndex }) => seat.rowIndex < rowIndex)) return 2
-      if (top.has(seat.id)) return isRanked ? 0 : 4
-      if (stillToSeat > 1 && seat.table && free.filter(({ table }) => table === seat.table).length < stillToSeat)
-        return 3.5
-      if (!byTable || ownTables.has(seat.table)) return 1
-      return usedTables.has(seat.table) ? 2 : 3
+      return 1
     }
     const isAlone = (seat: Seat): boolean =>
       !placeOf

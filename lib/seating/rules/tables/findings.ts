@@ -1,5 +1,5 @@
 import type { TableFinding } from "../../schema/table"
-import type { TableRule } from "../../schema/table-search"
+import type { TableRule } from "../../schema/table-problem"
 import { dietFindings } from "./diet-findings"
 import { mainFindings } from "./main-findings"
 import type { BuiltTables, TablesInput } from "./problem"

@@ -1,7 +1,7 @@
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingSeat } from "../../schema"
 import type { Diet, TablePerson, TableSettings, TableWish } from "../../schema/table"
-import type { TableProblem } from "../../schema/table-search"
+import type { TableProblem } from "../../schema/table-problem"
 import { type MainPlace, mainTablePlaces } from "./main-table"
 import { type TableRing, tableRings } from "./ring"
 import { numbersOf, tableRules } from "./table-rules"
@@ -23,10 +23,6 @@ export type BuiltTables = {
   rings: readonly TableRing[]
   seatIds: readonly string[]
   guests: readonly TablePerson[]
-  /** The current plan in the form of the search. */
-  now: readonly number[]
-  /** People who can host a table. */
-  hosts: ReadonlySet<string>
   /** People seated at the main table by name. */
   main: ReadonlyMap<string, MainPlace>
 }
@@ -38,7 +34,7 @@ const inOrder = (people: readonly TablePerson[]): TablePerson[] =>
 const numbered = (ids: readonly string[]): Map<string, number> => new Map(ids.map((id, index) => [id, index]))
 
 /**
- * Converts the tables of a hall and the office's wishes to a problem for the search. The main table is seated
+ * Converts the tables of a hall and the office's wishes to plain numbers, in which `tableFindings` looks for contradictions. The main table is seated
  * beforehand by rule; locked people keep their seats. Equal input gives an equal problem.
  */
 export function buildTables(input: TablesInput): BuiltTables {
@@ -52,8 +48,6 @@ export function buildTables(input: TablesInput): BuiltTables {
   const guests = inOrder(input.people)
   const guestAt = numbered(guests.map((person) => person.id))
 
-  const now = new Array<number>(seatIds.length).fill(-1)
-  const tableNow = new Array<number>(guests.length).fill(-1)
   const settled = new Map<string, string>()
   const dietTables = (diet: Diet): number[] =>
     numbersOf(
@@ -65,15 +59,11 @@ export function buildTables(input: TablesInput): BuiltTables {
     const guest = guestAt.get(participationId)
     const seat = seatAt.get(seatId)
     if (guest === undefined || seat === undefined) continue
-    now[seat] = guest
-    tableNow[guest] = tableOfSeat[seat] ?? -1
     if (locked || (!knowsDiets && forDiets.has(tableOfSeat[seat] ?? -1))) settled.set(participationId, seatId)
   }
   const main = mainTablePlaces(rings, settings, new Set(guestAt.keys()), settled)
   for (const [participationId, { seatId }] of main) settled.set(participationId, seatId)
 
-  const leads = guests.filter((person) => person.leads).map((person) => person.id)
-  const hosts = new Set(settings.tableHosts.length > 0 ? settings.tableHosts : leads)
   const mainTable = rings.findIndex(({ table }) => table.main)
   return {
     problem: {
@@ -87,14 +77,11 @@ export function buildTables(input: TablesInput): BuiltTables {
       }),
       rules: tableRules({
         guests,
-        settings,
         wishes,
         knowsDiets,
         guestAt,
         tableAt,
         dietTables,
-        hosts,
-        tableNow,
         settled: new Set(settled.keys()),
         main: mainTable < 0 ? null : { table: mainTable, people: new Set(main.keys()) },
       }),
@@ -102,8 +89,6 @@ export function buildTables(input: TablesInput): BuiltTables {
     rings,
     seatIds,
     guests,
-    now,
-    hosts,
     main,
   }
 }

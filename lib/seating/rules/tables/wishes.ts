@@ -1,10 +1,10 @@
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import type { Constraint, Where, Who } from "../../schema/constraint"
+import { type Constraint, isBetweenPeople, type Where, type Who } from "../../schema/constraint"
 import type { TableWish } from "../../schema/table"
 import { seatsIn } from "../constraints/who-where"
 
 /**
- * The requirements of a plan that apply to tables: together, apart, zone, keepOut. Others are about rows. `meant`
+ * The requirements of a plan that apply to tables: nextTo (as together), together, apart, zone, keepOut. Others are about rows. `meant`
  * returns the people of a requirement. Leaves out inactive requirements and those without people.
  */
 export function tableWishes(
@@ -15,8 +15,17 @@ export function tableWishes(
   return constraints.flatMap((constraint): TableWish[] => {
     if (!constraint.active) return []
     const { id, weight, note } = constraint
-    if (constraint.kind === "together" || constraint.kind === "apart")
-      return [{ id, weight, note, kind: constraint.kind, people: constraint.people, tables: [] }]
+    if (isBetweenPeople(constraint))
+      return [
+        {
+          id,
+          weight,
+          note,
+          kind: constraint.kind === "apart" ? "apart" : "together",
+          people: constraint.people,
+          tables: [],
+        },
+      ]
     if (constraint.kind !== "zone" && constraint.kind !== "keepOut") return []
     // A named table that does not exist stays in the list, so that it can be reported.
     const tables = [...new Set([...constraint.where.tables, ...tablesMeant(constraint.where, geometry)])]

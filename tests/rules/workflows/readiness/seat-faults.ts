@@ -7,11 +7,13 @@ import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { strayPlan } from "@/lib/seating/rules/stray-plan"
 import { type SeatTaken, seatingSettings } from "@/lib/seating/schema"
 import type { PlanToCheck } from "@/lib/seating/schema/plan-to-check"
+import { tableSettings } from "@/lib/seating/schema/table"
 import { staleCounts } from "@/lib/session/documents/rules/printed/stale"
 import { staleCards } from "@/lib/session/documents/rules/printed/stale-cards"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { requirement } from "@/tests/rules/seating/constraints/small"
 import { ask, customs, person } from "@/tests/rules/seating/sample"
+import { dinnerAt } from "@/tests/support/tables/planted"
 import { cleanEvent, NINE } from "./clean-event"
 
 const numbering = { scheme: "left-to-right" }
@@ -109,7 +111,27 @@ const without = ({ seats }: PlanToCheck, id: string) => ({ seats: seats.filter((
 /** A seat in the middle one of a delegation's three columns. */
 const inBlock = (row: number, n: number) => `0/${row}/${1 + 3 * (n % 4)}`
 
+/** Two tables of four, with four observers at the first and `o4` at the second. */
+const atTables = (patch: Partial<Participant>, more: Partial<PlanToCheck> = {}): Fault =>
+  inPlan((_, n) => {
+    const guests = PEOPLE.filter(({ category }) => category === "OBSERVER").slice(0, 5)
+    const seats = guests.map(({ id }, at) => ({ participationId: id, seatId: at < 4 ? `0/0/${at}` : `0/1/${n % 4}` }))
+    return { ...dinnerAt([4, 4], changed("o4", patch)(guests)), seats, holds: [], ...more }
+  })
+
 export const SEAT_FAULTS: Record<string, Fault> = {
+  party_split: atTables({ guestOfId: "o0" }),
+  not_at_listed_table: atTables({ tableName: "1号桌" }),
+  listed_table_missing: atTables({ tableName: "9号桌" }),
+  listed_table_too_small: inPlan((_, n) => {
+    const guests = PEOPLE.slice(0, 3 + (n % 3)).map((guest) => ({ ...guest, tableName: "1号桌" }))
+    const seats = guests.map(({ id }, at) => ({ participationId: id, seatId: at < 2 ? `0/0/${at}` : `0/1/${at}` }))
+    return { ...dinnerAt([2, 6], guests), seats, holds: [] }
+  }),
+  stranger_at_reserved_table: atTables(
+    {},
+    { tables: tableSettings.parse({ reserved: [{ tableId: "0/1", for: { unit: "县财政局" } }] }) },
+  ),
   without_seat: inPlan((plan, n) => without(plan, `o${n % 6}`)),
   not_attending: inPlan(({ attendIds }, n) => ({ attendIds: attendIds.filter((id) => id !== `o${n % 6}`) })),
   other_hall: (seats, n) => Object.assign(seats, { roomHallId: n % 2 ? null : "other" }),
