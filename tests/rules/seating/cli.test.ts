@@ -62,6 +62,39 @@ describe("huiwu seat", () => {
     expect(onStage.map((line) => /　(.+?)（/.exec(line)?.[1])).toEqual(["李三", "丁一", "王二"])
   })
 
+  test("a floor plan stays in the plan file, from which a change goes on", async () => {
+    const tables = ["round", "long"].map((shape, at) => ({
+      label: String(at + 1),
+      blocks: [4],
+      table: { shape, x: 5 + 10 * at, y: 6, angle: 30, name: "Emerald Tech" },
+    }))
+    const drawn = {
+      name: "宴会厅",
+      sections: [
+        { name: "大厅", layout: { kind: "round", columns: 1 }, numbering: { scheme: "left-to-right" }, rows: tables },
+      ],
+      floorPlan: {
+        width: 20,
+        height: 12,
+        items: [{ key: "d", kind: "door", name: "正门", x: 10, y: 12, width: 3, height: 1 }],
+      },
+    }
+    const file = join(folder, "floor-plan.json")
+    await huiwu("--hall", write("floor.json", drawn), "--roster", small[3] ?? "", "-o", file)
+    const plan = JSON.parse(readFileSync(file, "utf8"))
+    expect([plan.hall, plan.assignments.length]).toEqual([drawn, 5])
+    const { row, label } = plan.assignments[0].seat
+    const { code, out } = await huiwu(
+      "change",
+      "--plan",
+      file,
+      "--change",
+      write("chair.json", { broken: [`${row}-${label}`] }),
+    )
+    expect(code).toBe(0)
+    expect(out).toContain(plan.assignments[0].person.name)
+  })
+
   test("a hall drawn in a spreadsheet: what its rows were read as", async () => {
     const drawn = write("画.csv", "座位图（2027年）,,,\n,1,2,3\n1排,□,□,□\n2排,□,□,□\n")
     const { code, err } = await huiwu("--hall", drawn, "--roster", small[3] ?? "")

@@ -70,3 +70,25 @@ test("a sketch in a spreadsheet becomes a hall, which is looked at before it is 
   await page.getByRole("button", { name: "撤销" }).click()
   await page.getByText("台下可用 20 座").first().waitFor()
 })
+
+test("a door, a table's name and a stage without seats are entered in plain fields", async () => {
+  const page = await signedIn("zuzhi", `/venues/rooms/${await sample.roomId("第九会议室")}`)
+  await page.getByLabel("布局", { exact: true }).selectOption("round")
+  await page.getByLabel("起始桌").fill("Emerald Tech")
+  await page.keyboard.press("Enter")
+  await page.getByRole("button", { name: "添加门" }).click()
+  await page.getByLabel("门的名称").fill("East door")
+  await page.keyboard.press("Enter")
+  await page.getByLabel("所在墙面").selectOption("right")
+  await drawing(page).getByText("East door").waitFor()
+  expect(
+    await drawing(page)
+      .getByText(/^Emerald/)
+      .allTextContents(),
+  ).toEqual(["Emerald Tech"])
+  await page.getByLabel("设有主席台").check()
+  await page.getByLabel("台上设座位").uncheck()
+  await page.locator('[data-seat^="stage/"]').first().waitFor({ state: "detached" })
+  expect(await save(page).isEnabled()).toBe(true)
+  await axe(page)
+})
