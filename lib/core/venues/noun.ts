@@ -10,7 +10,7 @@ export const venues = {
   changes: [
     {
       kinds: OF_HALL,
-      tables: "Hall",
+      tables: "Hall NamedLayout FloorPicture",
       notConcerned: "A room or a seat is lost for a time or for one event, and the drawing of its hall stays as it is.",
     },
     {

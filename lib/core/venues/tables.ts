@@ -63,7 +63,7 @@ export const venueTables = {
     { belongsTo: "office", unique: [["roomId"]], comesWith: ["roomId"] },
   ),
   NamedLayout: planTable(
-    { id, roomId: of("Room"), name: label(named), description: asStored(prose(hallDescription)) },
+    { id, roomId: of("Room"), name: prose(named), description: asStored(prose(hallDescription)) },
     { belongsTo: "office", unique: [["roomId", "name"]], comesWith: ["roomId"] },
   ),
   FloorPicture: localTable(
