@@ -3,10 +3,12 @@ import { loadAssembly } from "@/lib/cli/demo/assembly/load"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { guestListFor } from "@/lib/core/guest-list/queries/table"
 import { listUnmatchedSessions } from "@/lib/core/meetings/queries/unmatched"
+import { listNamedLayouts } from "@/lib/core/venues/queries/named-layouts"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { seatingPlanFor } from "@/lib/seating/queries/plan"
 import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { findCheckTurnedOff } from "@/lib/workflows/publishing/queries/check-turned-off"
@@ -64,6 +66,20 @@ test("it has delegations, nested meetings, owned tasks, a late change and one co
   expect(findings.map(({ code }) => code)).not.toContain("leaders_in_audience")
 })
 
+test("its dinner has a compact floor plan with everybody seated, which its room keeps by name", async () => {
+  const { id, roomId } = await meeting("Annual dinner")
+  const { geometry, unseatedIds, seats } = (await seatingPlanFor(THE_PROGRAM, eventId, id)).plan
+  expect([geometry.width, geometry.height, seats.length, unseatedIds.length]).toEqual([40, 34, 80, 0])
+  expect([...geometry.zones, ...geometry.doors].map(({ name, x, y }) => `${name} ${x} ${y}`)).toEqual([
+    "Stage 20 2.5",
+    "Dance floor 20 9.5",
+    "Bar 34 2",
+    "Main door 13.5 34",
+    "Terrace door 0 4",
+  ])
+  expect(await listNamedLayouts(THE_PROGRAM, roomId)).toMatchObject([{ name: "Dinner dance", seats: 80 }])
+})
+
 test("its mails and calendars have no Chinese", async () => {
   const mails = await db().outboxMessage.findMany()
   expect(mails.length).toBeGreaterThan(76)
@@ -83,7 +99,7 @@ test.each([
   "attendance?paper=badges",
   "handbook?form=pages",
 ])("the paper %s has no Chinese, nor has its file's name", async (paper) => {
-  const { id } = await meeting(/table-plan|catering/.test(paper) ? "Annual dinner" : "Opening plenary")
+  const { id } = await meeting(/table-|catering|floor-plan|poster/.test(paper) ? "Annual dinner" : "Opening plenary")
   const answer = await get(`/api/events/${eventId}/documents/${paper}&meeting=${id}`)
   const text = await textInFile(Buffer.from(await answer.arrayBuffer()))
   expect(answer.status, text.slice(0, 200)).toBe(200)

@@ -24,6 +24,7 @@ import { importRoomsFile, importRosterFile, importScheduleFile } from "../import
 import { must } from "../must"
 import { sample } from "../sample-files"
 import { collectAnswers } from "./answers"
+import { drawDinner } from "./dinner"
 import { writeProgramme } from "./programme"
 
 const PROFILE: OfficeProfile = { language: "en", country: "GB", zone: "Europe/London", organisation: "other" }
@@ -98,6 +99,7 @@ async function planAssembly(organiser: UserActor): Promise<void> {
   await importProgramme(false)
   await collectAnswers(organiser, eventId)
   must("seats", await seatEverybody(organiser, { eventId }))
+  await drawDinner(organiser, eventId)
   await assignTasks(organiser, await readEvent(organiser, eventId))
   const { draftRevision } = await readEvent(organiser, eventId)
   must("publishing", await publishDraft(organiser, { eventId, draftRevision, number: 1, answerBy: null }, clock.now()))
