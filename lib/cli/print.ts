@@ -5,7 +5,9 @@ import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { wordsFor } from "@/lib/platform/messages"
-import { chartWays } from "@/lib/session/documents/rules/chart/advice"
+import { type ChartAdvice, chartWays } from "@/lib/session/documents/rules/chart/advice"
+import { findDinner, isChartAsFloorPlan } from "@/lib/session/documents/rules/dinner/dinner"
+import { floorPlanFits } from "@/lib/session/documents/rules/dinner/floor-plan"
 import type { Paper } from "@/lib/session/documents/rules/paper"
 import { rareNames } from "@/lib/session/documents/rules/rare-names"
 import { singleMeetingSnapshot } from "@/lib/session/documents/rules/single-meeting"
@@ -18,10 +20,23 @@ import { localeOf } from "./language"
 import { readPlanFile } from "./seat/plan-file"
 
 /** Documents that can be printed from a plan file. Others need a complete session. */
-const KINDS = ["seat-chart", "name-cards", "index", "sign-in", "table-plan", "photo", "read-aloud"] as const
+const KINDS = [
+  "seat-chart",
+  "name-cards",
+  "index",
+  "sign-in",
+  "table-plan",
+  "photo",
+  "read-aloud",
+  "floor-plan",
+  "poster",
+  "table-cards",
+] as const
 
-/** The choices of a paper are options of the same name: --size a4, --part stage … */
-const CHOICES = Object.keys(documentInput.shape).filter((name) => !["kind", "version", "meeting"].includes(name))
+/** The choices of a paper are options of the same name: --size a4, --part stage … A plan file has no meals to mark. */
+const CHOICES = Object.keys(documentInput.shape).filter(
+  (name) => !["kind", "version", "meeting", "marks"].includes(name),
+)
 
 type Asked = { ask: DocumentInput; plan: string; output: string }
 
@@ -54,23 +69,37 @@ function read(argv: readonly string[]): Asked {
   throw new InputError("option", { problem: `--${option} ${rest[option] ?? ""}`.trim() })
 }
 
+/** How large the names of a chart or a floor plan are, and a better way to print it. Undefined for other papers. */
+function findAdvice(paper: Paper, input: DocumentInput): ChartAdvice | undefined {
+  const { kind, meeting = "" } = input
+  const dinner = kind === "floor-plan" || isChartAsFloorPlan(paper, input) ? findDinner(paper, meeting) : null
+  if (dinner) {
+    const ways = floorPlanFits(dinner).map((fit) => ({ ...fit, tiles: "1x1" as const, least: fit.points }))
+    const way = ways.find(({ size }) => size === input.size)
+    return way && { ...way, better: ways.find(({ readable }) => readable) ?? null }
+  }
+  const ways = kind === "seat-chart" ? chartWays(paper, meeting, input) : []
+  return ways.find(({ size, tiles }) => size === input.size && tiles === input.tiles)
+}
+
 /** What will not be legible on this paper: characters without a glyph, and names on a chart that are too small. */
 function warnings(paper: Paper, input: DocumentInput, t: Say<"commands">): string[] {
   const meetingId = input.meeting ?? ""
-  const rare = rareNames(paper, meetingId, printFontCoverage(input.kind === "name-cards" ? "serif" : "sans"))
+  const rare = rareNames(
+    paper,
+    meetingId,
+    printFontCoverage(["name-cards", "table-cards", "poster"].includes(input.kind) ? "serif" : "sans"),
+  )
   const names = [...new Set(rare.map(({ name, characters }) => `${name}（${characters}）`))]
   const boxes = names.length > 0 ? [t("print.missingGlyphs", { names: listed(names, paper.locale) })] : []
-  const way =
-    input.kind === "seat-chart" && input.format !== "xlsx"
-      ? chartWays(paper, meetingId, input).find(({ size, tiles }) => size === input.size && tiles === input.tiles)
-      : undefined
+  const way = input.format === "xlsx" ? undefined : findAdvice(paper, input)
   if (!way || way.readable) return boxes
   const better = way.better ? t("print.better", way.better) : t("print.sections")
   return [...boxes, `${t("print.small", { points: way.least })} ${better}`]
 }
 
 /**
- * `huiwu print (seat-chart|name-cards|index|sign-in|table-plan|photo|read-aloud) --plan F -o F.pdf`: prints from the file that
+ * `huiwu print (seat-chart|name-cards|index|sign-in|table-plan|photo|read-aloud|floor-plan|poster|table-cards) --plan F -o F.pdf`: prints from the file that
  * `huiwu seat` wrote; the ending of the output says the form: .pdf, .xlsx for lists and charts, .svg and .png for charts. Every
  * page says that it is a draft: only an office's database has versions. Names that would not be legible are named on stderr. Exit 0, 2 bad input (one sentence).
  */

@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 
 type Props = { actor: Actor; eventId: string; meetingId: string }
 
-/** Leads to the chart and cards of a meeting. That page warns if the published seats are behind the map. */
+/** Leads to the chart and cards of a meeting, or to a dinner's print set. That page warns if the published seats are behind the map. */
 export async function PrintChartLink({ actor, eventId, meetingId }: Props): Promise<ReactNode> {
   if (!mayTakeFiles(actor)) return null
   const t = await getTranslations("seating")

@@ -8,12 +8,13 @@ import { paperSheet } from "@/lib/kernel/paper-size"
 import { messageOfData } from "@/lib/kernel/sentence"
 import type { PrintSheet } from "@/lib/session/documents/queries/print-sheet"
 import type { PaperKind } from "./paper-options"
+import { SheetAdvice } from "./sheet-advice"
 import { SheetPicture } from "./sheet-picture"
 
 type Props = {
   eventId: string
   version: string
-  sheet: Pick<PrintSheet, "meeting" | "seated" | "onStage" | "ways" | "assembly">
+  sheet: Pick<PrintSheet, "meeting" | "seated" | "onStage" | "ways" | "assembly" | "dinner">
   paper: PaperKind
 }
 
@@ -27,7 +28,9 @@ export function PaperRow({ eventId, version, sheet, paper }: Props) {
   const choose = (more: Record<string, string>) => setChosen((before) => ({ ...before, ...more }))
   const what = t(`kind.${kind}`)
   const hrefOf = (format: string, below = ""): string => {
-    const usual = new Map(options.map((option) => [option.name, option.options[0]?.value ?? ""]))
+    const usual = new Map(
+      options.map((option) => [option.name, option.serverDefault ?? option.options[0]?.value ?? ""]),
+    )
     const changed = Object.entries(chosen).filter(([name, value]) => value !== usual.get(name))
     const query = new URLSearchParams({ version, meeting: sheet.meeting.id, ...Object.fromEntries(changed) })
     if (format !== "pdf") query.set("format", format)
@@ -63,6 +66,14 @@ export function PaperRow({ eventId, version, sheet, paper }: Props) {
             </SelectField>
           ))}
         </div>
+        {sheet.dinner && (kind === "floor-plan" || kind === "poster") ? (
+          <SheetAdvice
+            kind={kind}
+            fits={sheet.dinner.fits[kind]}
+            size={chosen.size}
+            onChoose={(size) => choose({ size })}
+          />
+        ) : null}
         {way ? (
           <p aria-live="polite" className="mt-1.5 mb-0 text-[14px] tabular-nums">
             {t("advice.size", { points: way.points, sheets: way.sheets })}
@@ -115,13 +126,14 @@ function sentence(
   t: Translator<"documents">,
   kind: PaperKind["kind"],
   chosen: Readonly<Record<string, string>>,
-  { seated, onStage, meeting, assembly }: Props["sheet"],
+  { seated, onStage, meeting, assembly, dinner }: Props["sheet"],
 ): string {
   if (kind === "name-cards") {
     const cards = chosen.part === "stage" ? onStage : chosen.part === "hall" ? seated - onStage : seated
     const how = messageOfData(t, `cards.hint.${chosen.cards}`)
     return t("about.name-cards", { count: cards + Number(chosen.spares ?? 0), how })
   }
+  if (kind === "table-cards") return t("about.table-cards", { count: dinner?.tables ?? 0 })
   if (kind === "sign-in" && meeting.isOpen) return t("signIn.aboutOpen")
   return t(`about.${kind}`, { count: kind === "sign-in" || kind === "photo" ? meeting.expected : seated, assembly })
 }

@@ -64,6 +64,10 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
             const chosen = contents
               ? { ...(contents.section ? { section: contents.section } : {}), ...contents.choices }
               : {}
+            const isOfTables = print.kind === "table-cards"
+            const again = isOfTables
+              ? { format: t("reprint.changedTables"), href: href(print.kind, { ...chosen, only: "changed" }) }
+              : { format: t("reprint.again"), href: href(print.kind, chosen) }
             return (
               <li
                 key={print.id}
@@ -73,7 +77,7 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
                   {[what, printVariant({ t }, print)].filter(Boolean).join(" ")}
                 </Badge>
                 <span className="min-w-0 flex-1 basis-72 text-[14px]">
-                  {t(small ? "reprint.smallSheet" : "reprint.sheet", {
+                  {t(isOfTables ? "reprint.tables" : small ? "reprint.smallSheet" : "reprint.sheet", {
                     time: momentLabel(print.createdAt, zone, locale),
                     source: printSource(t, print),
                     people,
@@ -82,11 +86,7 @@ export async function StalePanel({ eventId, zone, version, sheet, small }: Props
                   })}
                   {earlier > 0 ? <span className="text-ink-2"> {t("reprint.earlier", { count: earlier })}</span> : null}
                 </span>
-                <PrintLinks
-                  what=""
-                  opens={opens}
-                  links={[{ what, format: t("reprint.again"), href: href(print.kind, chosen) }]}
-                />
+                <PrintLinks what="" opens={opens} links={[{ what, ...again }]} />
               </li>
             )
           })}

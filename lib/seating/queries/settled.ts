@@ -2,7 +2,7 @@ import { Recent } from "@/lib/kernel/recent"
 import { db, type Tx } from "@/lib/platform/db"
 
 /** The prints that show where people sit. */
-const SEAT_PRINTS = ["seat-chart", "index", "name-cards", "read-aloud", "table-plan"]
+const SEAT_PRINTS = ["seat-chart", "index", "name-cards", "read-aloud", "table-plan", "floor-plan", "poster"]
 
 /** By version, because a published plan never changes. */
 const cache = new Recent<string[]>(32)

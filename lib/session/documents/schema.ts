@@ -16,9 +16,14 @@ export const DOCUMENT_KINDS = [
   "programme-grid",
   "room-signs",
   "session-lists",
+  "floor-plan",
+  "poster",
+  "table-cards",
 ] as const
 export type DocumentKind = (typeof DOCUMENT_KINDS)[number]
 
+/** Documents that exist only for a hall of numbered tables. */
+export const DINNER_KINDS: readonly DocumentKind[] = ["floor-plan", "poster", "table-cards"]
 /** Documents about the seats of one meeting. */
 const SEATED_KINDS: readonly DocumentKind[] = [
   "seat-chart",
@@ -27,15 +32,23 @@ const SEATED_KINDS: readonly DocumentKind[] = [
   "card-changes",
   "read-aloud",
   "table-plan",
+  ...DINNER_KINDS,
 ]
 /** Documents that need a meeting. */
 export const MEETING_KINDS_OF_PAPER: readonly DocumentKind[] = [...SEATED_KINDS, "photo", "sign-in"]
 /** Documents that also exist as a spreadsheet. */
 export const SHEET_KINDS: readonly DocumentKind[] = ["schedule", "seat-chart", "index", "name-cards", "sign-in"]
 /** Documents that also exist as an image. */
-const PICTURE_KINDS: readonly DocumentKind[] = ["seat-chart", "schedule-picture"]
+const PICTURE_KINDS: readonly DocumentKind[] = ["seat-chart", "schedule-picture", "floor-plan"]
 
 export const CARD_FORMATS = ["a4-fold", "210x140", "200x100", "a4-thirds"] as const
+/** Place cards for a dinner table, several to a sheet. */
+export const SMALL_CARD_FORMATS = ["tent", "flat"] as const
+export type SmallCardFormat = (typeof SMALL_CARD_FORMATS)[number]
+export const isSmallCard = (format: string): format is SmallCardFormat =>
+  SMALL_CARD_FORMATS.some((small) => small === format)
+/** The smallest first. */
+export const PAPER_SIZES = ["a4", "a3", "a2", "a1"] as const
 export const CARD_GROUNDS = ["white", "pink", "red"] as const
 /** Sheets side by side × one below another, to be glued into one chart. */
 export const TILINGS = ["1x1", "2x1", "1x2", "2x2", "3x1", "3x2", "2x3", "3x3", "4x2", "4x3", "4x4"] as const
@@ -62,7 +75,7 @@ export const documentInput = z.object({
   /** The one day of a picture of the schedule, a grid, the room signs or the lists of names. */
   day: z.iso.date().optional(),
   format: z.enum(["pdf", "xlsx", "svg", "png"]).default("pdf"),
-  size: z.enum(["a3", "a4"]).default("a3"),
+  size: z.enum(PAPER_SIZES).default("a3"),
   /** Name cards of the stage, the hall, or both. */
   part: z.enum(["all", "stage", "hall"]).default("all"),
   /** Charts as seen from the hall (台下看) or from the stage (台上看). */
@@ -73,13 +86,17 @@ export const documentInput = z.object({
     .regex(/^(stage|\d{1,2})?$/)
     .default(""),
   tiles: z.enum(TILINGS).default("1x1"),
-  cards: z.enum(CARD_FORMATS).default("a4-fold"),
+  cards: z.enum([...CARD_FORMATS, ...SMALL_CARD_FORMATS]).default("a4-fold"),
   ground: z.enum(CARD_GROUNDS).default("white"),
   /**
    * Print unit and post below the name on nobody's card, on those of guests, or on all. With "all", a chart names the units.
    * "unit": the unit stands in the place of the name, except for leaders.
    */
   posts: z.enum(["none", "guests", "all", "unit"]).default("none"),
+  /** Meal marks on a floor plan or on small place cards. A floor plan then marks wheelchairs too. */
+  marks: z.enum(["none", "meals"]).default("none"),
+  /** Whether table cards name the guests. */
+  guests: z.enum(["listed", "none"]).default("listed"),
   /** Number of blank cards at the end, for unexpected guests. */
   spares: z.coerce.number().int().min(0).max(60).default(0),
   /** "changed": only cards and slips that are missing or differ from the printed ones. */

@@ -1,4 +1,10 @@
-import { DOCUMENT_KINDS, type DocumentKind, MEETING_KINDS_OF_PAPER, SHEET_KINDS } from "@/lib/session/documents/schema"
+import {
+  DINNER_KINDS,
+  DOCUMENT_KINDS,
+  type DocumentKind,
+  MEETING_KINDS_OF_PAPER,
+  SHEET_KINDS,
+} from "@/lib/session/documents/schema"
 import { installedBrowser } from "../../support/chromium"
 import { rosterFile } from "../../support/roster-file"
 import type { Stage } from "./stage"
@@ -6,7 +12,7 @@ import type { Stage } from "./stage"
 const PAGES = ["people", "schedule", "seating", "publish", "print", "tasks", "settings"]
 
 /** Nothing of them to print: nobody has printed cards yet, and the meetings seated are in rows. */
-const NOTHING_YET: readonly DocumentKind[] = ["card-changes", "table-plan"]
+const NOTHING_YET: readonly DocumentKind[] = ["card-changes", "table-plan", ...DINNER_KINDS]
 
 function documents({ eventId, seated }: Stage): string[] {
   return DOCUMENT_KINDS.filter((kind) => !NOTHING_YET.includes(kind)).flatMap((kind) => {

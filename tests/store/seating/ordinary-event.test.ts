@@ -94,7 +94,7 @@ test("an event in New York is seated in one step and printed in English on Lette
     read(printDocument(actor, eventId, documentInput.parse({ kind, meeting: ids[title], version: "draft" }), when))
   for (const kind of ["seat-chart", "name-cards", "sign-in", "schedule", "slips"]) await print(kind)
   await print("table-plan", "Dinner")
-  expect.soft(await print("seat-chart", "Debate")).toContain("A. Feather")
+  expect.soft(await print("seat-chart", "Debate")).toMatch(/Alexandra Feather-? ?stonehaugh- ?Montgomery/)
   expect.soft(await print("index")).toMatch(/ A Zoë Abbott.* L Eve .* Y Ann Young/)
   await read(printHandbook(actor, handbookInput.parse({ eventId, form: "booklet" }), when))
 

@@ -1,5 +1,7 @@
 import { must } from "@/lib/cli/demo/must"
 import { demoUsers } from "@/lib/cli/demo-data"
+import { layOutTables } from "@/lib/core/venues/rules/floor-plan/first-layout"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { enterRecords } from "@/lib/day/absence-rules/store/enter"
 import { addVersion } from "@/lib/day/materials/store/versions"
 import { editRunSheet } from "@/lib/day/run-sheet/store/edit"
@@ -7,7 +9,25 @@ import { stepMinutes } from "@/lib/follow-up/minutes/store/issue"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 
-/** Adds to the loaded demo what some kinds of paper need: a replaced paper, awards, two absences and a correction of minutes. */
+/** Moves the people of the smallest seated meeting to round tables. */
+async function addDinner(): Promise<void> {
+  const { id, eventId } = await db().seatingPlan.findFirstOrThrow({
+    where: { assignments: { some: {} } },
+    orderBy: [{ assignments: { _count: "asc" } }, { id: "asc" }],
+  })
+  const seated = await db().seatAssignment.findMany({ where: { planId: id }, orderBy: { seatId: "asc" } })
+  const tables = Array.from({ length: Math.ceil(seated.length / 8) }, () => ({ chairs: 8 }))
+  const layout = layOutTables("宴会厅", tables)
+  const { seats } = hallGeometry(layout)
+  await db().seatAssignment.deleteMany({ where: { planId: id } })
+  await db().seatAssignment.createMany({
+    data: seated.map(({ participationId }, at) => ({ planId: id, participationId, seatId: seats[at].id })),
+  })
+  await db().seatingPlan.update({ where: { id }, data: { layout } })
+  await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+}
+
+/** Adds to the loaded demo what some kinds of paper need: a dinner, a replaced paper, awards, two absences and a correction of minutes. */
 export async function addRareStates(): Promise<void> {
   const actor = must("organiser", (await demoUsers()).get("ORGANISER"))
   const now = clock.now()
@@ -25,6 +45,8 @@ export async function addRareStates(): Promise<void> {
   const absence = { eventId, participationIds: [id], category: "session", standing: "absent", reason: "" } as const
   for (const date of ["2026-03-10", "2026-07-14"])
     must("absence", await enterRecords(actor, { ...absence, date, meeting: "县人民代表大会临时会议" }, now))
+
+  await addDinner()
 
   // A scan would be handed out in the place of the paper that is to be read.
   await db().scan.deleteMany()

@@ -1,4 +1,5 @@
 import { PAST_ORIGIN } from "@/lib/cars/car-accounts/schema/register"
+import { DINNER_KINDS } from "@/lib/session/documents/schema"
 
 const events = `SELECT id AS "eventId", left("startsOn", 4) AS period, left("startsOn", 7) AS month FROM "Event" e
   ORDER BY (SELECT count(*) FROM "Participation" WHERE "eventId" = e.id) DESC, "startsOn" DESC`
@@ -6,11 +7,13 @@ const ofMeetings = (table: string, more = "") =>
   `SELECT m."eventId", m.id AS meeting, m.id AS "meetingId" ${more} FROM "${table}" own JOIN "Meeting" m ON m.id = own."meetingId"`
 const busiestMonths = (table: string, instant: string, where: string) =>
   `SELECT to_char(${instant} AT TIME ZONE 'Asia/Shanghai', 'YYYY-MM') AS period FROM "${table}" WHERE ${where} GROUP BY 1 ORDER BY count(*) DESC, 1`
+const dinners = `${ofMeetings("SeatingPlan", ", 'draft' AS version")} WHERE own.layout::text LIKE '%宴会厅%'`
 const years = `SELECT DISTINCT left("startsOn", 4) AS year, left("startsOn", 4) AS period FROM "Event" WHERE kind <> 'office' ORDER BY 1 DESC`
 
 /** For a route or one of its kinds, a query whose rows are the rest of a request. Others are asked for each event, the largest first. */
 const SUBJECTS: Readonly<Record<string, string>> = {
   "[kind]": `${ofMeetings("SeatingPlan")} ORDER BY (SELECT count(*) FROM "SeatAssignment" WHERE "planId" = own.id) DESC, m."startsAt" DESC`,
+  ...Object.fromEntries(DINNER_KINDS.map((kind) => [`[kind] ${kind}`, dinners])),
   "absences statement": `SELECT "eventId", place.id AS person FROM "EnteredAttendance" JOIN "Participation" place USING ("eventId", "personId")`,
   attendance: ofMeetings("HeadCount", ", own.number"),
   bulletin: `SELECT "eventId", id AS "bulletinId" FROM "Bulletin"`,

@@ -1,11 +1,15 @@
 import type { Tx } from "@/lib/platform/db"
 import { loadQuestions } from "./questions"
 
-/** The dishes that people have chosen for a session, by participation id. Several courses are one text. Callers check permissions. */
-export async function loadMeals(tx: Tx, eventId: string, meetingId: string): Promise<Map<string, string>> {
-  const ids = (await loadQuestions(tx, eventId))
+/** The questions whose answers are served at a session. */
+export const loadMealQuestionIds = async (tx: Tx, eventId: string, meetingId: string): Promise<string[]> =>
+  (await loadQuestions(tx, eventId))
     .filter(({ kind, servedAt }) => kind === "MEAL" && (servedAt?.id ?? meetingId) === meetingId)
     .map(({ id }) => id)
+
+/** The dishes that people have chosen for a session, by participation id. Several courses are one text. Callers check permissions. */
+export async function loadMeals(tx: Tx, eventId: string, meetingId: string): Promise<Map<string, string>> {
+  const ids = await loadMealQuestionIds(tx, eventId, meetingId)
   const rows = await tx.$queryRaw<{ id: string; meal: string }[]>`
     SELECT a."participationId" AS id, string_agg(o.label, ' + ' ORDER BY q.position, q.id) AS meal
     FROM "Question" q JOIN "QuestionAnswer" a ON a."questionId" = q.id JOIN "QuestionOption" o ON o.id = a."optionId"

@@ -24,13 +24,13 @@ export async function loadDiners(eventId: string, meetingId: string): Promise<Pe
 export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, people: People): string | null {
   const words = wordsFor("en", "people")
   const needs = new Map(people.map((person) => [person.id, { ...describeNeeds(person, words), meal: person.meal }]))
-  const list = cateringList(
-    { plan, version: null, now: new Date(0), locale: "en", t: wordsFor("en", "documents") },
-    meetingId,
-    needs,
-  )
+  const t = wordsFor("en", "documents")
+  const list = cateringList({ plan, version: null, now: new Date(0), locale: "en", t }, meetingId, needs)
+  // The diets by table follow from the other rows, and the hashes of lists printed by earlier releases lack them.
   const rows = list?.report.blocks.flatMap((block) =>
-    block.kind === "table" ? block.rows.map((row) => JSON.stringify(row)) : [],
+    block.kind === "table" && block.title !== t("catering.dietsByTable")
+      ? block.rows.map((row) => JSON.stringify(row))
+      : [],
   )
   return rows ? fingerprint(rows.sort().join()) : null
 }

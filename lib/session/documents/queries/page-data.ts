@@ -4,11 +4,14 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
+import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { StaleWhole } from "../rules/printed/outdated"
 import { hasNameList } from "../rules/programme/session-lists"
@@ -40,12 +43,15 @@ export type PrintPageData = {
   /** The papers of the programme that would have something on them. */
   programmePapers: readonly DocumentKind[]
   offersCateringList: boolean
+  /** Meal and wheelchair marks are personal data. */
+  offersMarks: boolean
   prints: readonly PrintedRecord[]
 }
 
 /**
  * The data of the page 印制: what can be printed from a version (the newest, or the draft when nothing is published
- * yet) or from a release of the chosen meeting's seating plan. `locale`: the language of seat names. Null = not found.
+ * yet) or from a release of the chosen meeting's seating plan. A dinner whose tables are unpublished opens in the draft.
+ * `locale`: the language of seat names. Null = not found.
  */
 export async function printPageData(
   actor: Actor,
@@ -68,6 +74,12 @@ export async function printPageData(
   if (!found.ok) return null
   const { followsCongressRules } = eventTraits(access.event)
   const since = published[0] && !followsCongressRules ? await draftSince(access.event, published[0]) : null
+  const isUnpublished = wanted === "latest" && meetingId !== undefined && (since?.changes ?? 0) > 0
+  if (isUnpublished && !isSeatedAtTables(found.value.plan, meetingId)) {
+    const draft = await planToPrint(actor, eventId, "draft")
+    if (draft.ok && isSeatedAtTables(draft.value.plan, meetingId))
+      return printPageData(actor, eventId, "draft", meetingId, locale)
+  }
   const meetings = meetingsOf(found.value.plan, followsCongressRules)
   const chosen =
     meetings.find((meeting) => meeting.id === meetingId) ??
@@ -85,6 +97,7 @@ export async function printPageData(
     stale: await stalePrints(access.event),
     staleWhole: await staleWhole(eventId),
     offersCateringList: !followsCongressRules && maySeePersonalData(actor, access.membership),
+    offersMarks: maySeePersonalData(actor, access.membership),
     staleCatering: await staleCateringLists(actor, eventId),
     hasUnpublishedChanges: (since?.changes ?? 0) > 0,
     offersAgenda: found.value.plan.meetings.some(({ cancelled, agenda }) => !cancelled && agenda.length > 0),
@@ -92,6 +105,12 @@ export async function printPageData(
     programmePapers: programmePapers(found.value.plan, isSmallMeeting(access.event)),
     prints: records,
   }
+}
+
+function isSeatedAtTables(plan: PlanSnapshot, meetingId: string): boolean {
+  const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId && candidate.seats.length > 0)
+  const hall = hallOfChart(plan, seating)
+  return hall !== undefined && isRoundHall(hallGeometry(hall.description))
 }
 
 /** A single meeting needs no grid, and has its own sign-in sheet. */

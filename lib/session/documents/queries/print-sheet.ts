@@ -9,6 +9,9 @@ import { releaseHeads } from "@/lib/seating/queries/release"
 import type { ReleaseHead } from "@/lib/seating/schema/release"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import { type ChartAdvice, chartWays } from "../rules/chart/advice"
+import { findDinner } from "../rules/dinner/dinner"
+import { floorPlanFits } from "../rules/dinner/floor-plan"
+import { posterFits } from "../rules/dinner/poster"
 import { areMostlyLatin } from "../rules/latin-names"
 import type { Paper } from "../rules/paper"
 import { staleOf } from "../rules/printed/stale"
@@ -17,7 +20,9 @@ import { translateCards } from "../rules/printed/worded"
 import { type RareName, rareNames } from "../rules/rare-names"
 import { tablePlanDocument } from "../rules/table-plan"
 import type { StaleCards } from "../schema/cards"
+import type { SheetFit } from "../schema/dinner"
 import type { PrintedRecord, StaleSheet } from "../schema/printed"
+import { loadMealChoiceTimes } from "./diners"
 import type { PlanToPrint } from "./plan"
 
 export type PrintMeeting = {
@@ -41,6 +46,8 @@ export type PrintSheet = {
   /** The parts of the hall that can be printed separately; the stage is "stage". */
   sections: readonly { area: string; name: string }[]
   hasTables: boolean
+  /** For a hall of numbered tables: how many it has, and how its plan and its poster come out on each size of paper. */
+  dinner: { tables: number; fits: Readonly<Record<"floor-plan" | "poster", readonly SheetFit[]>> } | null
   /** A meal of an ordinary event in a room that is laid out in rows. */
   isMealInRows: boolean
   /** Lists go by surname, so there is no order of names to choose. */
@@ -81,8 +88,10 @@ export async function printSheet(
   const areas = new Map(hall ? hallGeometry(hall.description).seats.map((seat) => [seat.area, seat.sectionName]) : [])
   const sections = areas.size > 1 ? [...areas].map(([area, name]) => ({ area, name })) : []
   const seats = seating?.seats ?? []
-  const stale = staleOf(paper, meeting.id, records)
+  const stale = staleOf(paper, meeting.id, records, await loadMealChoiceTimes(plan.event.id, meeting.id, records))
   const shown: Paper = { ...paper, locale, t: wordsFor(locale, "documents") }
+  const dinner = seats.length > 0 ? findDinner(shown, meeting.id) : null
+  const hasChart = seats.length > 0 && (!dinner || eventTraits(access.event).followsCongressRules)
   return {
     meeting,
     version,
@@ -99,7 +108,11 @@ export async function printSheet(
       (hall?.description.sections.every(({ layout }) => !layout || ["theatre", "classroom"].includes(layout.kind)) ??
         false),
     hasTables: seats.length > 0 && tablePlanDocument(paper, meeting.id) !== null,
-    ways: seats.length === 0 ? {} : waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]),
+    dinner: dinner && {
+      tables: dinner.tables.length,
+      fits: { "floor-plan": floorPlanFits(dinner), poster: posterFits(shown, dinner) },
+    },
+    ways: hasChart ? waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]) : {},
     rare: rareNames(paper, meeting.id, printFontCoverage()),
     cards: translateCards(paper, shown, meeting.id, stale.cards),
     cardChoices: cardChoices(records),

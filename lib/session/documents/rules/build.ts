@@ -1,9 +1,14 @@
 import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
-import { type DocumentHead, type DocumentInput, MEETING_KINDS_OF_PAPER } from "../schema"
+import { type DocumentHead, type DocumentInput, isSmallCard, MEETING_KINDS_OF_PAPER } from "../schema"
 import type { StaleCards } from "../schema/cards"
 import { cardChangesDocument } from "./cards/changes"
 import { cardPieces, nameCardsDocument } from "./cards/name-cards"
 import { seatChartDocument } from "./chart/seat-chart"
+import { isChartAsFloorPlan } from "./dinner/dinner"
+import { floorPlanDocument } from "./dinner/floor-plan"
+import { placeCardsDocument } from "./dinner/place-cards"
+import { posterDocument } from "./dinner/poster"
+import { tableCardsDocument } from "./dinner/table-cards"
 import { indexDocument } from "./name-index"
 import { assemblyOn, type Paper } from "./paper"
 import { photoDocument } from "./photo"
@@ -21,7 +26,7 @@ import { tablePlanDocument } from "./table-plan"
 /** A document ready for rendering: the template, its data, and whether the PDF is tagged for screen readers. */
 export type BuiltDocument = {
   template: string
-  data: { readonly head: DocumentHead }
+  data: { readonly head: Pick<DocumentHead, "title"> }
   tags: boolean /** The same data in pieces, for a document that is too long to be rendered at once. */
   pieces?: readonly object[]
 }
@@ -29,21 +34,28 @@ export type BuiltDocument = {
 /**
  * Builds a document. Null when the plan has no such meeting, when it has no seats, or when nothing has changed.
  * `codes`: QR code of the personal link as SVG by participation id, for slips. `stale`: which printed cards are
- * outdated, for printing only those. `people`: whose slips to print; undefined = all.
+ * outdated, for printing only those. `only`: the people whose slips, or the tables whose cards, to print; undefined = all.
  */
 export function buildDocument(
   paper: Paper,
   input: DocumentInput,
   codes: ReadonlyMap<string, string>,
   stale: StaleCards = { print: [], remove: [] },
-  people?: ReadonlySet<string>,
+  only?: ReadonlySet<string>,
 ): BuiltDocument | null {
   const meetingId = input.meeting ?? ""
   // A release contains one meeting, so a schedule or slips made from it would be incomplete.
   if (paper.release && !MEETING_KINDS_OF_PAPER.includes(input.kind)) return null
+  const kind = isChartAsFloorPlan(paper, input) ? "floor-plan" : input.kind
   const built = (data: BuiltDocument["data"] | null, tags = false): BuiltDocument | null =>
-    data && { template: input.kind, data, tags }
-  switch (input.kind) {
+    data && { template: kind, data, tags }
+  switch (kind) {
+    case "floor-plan":
+      return built(floorPlanDocument(paper, meetingId, input))
+    case "poster":
+      return built(posterDocument(paper, meetingId, input))
+    case "table-cards":
+      return built(tableCardsDocument(paper, meetingId, input, only))
     case "schedule":
       return ASSEMBLIES[assemblyOn(paper).assembly].followsCongressRules
         ? built(scheduleDocument(paper), true)
@@ -64,7 +76,12 @@ export function buildDocument(
       return built(indexDocument(paper, meetingId, input.order, input.size))
     case "name-cards": {
       const facts = input.only === "changed" ? stale.print.map((task) => task.card) : undefined
-      const data = nameCardsDocument(paper, meetingId, input, facts)
+      const { cards } = input
+      if (isSmallCard(cards)) {
+        const small = placeCardsDocument(paper, meetingId, { ...input, cards }, facts)
+        return small && { template: "place-cards", data: small, tags: false }
+      }
+      const data = nameCardsDocument(paper, meetingId, { ...input, cards }, facts)
       return data && data.cards.length > 0
         ? { template: input.kind, data, tags: false, pieces: cardPieces(data) }
         : null
@@ -80,7 +97,7 @@ export function buildDocument(
     case "sign-in":
       return built(signInDocument(paper, meetingId, input.turn))
     case "slips": {
-      const data = slipsDocument(paper, codes, people)
+      const data = slipsDocument(paper, codes, only)
       return data.slips.length > 0 ? built(data) : null
     }
   }

@@ -5,25 +5,55 @@ import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { ReportPaper, ReportTable } from "../schema/report"
+import { findDinner } from "./dinner/dinner"
 import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } from "./paper"
 
 type Needs = { readonly diet: string; readonly access: string; readonly meal?: string }
 type Place = { readonly id: string; readonly place: string; readonly seat: string }
 
 /** Where these people sit, in the order of the hall. Those without a seat come last. */
-function findPlaces({ plan, t }: Paper, meetingId: string, ids: ReadonlySet<string>): Place[] {
+function findPlaces(paper: Paper, meetingId: string, ids: ReadonlySet<string>): Place[] {
+  const { plan, t } = paper
   const seating = plan.seating.find((candidate) => candidate.meetingId === meetingId)
   const hall = hallOfChart(plan, seating)
   const occupants = new Map(seating?.seats.map(({ seatId, participationId }) => [seatId, participationId]))
-  const seated = (hall ? hallGeometry(hall.description).seats : []).flatMap((seat) => {
+  const tables = findDinner(paper, meetingId)?.tables
+  const tableNames = new Map(tables?.map(({ id, name }) => [id, name]))
+  const seats = tables?.flatMap(({ guests }) => guests.map(({ seat }) => seat))
+  const seated = (seats ?? (hall ? hallGeometry(hall.description).seats : [])).flatMap((seat) => {
     const id = occupants.get(seat.id)
     if (id === undefined || !ids.has(id)) return []
     const { section, row, at } = seatValues(seatName(seat))
-    return { id, place: [section, t("catering.place", { row, at })].filter(Boolean).join(" · "), seat: seat.label }
+    return {
+      id,
+      place: [section, t("catering.place", { row, at }), tableNames.get(seat.table ?? "")].filter(Boolean).join(" · "),
+      seat: seat.label,
+    }
   })
   const seatedIds = new Set(seated.map(({ id }) => id))
   const others = [...ids].filter((id) => !seatedIds.has(id))
   return [...seated, ...others.map((id) => ({ id, place: t("catering.noSeat"), seat: "" }))]
+}
+
+/** Each text with the number of people who gave it, whatever its capitals, the most common first. */
+function countAlike(texts: readonly string[]): [text: string, count: number][] {
+  const given = texts.map((text) => text.trim()).filter(Boolean)
+  return [...groupedBy(given, (text) => text.toLowerCase()).values()]
+    .map((same): [string, number] => [same[0] ?? "", same.length])
+    .sort((a, b) => b[1] - a[1])
+}
+
+/** How many of each diet every table needs. Tables without any are left out. */
+function dietsByTable({ t }: Paper, byPlace: readonly [string, readonly Needs[]][]): ReportTable[] {
+  const rows = byPlace.flatMap(([place, group]) =>
+    countAlike(group.map(({ diet }) => diet)).map((counted) => [place, ...counted]),
+  )
+  const columns = [
+    { header: t("catering.columns.where"), width: 20 },
+    { header: t("catering.columns.diet"), width: 48 },
+    { header: t("catering.columns.people"), width: 14 },
+  ]
+  return rows.length > 0 ? [{ kind: "table", title: t("catering.dietsByTable"), columns, rows }] : []
 }
 
 /** The caterer's list of one meeting, and whom it names: people with a need, or everybody where dishes are chosen. `needs` is by participation id. */
@@ -81,6 +111,7 @@ export function cateringList(
   ]
   const blocks: ReportTable[] = [
     ...(meals.length > 0 ? ofMeals.slice(0, 1) : []),
+    ...dietsByTable(paper, byPlace),
     {
       kind: "table",
       title: t("catering.needs"),
@@ -94,10 +125,8 @@ export function cateringList(
       rows: [...byPlace.map(([place, group]) => countRow(place, group)), countRow(t("catering.total"), guests)],
     },
     ...(["diet", "access"] as const).flatMap((need): ReportTable[] => {
-      const texts = guests.map((guest) => guest[need].trim()).filter(Boolean)
-      const same = [...groupedBy(texts, (text) => text.toLowerCase()).values()].sort((a, b) => b.length - a.length)
-      if (same.length === 0) return []
-      const rows = same.map((group) => [group[0] ?? "", group.length])
+      const rows = countAlike(guests.map((guest) => guest[need]))
+      if (rows.length === 0) return []
       return [
         { kind: "table", title: t(`catering.totals.${need}`), columns: [column(need, 48), column("people", 14)], rows },
       ]

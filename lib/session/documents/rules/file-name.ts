@@ -12,6 +12,8 @@ export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, sect
   const paper = paperSheet(size).name
   const [columns = 1, rows = 1] = tiles.split("x").map(Number)
   if (kind === "schedule-picture") return input.day ? [input.day] : []
+  const marks = input.marks === "none" ? "" : t("dinner.withMarks")
+  if (kind === "floor-plan") return [view === "stage" ? t("choice.view.stage") : "", marks, paper].filter(Boolean)
   if (kind === "seat-chart")
     return [
       input.section === "stage" ? t("choice.part.stage") : section,
@@ -24,16 +26,18 @@ export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, sect
       only === "changed" ? t("choice.only.changed") : "",
       part === "all" ? "" : t(`choice.part.${part}`),
       posts === "none" ? "" : t(`choice.posts.${posts}`),
+      marks,
       ground === "white" ? "" : t(`choice.ground.${ground}`),
       format === "pdf" ? t(`choice.cards.${cards}`, onPaper("a4")) : "",
     ].filter(Boolean)
   // Photos are A3, everything else A4; a spreadsheet has the paper of its printer.
   if (format === "xlsx") return []
-  if (kind === "index") return [paper]
+  if (kind === "index" || kind === "poster") return [paper]
   if (kind === "photo") return [paperSheet("a3").name]
   return [
     ["programme-grid", "room-signs", "session-lists"].includes(kind) ? (input.day ?? "") : "",
-    kind === "slips" && only === "changed" ? t("choice.only.changed") : "",
+    kind === "table-cards" && input.guests === "none" ? t("choice.guests.none") : "",
+    (kind === "slips" || kind === "table-cards") && only === "changed" ? t("choice.only.changed") : "",
     kind === "read-aloud" ? t(`choice.reading.${reading}`) : "",
     kind === "sign-in" && turn === "landscape" ? t("choice.turn.landscape") : "",
     paperSheet("a4").name,

@@ -22,7 +22,7 @@ const LATIN_NAME = 9
 
 /** As many columns as the text of the widest seat (in ems) allows. */
 export function indexLayout(size: DocumentInput["size"], widestSeat: number, hasLatinNames = false): IndexLayout {
-  const { margins, gutter, slot, size: points } = PAPERS[size]
+  const { margins, gutter, slot, size: points } = PAPERS[size === "a4" ? size : "a3"]
   const width = paperSheet(size).short - margins.x
   const height = paperSheet(size).long - margins.y
   const least = ((widestSeat + (hasLatinNames ? LATIN_NAME : NAME)) * points) / POINTS_PER_MM

@@ -1,5 +1,5 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
-import { filingName, splitName } from "@/lib/core/names/rules/latin-names"
+import { filingName } from "@/lib/core/names/rules/latin-names"
 import { ems, isSetAsLatin } from "./fit"
 
 /** Whether a list of these people goes by the alphabet and not by strokes. */
@@ -21,9 +21,5 @@ function hyphenate(word: string): string {
   return `${word.slice(0, at)}-\n${word.slice(at)}`
 }
 
-/** Ever narrower forms of a name: whole, as initial and surname, and with its long words broken into lines. */
-export function shorterForms(name: string): string[] {
-  const { surname, given } = splitName(name)
-  const short = given[0] ? `${given[0].charAt(0)}. ${surname.join(" ")}` : name
-  return [...new Set([name, short, short.replace(/\p{L}+/gu, hyphenate)])]
-}
+/** A name as written, and with its long words broken into lines. No letter is left out, because "G. Healy" could be anybody. */
+export const narrowerForms = (name: string): string[] => [...new Set([name, name.replace(/\p{L}+/gu, hyphenate)])]

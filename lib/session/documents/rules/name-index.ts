@@ -14,6 +14,7 @@ import { areMostlyLatin, indexLetter } from "./latin-names"
 import {
   groupWords,
   headOf,
+  isPlainAttendee,
   meetingOf,
   type Paper,
   peopleById,
@@ -42,11 +43,7 @@ export function indexDocument(
   const people = peopleById(paper)
   const seated = [...seats.keys()].flatMap((id) => people.get(id) ?? [])
   const isLatin = areMostlyLatin(paper.plan.people, paper.assembly)
-  const { sorted, titleOf } = isLatin
-    ? bySurname(paper, seated)
-    : order === "pinyin"
-      ? byPinyin(paper, seated)
-      : byStrokes(paper, seated)
+  const { sorted, titleOf } = orderForIndex(paper, seated, order)
   const names = namesBeside(sorted, (person) => groupWords(paper, person), paper.assembly)
   const layout = indexLayout(size, Math.max(...[...seats.values()].map((seat) => ems(seatWords(paper, seat)))), isLatin)
   const ways = waysOf(paper, meetingId)
@@ -63,7 +60,11 @@ export function indexDocument(
     groups.at(-1)?.entries.push({
       name: person.name,
       ...besideSeat(person.name, place, layout),
-      ...fitNote(`${groupWords(paper, person)}${addition}`, room, layout.small),
+      ...fitNote(
+        isPlainAttendee(paper, person) ? addition.trim() : groupWords(paper, person) + addition,
+        room,
+        layout.small,
+      ),
       seat: place,
       way,
     })
@@ -106,6 +107,12 @@ function fitNote(note: string, width: number, usual: number): { note: string; no
 }
 
 type Ordered = { sorted: Participant[]; titleOf: (person: Participant) => string }
+
+/** People in the order in which they are looked up, and the letter or stroke count under which each stands. */
+export function orderForIndex(paper: Paper, people: readonly Participant[], order: DocumentInput["order"]): Ordered {
+  if (areMostlyLatin(paper.plan.people, paper.assembly)) return bySurname(paper, people)
+  return order === "pinyin" ? byPinyin(paper, people) : byStrokes(paper, people)
+}
 
 function bySurname(paper: Paper, people: readonly Participant[]): Ordered {
   const { sorted, titleOf } = byStrokes(paper, people)

@@ -15,6 +15,7 @@ import { dayLabel, momentLabel, spanLabel } from "@/lib/kernel/zoned"
 import { unrankedIn } from "@/lib/seating/rules/unranked"
 import type { PlanSnapshot, SeatLabel, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { DocumentHead } from "../schema"
+import type { Diner } from "../schema/dinner"
 
 /** How the ids of seats in the first row of the stage begin. */
 const STAGE_FRONT = "stage/0/"
@@ -36,6 +37,8 @@ export type Paper = {
   readonly assembly?: Assembly
   /** The absences that are no leave. */
   readonly barred?: readonly BarredAbsence[]
+  /** Meals and needs by participation id, if marks are wanted and the reader may see them. */
+  readonly diners?: ReadonlyMap<string, Diner>
   /** The contact that the event names now. */
   readonly contact?: { readonly name: string; readonly phone: string }
   readonly now: Date
@@ -198,6 +201,13 @@ export function groupToldApart(paper: Paper, person: Participant): string {
 /** The short name of the delegation (城关), otherwise the category (列席, 特邀 …). */
 export const groupWords = (paper: Paper, person: Participant): string =>
   person.groupShortName || person.groupName || categoryWords(paper, person.category)
+
+/** `groupToldApart` for a list of names. At an ordinary event it leaves out the category that nearly everybody has. */
+export const groupNote = (paper: Paper, person: Participant): string =>
+  isPlainAttendee(paper, person) ? shortAddition(paper, person.id) : groupToldApart(paper, person)
+
+export const isPlainAttendee = (paper: Paper, { category, groupName }: Participant): boolean =>
+  paper.assembly === "ordinary" && category === "DEPUTY" && groupName === ""
 
 /** The unit whose place somebody fills, or else their employer. */
 export const representedUnit = ({ forUnit, unit }: Participant): string => forUnit ?? unit

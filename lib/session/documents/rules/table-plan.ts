@@ -6,7 +6,7 @@ import { paperSheet } from "@/lib/kernel/paper-size"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { TablePlanDocument } from "../schema/lists"
 import { fitSize } from "./fit"
-import { assemblyOn, groupToldApart, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
+import { assemblyOn, groupNote, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
 
 /** Millimetres. The plan grows from its `usual` height until a table is as wide as `table`. */
 const PLAN = { width: 178, usual: 92, margins: 72, table: 18 }
@@ -49,14 +49,19 @@ export function tablePlanDocument(paper: Paper, meetingId: string): TablePlanDoc
       const seat = taken.get(place.id)
       const person = seat && people.get(seat.participationId)
       if (seating.companions?.includes(place.id)) return [{ seat: place.label, name: t("companion"), note: "" }]
-      return seat && person ? [{ seat: seat.label, name: person.name, note: groupToldApart(paper, person) }] : []
+      return seat && person ? [{ seat: seat.label, name: person.name, note: groupNote(paper, person) }] : []
     })
   const listed = [...tables]
     .sort((a, b) => Number(b.main) - Number(a.main))
     .map((table) => {
       const sitting = peopleAt(table)
       const words = { count: sitting.length, of: atTable.get(table.id)?.length ?? 0 }
-      return { title: table.label, main: table.main, count: t("tablePlan.count", words), people: sitting }
+      return {
+        title: [table.label, table.name].filter(Boolean).join(" · "),
+        main: table.main,
+        count: t("tablePlan.count", words),
+        people: sitting,
+      }
     })
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId)].filter(Boolean).join(" · ")
   return {
@@ -96,6 +101,7 @@ function drawnPlan(
         ...box,
         size: Math.min(11, fitSize(table.label, box.w * 0.84, box.h * 0.34)),
         round: table.shape === "round",
+        turn: table.shape === "round" ? 0 : (table.angle ?? 0),
         main: table.main,
         label: table.label,
         count: countOf(table),

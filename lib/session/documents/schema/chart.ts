@@ -25,8 +25,8 @@ export type ChartSeat = Box & {
   /** Size of the name in points, and how far it is condensed (1 = not). */
   size: number
   narrow: number
-  /** The name did not fit, and is complete only in the guest list. */
-  isCut?: boolean
+  /** The name is hard to read at this size, so the guest list repeats it. */
+  isSmall?: boolean
   /** What tells namesakes apart, below the name, with its size in points. */
   addition?: { text: string; size: number }
   /** In a meeting called by unit: the whole unit below the name, in one line or several, with its size in points. */
@@ -55,10 +55,11 @@ export type SeatChartDocument = {
   doors: readonly { x: number; y: number; name: string; align: "left" | "right" | "center" }[]
   rowMarks: readonly { x: number; y: number; label: string }[]
   sectionMarks: readonly { x: number; y: number; name: string }[]
-  tables: readonly (Box & { round: boolean; main: boolean; label: string; size: number })[]
-  fixtures: readonly (Box & { kind: string; name: string; size: number })[]
+  tables: readonly (Box & { turn: number; round: boolean; main: boolean; label: string; size: number })[]
+  fixtures: readonly (Box & { turn: number; kind: string; name: string; size: number })[]
+  zones: readonly (Box & { turn: number; kind: "stage" | "area"; name: string; size: number })[]
   seats: readonly ChartSeat[]
-  /** Full names by table or row, printed after the plan. Empty unless a name was cut off or a unit is too small to read. */
+  /** Full names by table or row, printed after the plan. Empty unless a name or a unit is too small to read. */
   guests: readonly (readonly { seat: string; name: string }[])[]
   looks: readonly SeatLookOnPaper[]
   /** Text of the legend; "" when the hall has no such seat. */

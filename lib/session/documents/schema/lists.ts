@@ -43,6 +43,8 @@ export type TablePlanDocument = {
       w: number
       h: number
       round: boolean
+      /** Degrees clockwise. */
+      turn: number
       main: boolean
       label: string
       /** Points. */

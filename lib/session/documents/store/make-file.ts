@@ -10,7 +10,7 @@ import type { StaleCards } from "../schema/cards"
 export type Made = { bytes: Buffer; title: string; content: unknown }
 
 /**
- * Creates the file of a document in the requested format; null when there is nothing to print. `codes`, `stale`, `people`: see
+ * Creates the file of a document in the requested format; null when there is nothing to print. `codes`, `stale`, `only`: see
  * buildDocument. The document must exist in this format (hasFormat).
  */
 export async function makeFile(
@@ -18,7 +18,7 @@ export async function makeFile(
   input: DocumentInput,
   codes: ReadonlyMap<string, string>,
   stale?: StaleCards,
-  people?: ReadonlySet<string>,
+  only?: ReadonlySet<string>,
 ): Promise<Made | null> {
   if (input.format === "xlsx" && input.kind === "seat-chart") {
     const chart = chartSheet(paper, input.meeting ?? "", input)
@@ -40,7 +40,7 @@ export async function makeFile(
       }
     )
   }
-  const built = buildDocument(paper, input, codes, stale, people)
+  const built = buildDocument(paper, input, codes, stale, only)
   if (!built) return null
   const { title } = built.data.head
   const { template, data, tags, pieces } = built

@@ -19,7 +19,7 @@ export async function pictureOfDocument(
 ): Promise<Outcome<Buffer | null, PrintRefusal>> {
   const prepared = await prepare(actor, eventId, { ...asked, format: "pdf" }, when, undefined, false)
   if (!prepared.ok) return prepared
-  const { paper, ask, codes, stale, people } = prepared.value
-  const built = buildDocument(paper, ask, codes, stale, people)
+  const { paper, ask, codes, stale, only } = prepared.value
+  const built = buildDocument(paper, ask, codes, stale, only)
   return accept(built && (await aside("renderFirstPage", built.template, openingOf(built))))
 }

@@ -2,7 +2,7 @@ import QRCode from "qrcode"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { handOutRecord, recordHandOut, writeAudit } from "@/lib/core/audit/store"
 import { deadBefore } from "@/lib/core/directory/queries/deaths"
-import { mayTakeFiles } from "@/lib/core/events/policy"
+import { maySeePersonalData, mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
@@ -15,22 +15,19 @@ import { aside } from "@/lib/platform/aside"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
+import { type Cards, cardsToPrint, loadChangedParts } from "../queries/changed-parts"
+import { loadMarkedDiners } from "../queries/diners"
 import { forMeeting, type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
-import { printedRecords } from "../queries/prints"
 import { isRestrictedMeeting } from "../queries/schedule-pictures"
-import { staleWhole } from "../queries/stale-whole"
 import { buildDocument } from "../rules/build"
-import { cardFacts } from "../rules/cards/facts"
 import { fileNameOf } from "../rules/file-name"
 import { isFinal, type Paper } from "../rules/paper"
 import { changedPages } from "../rules/printed/changed-pages"
 import { contentsOf } from "../rules/printed/contents"
 import { peopleOn } from "../rules/printed/people-on"
-import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-cards"
-import { translateCards } from "../rules/printed/worded"
 import { withoutPeople } from "../rules/without-people"
 import { type DocumentInput, hasFormat } from "../schema"
-import type { CardFact, StaleCards } from "../schema/cards"
+import type { StaleCards } from "../schema/cards"
 import { makeFile } from "./make-file"
 import { recordPrint } from "./print-record"
 
@@ -64,8 +61,8 @@ type Prepared = Cards & {
   /** The same in the office's language, in which contents are recorded. */
   readonly kept: Paper
   readonly codes: ReadonlyMap<string, string>
-  /** Whose slips; undefined = all. */
-  readonly people: ReadonlySet<string> | undefined
+  /** The people whose slips, or the tables whose cards, are printed; undefined = all. */
+  readonly only: ReadonlySet<string> | undefined
 }
 type When = { readonly now: Date; readonly locale: Locale }
 type FindPlan = (version: DocumentInput["version"], meeting?: string) => ReturnType<typeof planToPrint>
@@ -99,6 +96,8 @@ export async function prepare(
   if (!found.ok) return found
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
   if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
+  const hasMarks = asked.marks !== "none"
+  if (hasMarks && !maySeePersonalData(actor, found.value.access.membership)) return refuse({ code: "needs_hidden" })
   const isPosted = asked.kind === "schedule-picture"
   if (isPosted && found.value.version === null) return refuse({ code: "not_published" })
   const ids = found.value.plan.people.map(({ id }) => id)
@@ -110,21 +109,21 @@ export async function prepare(
   const paper = {
     ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
     barred: barred.filter(({ participationId }) => isOfAllMeetings || barredIds.includes(participationId)),
+    diners: hasMarks ? await loadMarkedDiners(eventId, asked.meeting ?? "") : undefined,
     isRestricted: (isPosted || asked.kind === "room-signs") && (await isRestrictedMeeting(found.value.access.event)),
   }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
   if (!codes.ok) return codes
-  const changed = asked.kind === "slips" && asked.only === "changed" && !paper.release
-  const people = changed ? (await staleWhole(eventId)).slips : undefined
-  return accept({ paper, kept, codes: codes.value, people, ...(await cardsToPrint(paper, kept, asked)) })
+  const only = asked.only === "changed" ? await loadChangedParts(kept, asked) : undefined
+  return accept({ paper, kept, codes: codes.value, only, ...(await cardsToPrint(paper, kept, asked)) })
 }
 
 /** Every print is in the audit log; those of versions and approved releases are also recorded with their contents. */
 async function recordHandedOut(
   actor: UserActor,
   eventId: string,
-  { paper, kept, ask, stale, facts, people }: Prepared,
+  { paper, kept, ask, stale, facts, only }: Prepared,
   title: string,
   content: unknown,
 ): Promise<void> {
@@ -134,7 +133,7 @@ async function recordHandedOut(
     eventId,
     action: "document.print",
     subject: { kind: "document", id: ask.meeting ?? eventId, title },
-    people: peopleOn(paper, ask, stale, people),
+    people: peopleOn(paper, ask, stale, only),
     content,
     version: release ? null : (version ?? "draft"),
     facts: { kind, release: release?.number ?? null, format },
@@ -148,7 +147,7 @@ async function recordHandedOut(
     meetingId: ask.meeting ?? null,
     versionNumber: version,
     releaseNumber: release?.number ?? null,
-    readerIds: isForAttendees ? [...(people ?? paper.plan.people.map(({ id }) => id))] : undefined,
+    readerIds: isForAttendees ? [...(only ?? paper.plan.people.map(({ id }) => id))] : undefined,
     // A spreadsheet of cards is a list. No cards in the hall come from it.
     contents: kind === "name-cards" && format !== "pdf" ? null : contentsOf(kept, ask, facts, removed),
   }
@@ -168,10 +167,10 @@ export async function printDocument(
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const prepared = await prepare(actor, eventId, asked, when)
   if (!prepared.ok) return prepared
-  const { paper, ask, codes, stale, people } = prepared.value
-  const made = await makeFile(paper, ask, codes, stale, people)
+  const { paper, ask, codes, stale, only } = prepared.value
+  const made = await makeFile(paper, ask, codes, stale, only)
   if (!made)
-    return refuse({ code: people !== undefined || isUpToDate(asked, stale) ? "nothing_changed" : "nothing_to_print" })
+    return refuse({ code: only !== undefined || isUpToDate(asked, stale) ? "nothing_changed" : "nothing_to_print" })
   await recordHandedOut(actor, eventId, prepared.value, made.title, made.content)
   return accept({
     bytes: made.bytes,
@@ -223,11 +222,11 @@ export async function printTogether(
   for (const { since, ...asked } of asks) {
     const prepared = await prepare(actor, eventId, asked, when, findPlan)
     if (!prepared.ok) return prepared
-    const { paper, ask, codes, stale, people } = prepared.value
+    const { paper, ask, codes, stale, only } = prepared.value
     const before = since === undefined ? null : await findPlan(since, ask.meeting)
     const built = before?.ok
       ? changedPages(paper, paperOf(before.value, actor, when), ask)
-      : buildDocument(paper, ask, codes, ask.kind === "name-cards" ? withoutMoved(stale) : stale, people)
+      : buildDocument(paper, ask, codes, ask.kind === "name-cards" ? withoutMoved(stale) : stale, only)
     // Cards that are only carried to other seats need no page, and are recorded at those seats.
     if (!built && ask.kind === "name-cards" && stale?.print.length) made.push([prepared.value, title(cover)])
     if (!built) continue
@@ -257,25 +256,6 @@ const withoutMoved = (stale: StaleCards | undefined): StaleCards | undefined =>
 /** Only changed cards were wanted, and there are none. */
 const isUpToDate = ({ kind, only }: DocumentInput, stale: StaleCards | undefined): boolean =>
   stale !== undefined && (kind === "card-changes" || only === "changed") && stale.print.length === 0
-
-type Cards = { ask: DocumentInput; stale: StaleCards | undefined; facts: readonly CardFact[] }
-
-/**
- * The cards to print, and which printed ones are outdated. Changed cards use the same choice of posts as the first
- * ones. Stored contents are in the office's language, printed text is in the reader's.
- */
-async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentInput): Promise<Cards> {
-  if (asked.kind !== "name-cards" && asked.kind !== "card-changes") return { ask: asked, stale: undefined, facts: [] }
-  const meetingId = asked.meeting ?? ""
-  if (asked.kind === "name-cards" && asked.only === "all")
-    return { ask: asked, stale: undefined, facts: cardFacts(kept, meetingId, asked) ?? [] }
-  const records = await printedRecords(paper.plan.event.id, meetingId)
-  const ask = { ...asked, posts: postsPrinted(records) ?? asked.posts }
-  const all = { part: "all", posts: ask.posts } as const
-  const now = cardFacts(kept, meetingId, all) ?? []
-  const found = ask.kind === "card-changes" ? changesToList(records, now) : staleCards(records, now)
-  return { ask, stale: translateCards(kept, paper, meetingId, found), facts: found.print.map((task) => task.card) }
-}
 
 /** The QR codes of the personal links. People who have left since the version was frozen have none. */
 async function personalCodes(actor: UserActor, { plan }: Paper): Promise<Outcome<Map<string, string>, PrintRefusal>> {

@@ -13,7 +13,7 @@ import { documentInput } from "../schema"
 import { type PrintedFile, type PrintRefusal, printDocument } from "./print"
 
 /** What this user may not print, or what is empty by now, does not stop the rest. */
-const SKIPPED: readonly PrintRefusal["code"][] = ["nothing_to_print", "nothing_changed", "not_allowed"]
+const SKIPPED: readonly PrintRefusal["code"][] = ["nothing_to_print", "nothing_changed", "not_allowed", "needs_hidden"]
 
 /** The documents to print again for one meeting, with the choices of the earlier prints: first the list of cards. */
 export function asksOf({ meetingId: meeting, version, cards, sheets, records }: StaleMeeting) {
@@ -25,7 +25,11 @@ export function asksOf({ meetingId: meeting, version, cards, sheets, records }: 
     ...(cards.print.length + cards.remove.length > 0 ? [of("card-changes")] : []),
     ...(cards.print.length > 0 ? [of("name-cards", { ...cardChoices(records), only: "changed" })] : []),
     ...sheets.map(({ print: { kind, contents } }) =>
-      of(kind, { ...contents?.choices, ...(contents?.kind === "seats" ? { section: contents.section } : {}) }),
+      of(kind, {
+        ...contents?.choices,
+        ...(contents?.kind === "seats" && { section: contents.section }),
+        ...(kind === "table-cards" && { only: "changed" }),
+      }),
     ),
   ]
 }

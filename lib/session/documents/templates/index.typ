@@ -6,7 +6,7 @@
 #let size = layout.size * 1pt
 #let small = layout.small * 1pt
 #set page(header-ascent: 0mm)
-#show: sheet.with(head, paper: data.paper, margin: (x: 12mm, top: if data.paper == "a3" { 13mm } else { 12mm }, bottom: if data.paper == "a3" { 18mm } else { 17mm }))
+#show: sheet.with(head, paper: data.paper, margin: (x: 12mm, top: if data.paper != "a4" { 13mm } else { 12mm }, bottom: if data.paper != "a4" { 18mm } else { 17mm }))
 #let heading(words) = block(
   width: 100%,
   height: mm(layout.slot),
@@ -30,7 +30,7 @@
 #for (i, columns) in data.pages.enumerate() {
   if i > 0 { pagebreak() }
   // The sheets hang side by side: each has the title.
-  block(height: 19mm, width: 100%, spacing: 0pt, title-block(head, size: if data.paper == "a3" { 24pt } else { 18pt }))
+  block(height: 19mm, width: 100%, spacing: 0pt, title-block(head, size: if data.paper != "a4" { 24pt } else { 18pt }))
   grid(
     columns: (mm(layout.width),) * columns.len(),
     column-gutter: mm(layout.gutter),

@@ -50,7 +50,7 @@
 
 #let grey = 0.4pt + rgb("#a8a193")
 #let labelled = data.labelSize > 0
-#let big = data.paper == "a3"
+#let big = data.paper != "a4"
 #let tiled = data.tiles.len() > 1
 
 // Everything is placed by its own corner, without boxes inside boxes: a chart has thousands of seats. Turned ones get a box.
@@ -102,31 +102,43 @@
   align(center + horizon, body),
 ))
 
+// A shape that fills its box, with a label in the middle, turned about its centre.
+#let labelled-shape(box-of, dx, dy, shape, words) = place(dx: mm(box-of.x) - dx, dy: mm(box-of.y) - dy, rotate(
+  box-of.turn * 1deg,
+  box(width: mm(box-of.w), height: mm(box-of.h), {
+    place(shape(width: 100%, height: 100%))
+    align(center + horizon, words)
+  }),
+))
+
+#let zone-shape(z, dx, dy) = labelled-shape(
+  z, dx, dy,
+  rect.with(radius: 1mm, ..if z.kind == "stage" { (fill: rgb("#f7ebe8"), stroke: 0.6pt + seal) } else {
+    (stroke: (paint: soft, thickness: 0.5pt, dash: "dashed"))
+  }),
+  text(size: z.size * 1pt, fill: if z.kind == "stage" { seal } else { soft }, z.name),
+)
+
 #let table-shape(t, dx, dy) = {
   let stroke = if t.main { 1.2pt + seal } else { 0.6pt + rgb("#8c867a") }
   let fill = if t.main { rgb("#f7ebe8") } else { rgb("#f4f1ea") }
-  place(dx: mm(t.x) - dx, dy: mm(t.y) - dy, if t.round {
-    ellipse(width: mm(t.w), height: mm(t.h), stroke: stroke, fill: fill)
-  } else {
-    rect(width: mm(t.w), height: mm(t.h), radius: 0.8mm, stroke: stroke, fill: fill)
-  })
-  centred(t, dx, dy, text(weight: "bold", size: t.size * 1pt, fill: if t.main { seal } else { ink }, t.label))
+  let shape = if t.round { ellipse } else { rect.with(radius: 0.8mm) }
+  labelled-shape(t, dx, dy, shape.with(stroke: stroke, fill: fill), text(weight: "bold", size: t.size * 1pt, fill: if t.main { seal } else { ink }, t.label))
 }
 
 #let fixture-shape(f, dx, dy) = {
   let solid = f.kind == "pillar"
-  place(dx: mm(f.x) - dx, dy: mm(f.y) - dy, rect(
-    width: mm(f.w),
-    height: mm(f.h),
+  let shape = rect.with(
     radius: 0.4mm,
     fill: if solid { rgb("#8c867a") } else if f.kind == "ballotBox" { rgb("#f7ebe8") } else { rgb("#f4f1ea") },
     stroke: 0.6pt + if f.kind == "ballotBox" { seal } else { rgb("#8c867a") },
-  ))
-  centred(f, dx, dy, text(size: f.size * 1pt, fill: if solid { white } else { soft }, f.name))
+  )
+  labelled-shape(f, dx, dy, shape, text(size: f.size * 1pt, fill: if solid { white } else { soft }, f.name))
 }
 
 // What stands in the hall besides seats, moved by (dx, dy).
 #let furniture(dx, dy) = {
+  for z in data.zones { zone-shape(z, dx, dy) }
   if data.stage != none {
     let st = data.stage
     place(dx: mm(st.x) - dx, dy: mm(st.y) - dy, rect(

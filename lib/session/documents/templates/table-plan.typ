@@ -17,7 +17,7 @@
     let stroke = if t.main { 1.2pt + seal } else { 0.6pt + rgb("#8c867a") }
     let fill = if t.main { rgb("#f7ebe8") } else { white }
     place(dx: mm(t.x), dy: mm(t.y), if t.round { ellipse(width: mm(t.w), height: mm(t.h), stroke: stroke, fill: fill) } else {
-      rect(width: mm(t.w), height: mm(t.h), stroke: stroke, fill: fill, radius: 1mm)
+      rotate(t.turn * 1deg, rect(width: mm(t.w), height: mm(t.h), stroke: stroke, fill: fill, radius: 1mm))
     })
     let size = t.size * 1pt
     at(t, {

@@ -87,7 +87,17 @@ const inOfficialWords = (table: HandbookTable): HandbookTable => ({
 const CHART = { lines: 3, label: 6, widest: 6 } as const
 
 /** The seats of one row on a page, in the middle of it. `across`: how many seats its section has side by side. */
-function placedSeats({ seats }: ChartRow, across: number, line: number): PlacedSeat[] {
+/** A name too long for its seat points to the list below the chart. Its beginning is shown only if no other name has it. */
+function nameOnSeat(name: string, chart: readonly ChartRow[]): string {
+  if ([...name].length <= NAME_ON_SEAT) return name
+  const beginning = [...name].slice(0, NAME_ON_SEAT - 1).join("")
+  const isShared = chart.some(({ seats }) =>
+    seats.some((other) => other.name !== name && other.name.startsWith(beginning)),
+  )
+  return isShared ? "*" : `${beginning}*`
+}
+
+function placedSeats({ seats }: ChartRow, across: number, line: number, chart: readonly ChartRow[]): PlacedSeat[] {
   const room = AREA.width - CHART.label
   const width = Math.min(CHART.widest, room / across)
   const left = AREA.left + CHART.label + (room - width * across) / 2
@@ -98,7 +108,7 @@ function placedSeats({ seats }: ChartRow, across: number, line: number): PlacedS
     height: CHART.lines * AREA.pitch - 1.2,
     label,
     fill,
-    name: [...name].length > NAME_ON_SEAT ? `${[...name].slice(0, NAME_ON_SEAT - 1).join("")}*` : name,
+    name: nameOnSeat(name, chart),
   }))
 }
 
@@ -154,7 +164,7 @@ class Flow {
         if (isFull || at === 0) this.line += this.heading(lines)
         const y = yOf(this.line + 1)
         this.page.runs.push({ x: AREA.left, y, width: CHART.label, size: SIZE, lines: [row.label], look: "bold" })
-        this.page.seats.push(...placedSeats(row, across, this.line))
+        this.page.seats.push(...placedSeats(row, across, this.line, chart))
         for (const { key } of row.seats) this.pageOfRow.set(`${partKey} ${key}`, this.page.number)
         this.line += CHART.lines
       }

@@ -279,7 +279,7 @@ describe("what is asked for", () => {
     [{ kind: "index", version: "draft" }, { version: "draft" }],
   ])("%j is understood", (input, understood) => expect(documentInput.parse(input)).toMatchObject(understood))
   it.each([
-    { kind: "poster" },
+    { kind: "banner" },
     { kind: "index", version: "0" },
     { kind: "index", version: "x" },
     { kind: "index", size: "a5" },

@@ -186,6 +186,15 @@ test("an erratum names only the part of a table's title that has changed", () =>
   )
 })
 
+test("a seat shows the beginning of a long name only if no other name begins so", () => {
+  const names = ["买买提·艾力", "买买提·吐尔逊", "阿依古丽·热合曼", "王伟"]
+  const seats = names.map((name, x) => ({ key: name, label: String(x), name, fill: "#ffffff", x }))
+  const rows = names.map((key) => ({ key, cells: [key] }))
+  const tables = [{ title: "开幕", columns: [["", 1]], rows, chart: [{ section: "一楼", label: "1", seats }] }]
+  const { pages } = layOut([{ key: "seats", title: "座次", tables }], 3)
+  expect(pages.flatMap((page) => page.seats.map(({ name }) => name))).toEqual(["*", "*", "阿依古*", "王伟"])
+})
+
 test("a section of a chart that fits a page is not cut", () => {
   const seated = ["a", "b", "c"].map((key) => ({ key, cells: [key] }))
   const chart = seated.map(({ key }) => ({

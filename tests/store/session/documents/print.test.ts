@@ -5,7 +5,7 @@ import { db } from "@/lib/platform/db"
 import { readTables } from "@/lib/platform/xlsx"
 import { printPageData } from "@/lib/session/documents/queries/page-data"
 import { schedulePicturesFor } from "@/lib/session/documents/queries/schedule-pictures"
-import { DOCUMENT_KINDS, documentInput } from "@/lib/session/documents/schema"
+import { DINNER_KINDS, DOCUMENT_KINDS, documentInput } from "@/lib/session/documents/schema"
 import { type PrintedFile, printDocument } from "@/lib/session/documents/store/print"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
@@ -32,7 +32,7 @@ async function namesIn(file: PrintedFile): Promise<string> {
 
 describe("printing a published version", () => {
   // Without an earlier print, or without tables, there is nothing to say in these.
-  const kinds = DOCUMENT_KINDS.filter((kind) => kind !== "card-changes" && kind !== "table-plan")
+  const kinds = DOCUMENT_KINDS.filter((kind) => !["card-changes", "table-plan", ...DINNER_KINDS].includes(kind))
   it.each(kinds)("%s is a PDF and is recorded", async (kind) => {
     await published(session)
     const file = accepted(await print(session.organiser, { kind }))

@@ -1,7 +1,5 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
-import { papersOf } from "@/components/session/documents/paper-options"
-import { PaperRow } from "@/components/session/documents/paper-row"
 import { type Choice, PrintChoice } from "@/components/session/documents/print-choice"
 import { PrintRecords } from "@/components/session/documents/print-records"
 import { StaleEvent } from "@/components/session/documents/stale-event"
@@ -18,6 +16,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
 import { documentInput } from "@/lib/session/documents/schema"
 import { CateringRow } from "./catering-row"
+import { MeetingPapers } from "./meeting-papers"
 import { OtherPrints } from "./other-prints"
 import { SchedulePictures } from "./schedule-pictures"
 
@@ -44,7 +43,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const small = isSmallMeeting(pageData.event)
   const whole = pageData.version === null ? "draft" : String(pageData.version)
   const version = sheet?.release ? `release:${sheet.release.number}` : whole
-  const isProgrammeFirst = !small && !eventTraits(pageData.event).followsCongressRules
+  const isProgrammeFirst = !small && !sheet?.dinner && !eventTraits(pageData.event).followsCongressRules
   const wholeEvent = sheet ? (
     <WholeEvent
       eventId={eventId}
@@ -59,7 +58,10 @@ export default async function PrintPage({ params, searchParams }: Props) {
   ) : null
   return (
     <>
-      <PageHead title={t("desk.title")} lead={t(small ? "desk.smallLead" : "desk.lead")} />
+      <PageHead
+        title={t("desk.title")}
+        lead={t(sheet?.dinner ? "dinner.lead" : small ? "desk.smallLead" : "desk.lead")}
+      />
       <div className="grid gap-4">
         {small ? null : (
           <PrintChoice
@@ -104,31 +106,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
         {sheet ? (
           <>
             <StalePanel eventId={eventId} zone={zone} version={version} sheet={sheet} small={small} />
-            <Panel
-              title={sheet.meeting.title}
-              aside={sheet.seated > 0 ? t("desk.seated", { seated: sheet.seated }) : t("desk.notSeated")}
-            >
-              <ul className="m-0 list-none p-0">
-                {papersOf(sheet, t).map((paper) => (
-                  <PaperRow
-                    key={`${paper.kind} ${version} ${sheet.meeting.id}`}
-                    eventId={eventId}
-                    version={version}
-                    paper={paper}
-                    sheet={{
-                      meeting: sheet.meeting,
-                      seated: sheet.seated,
-                      onStage: sheet.onStage,
-                      assembly: sheet.assembly,
-                      ways: sheet.ways,
-                    }}
-                  />
-                ))}
-                {pageData.offersCateringList && sheet.meeting.expected > 0 ? (
-                  <CateringRow eventId={eventId} meeting={sheet.meeting.id} version={version} />
-                ) : null}
-              </ul>
-            </Panel>
+            <MeetingPapers pageData={pageData} sheet={sheet} version={version} />
           </>
         ) : (
           <Panel>

@@ -41,6 +41,7 @@ export function taskWords({ t }: Pick<Paper, "t">, { before, why }: CardTask): s
     new: () => t("cards.why.new"),
     name: () => t("cards.why.name", { before: before?.name ?? "" }),
     seat: () => t("cards.why.seat", { before: before?.seat ?? "" }),
+    meal: () => t("cards.why.meal"),
     post: () => t("cards.why.post"),
   }
   return why.map((reason) => say[reason]()).join(t("cards.and"))

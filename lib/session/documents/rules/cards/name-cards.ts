@@ -1,17 +1,19 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { spacedName } from "@/lib/core/names/rules/normalise"
 import { usesLetterPaper } from "@/lib/kernel/paper-size"
-import type { DocumentInput } from "../../schema"
+import type { CARD_FORMATS, DocumentInput } from "../../schema"
 import type { CardFact, CardSheet, NameCard, NameCardsDocument } from "../../schema/cards"
 import { ems, fitCard, POINTS_PER_MM } from "../fit"
 import { assemblyOn, headOf, meetingOf, type Paper } from "../paper"
 import { cardFacts } from "./facts"
 
+type CardFormat = (typeof CARD_FORMATS)[number]
+
 /**
  * The usual sizes: A4 folded in the middle; 210 × 140 and 200 × 100 folded and cut; A4 cut into three with both sides
  * printed.
  */
-const SHEETS: Record<DocumentInput["cards"], CardSheet> = {
+const SHEETS: Record<CardFormat, CardSheet> = {
   "a4-fold": { width: 210, height: 148.5, left: 0, top: 0, fold: true, perPage: 1 },
   "210x140": { width: 210, height: 140, left: 0, top: 0, fold: true, perPage: 1 },
   "200x100": { width: 200, height: 100, left: 5, top: 20, fold: true, perPage: 1 },
@@ -90,7 +92,7 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
 export function nameCardsDocument(
   paper: Paper,
   meetingId: string,
-  input: Pick<DocumentInput, "part" | "posts" | "cards" | "ground" | "spares">,
+  input: Pick<DocumentInput, "part" | "posts" | "ground" | "spares"> & { cards: CardFormat },
   facts: readonly CardFact[] | null = cardFacts(paper, meetingId, input),
 ): NameCardsDocument | null {
   const meeting = meetingOf(paper, meetingId)

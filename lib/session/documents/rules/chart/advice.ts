@@ -1,7 +1,9 @@
-import { type DocumentInput, TILINGS } from "../../schema"
-import type { Paper } from "../paper"
+import { type Assembly, traitsOf } from "@/lib/core/events/rules/assembly"
+import { type DocumentInput, PAPER_SIZES, type PaperSize, TILINGS } from "../../schema"
+import { isSetAsLatin } from "../fit"
+import { type Paper, peopleById } from "../paper"
 import { type ChartChoice, type DrawnHall, drawnHall } from "./drawn"
-import { type NameSizes, nameSizes } from "./names"
+import { type NameSizes, nameSet, nameSizes, SMALLEST_LATIN } from "./names"
 import { type ChartScale, chartScale, nameArea, READABLE } from "./scale"
 import { legendTexts, namesOn, seatSizes, unitSeatTexts } from "./seat-chart"
 import { textSizes } from "./unit-seats"
@@ -20,7 +22,11 @@ type ChartWay = {
 /** Whether all names are readable; if not, `better` is the first way in which they are. */
 export type ChartAdvice = ChartWay & { better: ChartWay | null }
 
-const SIZES = ["a3", "a4"] as const
+/** The sizes of paper that are offered for a chart. A congress's office glues sheets instead of going to a print shop. */
+export const chartSizes = (assembly?: Assembly): readonly PaperSize[] =>
+  traitsOf(assembly).followsCongressRules ? ["a3", "a4"] : ["a3", "a4", "a2", "a1"]
+
+const stepsAboveA3 = ({ size }: ChartWay): number => Math.max(0, PAPER_SIZES.indexOf(size) - PAPER_SIZES.indexOf("a3"))
 const round = (points: number): number => Math.floor(points * 10) / 10
 
 function sizesWithUnits(paper: Paper, drawn: DrawnHall, scale: ChartScale): NameSizes {
@@ -31,22 +37,26 @@ function sizesWithUnits(paper: Paper, drawn: DrawnHall, scale: ChartScale): Name
 function waysOf(paper: Paper, drawn: DrawnHall): ChartWay[] {
   const legend = legendTexts(paper, drawn)
   const names = namesOn(paper, drawn)
-  return SIZES.flatMap((size) =>
+  const people = peopleById(paper)
+  const latinNames = [...drawn.taken.values()]
+    .map((id) => people.get(id)?.name ?? "")
+    .filter((name) => !drawn.byUnit && isSetAsLatin(name, paper.assembly))
+  const latin = nameSet(latinNames, paper.assembly)
+  return chartSizes(paper.assembly).flatMap((size) =>
     TILINGS.map((tiles) => {
       const scale = chartScale(drawn.geometry, size, tiles, legend, drawn.byUnit)
+      const areas = [...seatSizes(drawn, scale).values()].map(nameArea)
       const { usual, least } =
-        drawn.byUnit && drawn.taken.size > 0
-          ? sizesWithUnits(paper, drawn, scale)
-          : nameSizes(names, [...seatSizes(drawn, scale).values()].map(nameArea))
-      const readable = least >= READABLE
+        drawn.byUnit && drawn.taken.size > 0 ? sizesWithUnits(paper, drawn, scale) : nameSizes(names, areas)
+      const readable = least >= READABLE && (latin.length === 0 || nameSizes(latin, areas).least >= SMALLEST_LATIN)
       return { size, tiles, points: round(usual), least: round(least), sheets: scale.columns * scale.rows, readable }
     }),
   )
 }
 
 /**
- * All ways to print a chart (A3 or A4, on one page or on several sheets to be glued). When names would be too small to
- * read, recommends one A3 sheet, or the fewest sheets of the same size that are sufficient. Empty when there is no such
+ * All ways to print a chart (each size of paper, on one page or on several sheets to be glued). When names would be too small to
+ * read, recommends the smallest single sheet, or the fewest sheets of the same size that are sufficient. Empty when there is no such
  * chart.
  */
 export function chartWays(
@@ -59,7 +69,7 @@ export function chartWays(
   const ways = waysOf(paper, drawn)
   const betterThan = ({ size }: ChartWay): ChartWay | null =>
     ways
-      .filter((way) => way.readable && (way.size === size || (way.size === "a3" && way.tiles === "1x1")))
-      .sort((a, b) => a.sheets - b.sheets || b.points - a.points)[0] ?? null
+      .filter((way) => way.readable && (way.size === size || (way.size !== "a4" && way.tiles === "1x1")))
+      .sort((a, b) => a.sheets - b.sheets || stepsAboveA3(a) - stepsAboveA3(b) || b.points - a.points)[0] ?? null
   return ways.map((way) => ({ ...way, better: way.readable ? null : betterThan(way) }))
 }

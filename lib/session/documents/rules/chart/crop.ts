@@ -1,3 +1,4 @@
+import { boxAround, cornersOf, type Rectangle } from "@/lib/core/venues/rules/floor-plan/turn"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 
 /** Margins around the seats: at a side with doors, with the numbers of the rows, with nothing; above and below. */
@@ -5,6 +6,13 @@ const DOORS = 1.6
 const ROW_MARKS = 0.7
 const BARE = 0.3
 const EDGE = 0.5
+
+/** The upright box that a turned shape takes. */
+export function uprightBox<Shape extends Rectangle>(shape: Shape): Shape {
+  if (!shape.angle) return shape
+  const { left, right, top, bottom } = boxAround(cornersOf(shape))
+  return { ...shape, width: right - left, height: bottom - top }
+}
 
 /**
  * Crops a drawing to the seats of these areas ("stage" or a section as in Seat.area) and everything around them, with the
@@ -22,7 +30,10 @@ export function cropTo(
   const seats = of(geometry.seats)
   const tables = of(geometry.tables)
   const fixtures = of(geometry.fixtures)
-  const doors = of(geometry.doors)
+  // Zones and the doors of a floor plan belong to no section, and are left out of a chart of only one.
+  const isWhole = areas.size > 1
+  const zones = isWhole ? geometry.zones : undefined
+  const doors = geometry.doors.filter(({ area }) => areas.has(area) || (isWhole && area === ""))
   const marks = of(geometry.sectionMarks)
   const rowMarks = of(geometry.rowMarks)
   const lectern = stage && geometry.lectern
@@ -30,8 +41,7 @@ export function cropTo(
     ...seats.map(({ x, y, table }) =>
       table === undefined ? { x, y, width: 1, height: 1 } : { x, y, width: atTable.w, height: atTable.h },
     ),
-    ...tables,
-    ...fixtures,
+    ...[...tables, ...fixtures, ...(zones ?? [])].map(uprightBox),
     ...(stage ? [{ ...stage, x: stage.x + stage.width / 2, y: stage.y + stage.height / 2 }] : []),
     ...(lectern ? [{ ...lectern, width: 2, height: 1 }] : []),
     ...doors.map(({ x, y }) => ({ x, y, width: 0, height: 1 })),
@@ -60,6 +70,7 @@ export function cropTo(
     sectionMarks: marks.map(move),
     tables: tables.map(move),
     fixtures: fixtures.map(move),
+    ...(zones && { zones: zones.map(move) }),
   }
 }
 

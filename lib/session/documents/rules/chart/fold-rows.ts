@@ -1,5 +1,6 @@
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { uprightBox } from "./crop"
 
 /** Rows left out of a chart: "" for the name when the hall has one section. */
 export type FoldedRows = { section: string; first: string; last: string; rows: number }
@@ -55,6 +56,7 @@ export function foldEmptyRows(
       sectionMarks: geometry.sectionMarks.filter((mark) => left.has(mark.area)).map(move),
       tables: geometry.tables.map(move),
       fixtures: geometry.fixtures.map(move),
+      ...(geometry.zones && { zones: geometry.zones.map(move) }),
     },
     folded: bands.flatMap((band) => namesOf(band.rows, new Set(rows.map((row) => row.area)).size > 1)),
   }
@@ -87,8 +89,7 @@ function freeBands(geometry: HallGeometry, rows: readonly Row[], empty: readonly
   const { stage, lectern } = geometry
   const taken = [
     ...rows.filter((row) => !empty.includes(row)),
-    ...geometry.tables.map(tall),
-    ...geometry.fixtures.map(tall),
+    ...[...geometry.tables, ...geometry.fixtures, ...(geometry.zones ?? [])].map(uprightBox).map(tall),
     ...(stage ? [{ from: stage.y, to: stage.y + stage.height }] : []),
     ...(lectern ? [tall({ ...lectern, height: 1 })] : []),
   ].sort((a, b) => a.from - b.from)

@@ -15,6 +15,10 @@ const CATEGORY_LOOKS: Record<Category, Pick<SeatLookOnPaper, "fill" | "line" | "
   PRESS: { fill: "#eef1f4", line: "#a9b2bb", ink: "#77828c", pattern: "back" },
 }
 
+/** The legend prints it before the name, so a short name that is only some of the name's words is not used. */
+const abbreviate = ({ name, shortName }: { name: string; shortName: string }): string =>
+  shortName === "" || ` ${name} `.toLowerCase().includes(` ${shortName} `.toLowerCase()) ? name : shortName
+
 /**
  * The looks needed for these people, delegations first, and the look of each person. Colours match the screen
  * (groupColour); the patterns are for black-and-white printing.
@@ -54,7 +58,7 @@ export function looksFor(
       ink,
       pattern,
       label: group.name,
-      abbreviation: group.shortName || group.name,
+      abbreviation: abbreviate(group),
     })
   }
   for (const category of CATEGORIES) {

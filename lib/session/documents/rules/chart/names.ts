@@ -1,7 +1,6 @@
 import type { Assembly } from "@/lib/core/events/rules/assembly"
-import { splitName } from "@/lib/core/names/rules/latin-names"
 import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../fit"
-import { shorterForms } from "../latin-names"
+import { narrowerForms } from "../latin-names"
 
 /** The space for a name in millimetres. */
 export type NameArea = { readonly width: number; readonly height: number }
@@ -17,15 +16,15 @@ const EIGHT = nameLines("四字一行·四字一行")
 
 /** Names in Latin letters are at most as large as one of this common length, so that a chart looks even. */
 const COMMON_LATIN: NameLines = { lines: ["Margaret", "Thompson"], width: 5, isLatin: true }
-/** Points. Below this, a name in Latin letters is shortened. */
+/** Points. Below this, the long words of a name in Latin letters are hyphenated. */
 const LEGIBLE = 7.5
 
-/** The ways to set each form of a name, the fullest form first. */
+/** The ways to set each form of a name, the unhyphenated one first. */
 function waysByForm(name: string, assembly?: Assembly): NameLines[][] {
   if (!isSetAsLatin(name, assembly)) return [nameLines(name, "sans", assembly)]
-  return shorterForms(name).map((form) => {
+  return narrowerForms(name).map((form) => {
     if (!form.includes("\n")) return nameLines(form, "sans", assembly).map((way) => ({ ...way, isLatin: true }))
-    const lines = form.split(/(?<=-)\n?(?!\n)/u)
+    const lines = form.split(/(?<=-)\n?(?!\n)| /u)
     return [{ lines, width: Math.max(...lines.map((line) => ems(line))), isLatin: true }]
   })
 }
@@ -90,38 +89,5 @@ export function setName(
   return { name: lines, plain: /^[\p{Script=Han}\u3000]+$/u.test(lines), size: points, narrow }
 }
 
-/** Points. No name in Latin letters is smaller on a chart that can have a guest list. */
+/** Points. A smaller name in Latin letters is hard to read, so its chart gets a guest list and the advice to use more paper. */
 export const SMALLEST_LATIN = 6.5
-
-/** Cuts a line to a width in ems; "" if not even one letter fits. */
-function cutLine(line: string, width: number): string {
-  if (ems(line) <= width) return line
-  const letters = [...line]
-  while (letters.length > 0 && ems(`${letters.join("")}.`) > width) letters.pop()
-  return letters.length === 0 ? "" : `${letters.join("").replace(/[ .-]{1,5}$/, "")}.`
-}
-
-/** A Latin name at the smallest size: condensed or with an initial if that is enough, and otherwise cut off. */
-export function abbreviateName(
-  name: string,
-  area: NameArea,
-  assembly?: Assembly,
-): ReturnType<typeof setName> & { isCut: boolean } {
-  const em = SMALLEST_LATIN / POINTS_PER_MM
-  const width = area.width / em / NARROWEST
-  const maxLines = Math.floor(area.height / em / LINE)
-  const fitting = waysByForm(name, assembly)
-    .flat()
-    .find((way) => way.width <= width && way.lines.length <= maxLines)
-  const { given, surname } = splitName(name)
-  const parts = [given[0] ?? "", surname.join(" ")].filter(Boolean)
-  const lines =
-    fitting?.lines ??
-    parts
-      .slice(Math.max(0, parts.length - maxLines))
-      .map((line) => cutLine(line, width))
-      .filter(Boolean)
-  const widest = Math.max(1, ...lines.map((line) => ems(line))) * em
-  const narrow = Math.min(1, Math.floor((area.width / widest) * 100) / 100)
-  return { name: lines.join("\n"), plain: false, size: SMALLEST_LATIN, narrow, isCut: !fitting }
-}

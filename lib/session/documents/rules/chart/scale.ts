@@ -6,8 +6,11 @@ import { ems, POINTS_PER_MM } from "../fit"
 import type { NameArea } from "./names"
 
 /** furniture: margins with the title. legend: text size in points and line height in millimetres. */
-const PAGES: Record<PaperSize, { furniture: number; legend: number; line: number }> = {
-  a3: { furniture: 44, legend: 9.5, line: 5.6 },
+const LARGE = { furniture: 44, legend: 9.5, line: 5.6 }
+const PAGES: Record<PaperSize, typeof LARGE> = {
+  a1: LARGE,
+  a2: LARGE,
+  a3: LARGE,
   a4: { furniture: 36, legend: 7.5, line: 4.6 },
 }
 const SIDE_MARGINS = 24
@@ -40,7 +43,11 @@ export type ChartScale = {
   rows: number
 }
 
-type Size = Pick<HallGeometry, "width" | "height"> & Partial<Pick<HallGeometry, "seats" | "tables">>
+type Size = Pick<HallGeometry, "width" | "height"> &
+  Partial<Pick<HallGeometry, "seats" | "tables" | "fixtures" | "zones">>
+
+const hasTurnedShapes = ({ tables = [], fixtures = [], zones = [] }: Size): boolean =>
+  [...tables, ...fixtures, ...zones].some(({ angle }) => angle)
 
 /** Round tables and bent rows must keep their shape, so both directions use the same scale. */
 const isRound = ({ seats = [], tables = [] }: Size): boolean =>
@@ -78,7 +85,7 @@ export function chartScale(
   const { long, short } = paperSheet(paper)
   const [columns = 1, rows = 1] = tiling.split("x").map(Number)
   const glued = columns * rows > 1
-  const stretches = byUnit && canStretch(geometry)
+  const stretches = byUnit && canStretch(geometry) && !hasTurnedShapes(geometry)
   const laid = (flipped: boolean): ChartScale => {
     const [width, height] = flipped ? [long, short] : [short, long]
     const sheetWidth = width - SIDE_MARGINS
@@ -86,7 +93,7 @@ export function chartScale(
     const room = { w: columns * sheetWidth - (columns - 1) * OVERLAP, h: rows * sheetHeight - (rows - 1) * OVERLAP }
     const widest = room.w / geometry.width
     const y = Math.min(room.h / geometry.height, widest * (stretches ? TALLEST : 1))
-    const x = isRound(geometry) && !stretches ? y : Math.min(widest, y / FLATTEST)
+    const x = (isRound(geometry) || hasTurnedShapes(geometry)) && !stretches ? y : Math.min(widest, y / FLATTEST)
     const sheets = (length: number, sheet: number): number =>
       Math.max(1, Math.ceil((length - OVERLAP - 0.01) / (sheet - OVERLAP)))
     return {

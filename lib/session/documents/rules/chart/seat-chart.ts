@@ -7,7 +7,7 @@ import { headOf, isFinal, type Paper, peopleById, placeWords, rankWords, shortAd
 import { type ChartChoice, type DrawnHall, drawnHall } from "./drawn"
 import { listGuests } from "./guest-list"
 import { looksFor } from "./looks"
-import { abbreviateName, type NameArea, nameSet, nameSizes, SMALLEST_LATIN, setName } from "./names"
+import { type NameArea, nameSet, nameSizes, SMALLEST_LATIN, setName } from "./names"
 import { type ChartScale, chartScale, labelSize, nameArea, OVERLAP, seatSize } from "./scale"
 import { cutIntoTiles } from "./tiles"
 import { type SeatText, SMALLEST_LEGIBLE, setUnitSeat, textSizes, unitSeatLabelSize } from "./unit-seats"
@@ -85,7 +85,7 @@ export function seatChartDocument(paper: Paper, meetingId: string, choice: Chart
   const needsList = (seat: ChartSeat): boolean =>
     drawn.byUnit
       ? (choice.format ?? "pdf") === "pdf" && textSizes(seat).some((size) => size < SMALLEST_LEGIBLE)
-      : Boolean(seat.isCut)
+      : Boolean(seat.isSmall)
   const words = [
     paper.small ? "" : paper.plan.event.title,
     drawn.section,
@@ -136,10 +136,10 @@ function chartSeats(
   const sizes = seatSizes(drawn, scale)
   const { usual } = nameSizes(namesOn(paper, drawn), [...sizes.values()].map(nameArea))
   const labelled = [...sizes.values()].every((size) => labelSize(size) > 0)
-  const fitName = (name: string, area: NameArea): ReturnType<typeof setName> => {
+  const fitName = (name: string, area: NameArea): ReturnType<typeof setName> & Pick<ChartSeat, "isSmall"> => {
     const fitted = setName(name, area, usual, paper.assembly)
     const isTooSmall = fitted.size < SMALLEST_LATIN && isSetAsLatin(name, paper.assembly)
-    return isTooSmall && format === "pdf" ? abbreviateName(name, area, paper.assembly) : fitted
+    return isTooSmall && format === "pdf" ? { ...fitted, isSmall: true } : fitted
   }
   const withUnits = drawn.byUnit ? unitSeatTexts(paper, drawn, scale) : undefined
   return geometry.seats.map((seat) => {
@@ -176,8 +176,11 @@ function chartSeats(
 
 type Furniture = Pick<
   SeatChartDocument,
-  "stage" | "lectern" | "doors" | "rowMarks" | "sectionMarks" | "tables" | "fixtures"
+  "stage" | "lectern" | "doors" | "rowMarks" | "sectionMarks" | "tables" | "fixtures" | "zones"
 >
+
+/** The same turn of a rectangle, between -90 and 90 degrees, so that its label is not upside down. */
+const uprightTurn = ({ angle = 0 }: { angle?: number }): number => ((angle + 90) % 180) - 90
 
 /** Everything in the drawing that is not a seat. */
 function furniture({ t }: Paper, { geometry }: DrawnHall, scale: ChartScale): Furniture {
@@ -202,12 +205,25 @@ function furniture({ t }: Paper, { geometry }: DrawnHall, scale: ChartScale): Fu
     tables: geometry.tables.map((table) => {
       const box = boxed(table)
       const size = Math.min(14, fitSize(table.label, box.w * 0.8, box.h * 0.6))
-      return { ...box, round: table.shape === "round", main: table.main, label: table.label, size }
+      return {
+        ...box,
+        round: table.shape === "round",
+        main: table.main,
+        label: table.label,
+        size,
+        turn: table.shape === "round" ? 0 : uprightTurn(table),
+      }
+    }),
+    zones: (geometry.zones ?? []).map((zone) => {
+      const box = boxed(zone)
+      const size = Math.min(12, fitSize(zone.name, box.w * 0.9, box.h * 0.7))
+      return { ...box, turn: uprightTurn(zone), kind: zone.kind, name: zone.name, size }
     }),
     fixtures: geometry.fixtures.map((fixture) => {
       const box = boxed(fixture)
       return {
         ...box,
+        turn: uprightTurn(fixture),
         kind: fixture.kind,
         name: fixture.name,
         size: Math.min(9, fitSize(fixture.name, box.w * 0.95, box.h * 0.8)),

@@ -127,7 +127,7 @@ export function chartSheet(
         ...seats,
         ...legend,
       ],
-      paper: choice.size,
+      paper: choice.size === "a4" ? "a4" : "a3",
       landscape: hasUnits ? grid.columns * WIDE_SEAT_POINTS > heights.reduce((a, b) => a + b, 0) : scale.flipped,
       foot: [head.draft, head.stamp].filter(Boolean).join(" "),
     },

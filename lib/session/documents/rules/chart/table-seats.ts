@@ -1,4 +1,7 @@
+import { turnedAbout } from "@/lib/core/venues/rules/floor-plan/turn"
+import { atRoundTable } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, HallTable, Seat } from "@/lib/core/venues/schema"
+import { uprightBox } from "./crop"
 
 /** Width and height of a seat at a table, in seat units. */
 export type TableSeat = { w: number; h: number }
@@ -59,31 +62,49 @@ function pushedOut({ seats, tables }: HallGeometry, { w, h }: TableSeat, ring: n
       const high = Math.max(1, (halfHeight + h / 2 + GAP) / reach) * ring
       return { ...seat, x: table.x + dx * wide, y: table.y + dy * high }
     }
+    if (table.angle) {
+      // The box stays upright, so its depth across a turned table depends on the turn.
+      const turn = (table.angle * Math.PI) / 180
+      const depth = Math.abs(Math.sin(turn)) * w + Math.abs(Math.cos(turn)) * h
+      const along = turnedAbout({ ...table, angle: -table.angle }, seat)
+      const away = Math.sign(along.y - table.y) * Math.max(Math.abs(along.y - table.y), halfHeight + depth / 2)
+      const { x, y } = turnedAbout(table, { x: along.x, y: table.y + away })
+      return { ...seat, x, y }
+    }
     if (Math.abs(dy) >= halfHeight)
       return { ...seat, y: table.y + Math.sign(dy) * Math.max(Math.abs(dy), halfHeight + h / 2) }
     return { ...seat, x: table.x + Math.sign(dx) * Math.max(Math.abs(dx), halfWidth + w / 2) }
   })
 }
 
-type Box = { x: number; y: number; w: number; h: number }
+type Box = { x: number; y: number; w: number; h: number; apart?: number }
 
-/** Whether any two boxes overlap; those of seats in rows and of other tables count too. */
+/** Whether any two boxes overlap, or two at numbered tables touch; those of seats in rows and of other tables count too. */
 function overlaps(seats: readonly Seat[], tables: readonly HallTable[], size: TableSeat): boolean {
   const boxes: Box[] = [
-    ...seats.map((seat) => ({ x: seat.x, y: seat.y, ...(seat.table === undefined ? { w: 0.92, h: 0.86 } : size) })),
+    ...seats.map((seat) => ({
+      x: seat.x,
+      y: seat.y,
+      ...(seat.table === undefined ? { w: 0.92, h: 0.86 } : size),
+      apart: atRoundTable(seat) ? GAP : 0,
+    })),
     // A round table is smaller than its square: boxes may stand in the corners.
-    ...tables.map(({ x, y, width, height, shape }) => {
-      const part = shape === "round" ? 0.7 : 0.98
-      return { x, y, w: width * part, h: height * part }
-    }),
+    ...tables
+      .filter(({ shape, angle = 0 }) => shape === "round" || angle % 90 === 0)
+      .map((table) => {
+        const { x, y, width, height, shape } = table.shape === "round" ? table : uprightBox(table)
+        const part = shape === "round" ? 0.7 : 0.98
+        return { x, y, w: width * part, h: height * part }
+      }),
   ].sort((a, b) => a.y - b.y || a.x - b.x)
   const tallest = Math.max(...boxes.map((box) => box.h))
   return boxes.some((box, index) => {
     for (let next = index + 1; next < boxes.length; next++) {
       const other = boxes[next]
-      if (!other || other.y - box.y >= (box.h + tallest) / 2) return false
-      const across = (box.w + other.w) / 2 - 0.01
-      const down = (box.h + other.h) / 2 - 0.01
+      if (!other || other.y - box.y >= (box.h + tallest) / 2 + GAP) return false
+      const gap = Math.min(box.apart ?? 0, other.apart ?? 0) - 0.01
+      const across = (box.w + other.w) / 2 + gap
+      const down = (box.h + other.h) / 2 + gap
       if (Math.abs(other.x - box.x) < across && other.y - box.y < down) return true
     }
     return false

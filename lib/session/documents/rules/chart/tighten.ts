@@ -53,7 +53,8 @@ export function cropClosely(geometry: HallGeometry, areas: ReadonlySet<string>, 
 /** Narrows the floor and the desks between straight rows, so that the height of the page goes to the seats. */
 export function closeGaps(geometry: HallGeometry): HallGeometry {
   const { seats, stage, lectern, fixtures, doors, sectionMarks } = geometry
-  if (!isInRows(geometry) || seats.some(({ angle }) => angle)) return geometry
+  if (!isInRows(geometry) || geometry.zones?.length || [...seats, ...fixtures].some(({ angle }) => angle))
+    return geometry
   const around = (y: number, half: number): { from: number; to: number } => ({ from: y - half, to: y + half })
   const kept = [
     ...[...new Set(seats.map(({ y }) => y))].map((y) => around(y, HALF_SEAT)),

@@ -13,6 +13,8 @@ const KEPT = [
   "part",
   "turn",
   "reading",
+  "marks",
+  "guests",
 ] as const
 
 /** The choices that differ from the defaults, as used in URLs and stored with a print. */

@@ -1,8 +1,10 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
-import type { DocumentInput } from "../../schema"
+import { DINNER_KINDS, type DocumentInput } from "../../schema"
 import type { CardFact } from "../../schema/cards"
 import type { PrintedContents } from "../../schema/printed"
+import { type Dinner, findDinner, tableTitle } from "../dinner/dinner"
 import { meetingOf, type Paper, peopleById, seatsOf, seatWords } from "../paper"
 import { choicesOf } from "./choices"
 
@@ -12,10 +14,40 @@ type Seats = Extract<PrintedContents, { kind: "seats" }>["seats"]
 const LISTED = ["seat-chart", "index", "table-plan", "sign-in"]
 
 /**
+ * What one of a dinner's papers says of each guest. A poster stays right when two guests swap seats at their table, while
+ * a floor plan is outdated even by a table that has moved. Table cards have a line for each table instead.
+ */
+function dinnerLines(paper: Paper, { tables }: Dinner, kind: string, choices: PrintedContents["choices"]): Seats {
+  const people = peopleById(paper)
+  return tables.flatMap((table): Seats => {
+    const title = tableTitle(paper, table)
+    const guests = table.guests.map(({ id, seat }) => ({ id, seat, name: (id && people.get(id)?.name) || "" }))
+    if (kind === "table-cards") {
+      const names = choices.guests === "none" ? [] : guests.map(({ name }) => name).sort()
+      return [[table.id, table.label, fingerprint(JSON.stringify([title, names]))]]
+    }
+    return guests.flatMap(({ id, name, seat }): Seats => {
+      const place = kind === "poster" ? title : [title, seat.x.toFixed(1), seat.y.toFixed(1)].join(" ")
+      return id === null ? [] : [[id, name, place]]
+    })
+  })
+}
+
+/**
  * The people on a chart, an index or a list of one meeting, with their seats as text. Null for documents whose contents
  * are not stored.
  */
-export function seatsOn(paper: Paper, meetingId: string, kind: string, section: string): Seats | null {
+export function seatsOn(
+  paper: Paper,
+  meetingId: string,
+  kind: string,
+  section: string,
+  choices: PrintedContents["choices"],
+): Seats | null {
+  if (DINNER_KINDS.some((own) => own === kind)) {
+    const dinner = findDinner(paper, meetingId)
+    return dinner && dinnerLines(paper, dinner, kind, choices)
+  }
   const meeting = meetingOf(paper, meetingId)
   if (!meeting || !LISTED.includes(kind)) return null
   const people = peopleById(paper)
@@ -55,6 +87,6 @@ export function contentsOf(
     const full = kind === "name-cards" && input.only === "all"
     return { kind: "cards", part, posts, cards: kept, full, removed: [...removed], choices: choicesOf(input) }
   }
-  const seats = seatsOn(paper, meeting, kind, kind === "seat-chart" ? section : "")
+  const seats = seatsOn(paper, meeting, kind, kind === "seat-chart" ? section : "", choicesOf(input))
   return seats && { kind: "seats", section: kind === "seat-chart" ? section : "", seats, choices: choicesOf(input) }
 }

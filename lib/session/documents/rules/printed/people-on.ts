@@ -1,24 +1,25 @@
 import type { DocumentInput } from "../../schema"
 import type { StaleCards } from "../../schema/cards"
 import { cardFacts } from "../cards/facts"
+import { findDinner } from "../dinner/dinner"
 import { meetingOf, type Paper, seatsOf } from "../paper"
 import { sessionsWithLists } from "../programme/session-lists"
 
 /**
- * Ids of the people a document names, for the audit log. `stale`: the cards that are outdated. `slips`: whose slips are
- * printed; undefined = everybody's.
+ * Ids of the people a document names, for the audit log. `stale`: the cards that are outdated. `only`: the people whose
+ * slips, or the tables whose cards, are printed; undefined = all.
  */
 export function peopleOn(
   paper: Paper,
   input: DocumentInput,
   stale?: StaleCards,
-  slips?: ReadonlySet<string>,
+  only?: ReadonlySet<string>,
 ): readonly string[] {
   const { plan } = paper
   const meeting = meetingOf(paper, input.meeting ?? "")
   switch (input.kind) {
     case "slips":
-      return plan.people.map(({ id }) => id).filter((id) => slips?.has(id) ?? true)
+      return plan.people.map(({ id }) => id).filter((id) => only?.has(id) ?? true)
     case "session-lists":
       return [
         ...new Set(
@@ -31,6 +32,11 @@ export function peopleOn(
       return [...new Set(plan.meetings.flatMap(({ chair, speak }) => [...chair, ...speak]))]
     case "schedule-picture":
       return []
+    case "table-cards": {
+      const tables = input.guests === "listed" ? (findDinner(paper, input.meeting ?? "")?.tables ?? []) : []
+      const guests = tables.filter(({ id }) => only?.has(id) ?? true).flatMap((table) => table.guests)
+      return guests.map(({ id }) => id).filter((id) => id !== null)
+    }
     case "sign-in":
     case "photo":
       return meeting ? [...new Set([...meeting.chair, ...meeting.speak, ...meeting.attend])] : []

@@ -1,25 +1,33 @@
-import type { CardFact, CardReason, StaleCards } from "../../schema/cards"
+import type { CardFact, CardReason, CardTask, StaleCards } from "../../schema/cards"
 import type { PrintedContents, PrintedRecord } from "../../schema/printed"
 
 type PrintedCards = Extract<PrintedContents, { kind: "cards" }>
+type CardPrint = PrintedCards & { record: PrintedRecord }
 type Held = PrintedCards["cards"][number]
 
+/** When each person last chose a dish, by participation id. */
+export type MealTimes = ReadonlyMap<string, Date>
+
+/** True if a print has meal marks, and this person has chosen a dish since it was made. */
+export const hasOldMark = ({ contents, createdAt }: PrintedRecord, id: string, mealTimes?: MealTimes): boolean =>
+  Boolean(contents?.choices.marks) && (mealTimes?.get(id) ?? createdAt) > createdAt
+
 /** The cards of one meeting currently in the hall. A later card of a person replaces the earlier one. */
-function heldCards(prints: readonly PrintedCards[]): Map<string, Held> {
-  const cards = new Map<string, Held>()
+function heldCards(prints: readonly CardPrint[]): Map<string, Held & { record: PrintedRecord }> {
+  const cards = new Map<string, Held & { record: PrintedRecord }>()
   for (const print of prints) {
     if (print.full) for (const [id, { seatId }] of [...cards]) if (inPart(print, seatId)) cards.delete(id)
     for (const id of print.removed) cards.delete(id)
-    for (const card of print.cards) cards.set(card.id, card)
+    for (const card of print.cards) cards.set(card.id, { ...card, record: print.record })
   }
   return cards
 }
 
 /** The printed cards of one meeting, oldest first. */
-const cardPrints = (records: readonly PrintedRecord[]): PrintedCards[] =>
+const cardPrints = (records: readonly PrintedRecord[]): CardPrint[] =>
   [...records]
     .sort((a, b) => a.createdAt.getTime() - b.createdAt.getTime())
-    .flatMap(({ contents }) => (contents?.kind === "cards" ? [contents] : []))
+    .flatMap((record) => (record.contents?.kind === "cards" ? [{ ...record.contents, record }] : []))
 
 const inPart = ({ part }: PrintedCards, seatId: string): boolean =>
   part === "all" || (part === "stage") === seatId.startsWith("stage/")
@@ -30,15 +38,22 @@ const inPart = ({ part }: PrintedCards, seatId: string): boolean =>
  * before: if only the stage has cards, none are missing in the hall. `now`: all cards of the meeting in walking order.
  * Without any print, nothing is outdated.
  */
-export function staleCards(records: readonly PrintedRecord[], now: readonly CardFact[]): StaleCards {
+export function staleCards(
+  records: readonly PrintedRecord[],
+  now: readonly CardFact[],
+  mealTimes?: MealTimes,
+): StaleCards {
   const prints = cardPrints(records)
   const printed = heldCards(prints)
   const covered = (seatId: string): boolean => prints.some((print) => print.full && inPart(print, seatId))
   const sitting = new Map(now.filter((card) => covered(card.seatId)).map((card) => [card.id, card]))
-  const print = [...sitting.values()].flatMap((card) => {
-    const before = printed.get(card.id)
-    const why: CardReason[] = before ? differences(before, card) : ["new"]
-    return why.length > 0 ? [{ card, before: before ?? null, why }] : []
+  const print = [...sitting.values()].flatMap((card): CardTask[] => {
+    const found = printed.get(card.id)
+    if (!found) return [{ card, before: null, why: ["new"] }]
+    const { record, ...before } = found
+    const why = differences(before, card)
+    if (hasOldMark(record, card.id, mealTimes)) why.push("meal")
+    return why.length > 0 ? [{ card, before, why }] : []
   })
   const remove = [...printed.values()]
     .filter((card) => !sitting.has(card.id))
@@ -71,8 +86,12 @@ export const postsPrinted = (records: readonly PrintedRecord[]): PrintedCards["p
  * The changes for the list that accompanies new cards: the outdated cards now, or those before the last print of
  * changed cards.
  */
-export function changesToList(records: readonly PrintedRecord[], now: readonly CardFact[]): StaleCards {
-  const stale = staleCards(records, now)
+export function changesToList(
+  records: readonly PrintedRecord[],
+  now: readonly CardFact[],
+  mealTimes?: MealTimes,
+): StaleCards {
+  const stale = staleCards(records, now, mealTimes)
   if (stale.print.length + stale.remove.length > 0) return stale
   const last = records
     .filter(({ contents }) => contents?.kind === "cards")
@@ -85,6 +104,7 @@ export function changesToList(records: readonly PrintedRecord[], now: readonly C
     ? staleCards(
         records.filter((record) => record !== last),
         now,
+        mealTimes,
       )
     : stale
 }

@@ -1,11 +1,12 @@
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { isSame } from "@/lib/kernel/same"
 import type { StaleCards } from "../../schema/cards"
 import type { PrintedRecord, StaleSheet } from "../../schema/printed"
 import { cardFacts } from "../cards/facts"
 import type { Paper } from "../paper"
 import { seatsOn } from "./contents"
-import { postsPrinted, staleCards } from "./stale-cards"
-import { staleSheets } from "./stale-sheets"
+import { type MealTimes, postsPrinted, staleCards } from "./stale-cards"
+import { differingLines, staleSheets } from "./stale-sheets"
 
 /**
  * All prints of one meeting that no longer match the plan. The plan must be in the office's language, because
@@ -15,13 +16,32 @@ export function staleOf(
   paper: Paper,
   meetingId: string,
   records: readonly PrintedRecord[],
+  mealTimes?: MealTimes,
 ): { cards: StaleCards; sheets: StaleSheet[] } {
   const posts = postsPrinted(records)
   const cards = posts === null ? null : cardFacts(paper, meetingId, { part: "all", posts })
   return {
-    cards: staleCards(records, cards ?? []),
-    sheets: staleSheets(records, (kind, section) => seatsOn(paper, meetingId, kind, section)),
+    cards: staleCards(records, cards ?? [], mealTimes),
+    sheets: staleSheets(
+      records,
+      (kind, section, choices) => seatsOn(paper, meetingId, kind, section, choices),
+      mealTimes,
+    ),
   }
+}
+
+/** The ids of the tables whose cards are missing or differ from the newest print with these choices. `records`: newest first. */
+export function changedTables(
+  paper: Paper,
+  meetingId: string,
+  choices: Readonly<Record<string, string>>,
+  records: readonly PrintedRecord[],
+): Set<string> {
+  const last = records.find(
+    ({ kind, contents }) => kind === "table-cards" && isSame(contents?.choices, choices),
+  )?.contents
+  const now = seatsOn(paper, meetingId, "table-cards", "", choices) ?? []
+  return new Set(differingLines(last?.kind === "seats" ? last.seats : [], now).map(([id]) => id))
 }
 
 /** How many cards and sheets are outdated, with a mark for each that tells it from any other mistake. */

@@ -1,0 +1,146 @@
+import type { Participant } from "@/lib/core/people/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { type DocumentInput, PAPER_SIZES, type PaperSize } from "../../schema"
+import type { PosterDocument, PosterEntry, SheetFit } from "../../schema/dinner"
+import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../fit"
+import { areMostlyLatin } from "../latin-names"
+import { orderForIndex } from "../name-index"
+import { type Paper, peopleById } from "../paper"
+import { type Dinner, findDinner, guestHead, isBareNumber, sheetOf } from "./dinner"
+
+/** Points. Guests read a poster standing, so a list that would be smaller takes more sheets. */
+const READABLE = 10
+/** The largest type, in points for each millimetre of the sheet's width. */
+const LARGEST = 0.062
+const MOST_COLUMNS = 10
+/** In ems. */
+const LINE = 1.5
+const HEADING = 2.7
+const GUTTER = 2.4
+const LEADER = 1.2
+/** The size of a table's name beside that of a guest's (templates/poster.typ). */
+const TABLE_NAME = 0.8
+/** The share of the entries that may take more than one line. */
+const WRAPPED = 0.1
+/** The title's height as a share of the sheet's width. */
+const TITLE_PART = 0.15
+
+/** `tableWidth` is in ems. */
+type Listed = Omit<PosterEntry, "lines"> & { head: string; ways: readonly NameLines[]; tableWidth: number }
+type Column = PosterDocument["pages"][number][number][number][]
+
+function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["order"]): Listed[] {
+  const guests = new Map(tables.flatMap((table) => table.guests.map(({ id, name }) => [id, { name, table }] as const)))
+  const seated = [...peopleById(paper).values()].filter(({ id }) => guests.has(id))
+  const { sorted, titleOf } = orderForIndex(paper, seated, order)
+  const isAlphabetical = areMostlyLatin(paper.plan.people, paper.assembly)
+  const headOf = (person: Participant): string =>
+    isAlphabetical && !isSetAsLatin(person.name, paper.assembly) ? paper.t("dinner.otherNames") : titleOf(person)
+  const listed = sorted.flatMap((person) => {
+    const guest = guests.get(person.id)
+    if (!guest) return []
+    const { label, name: tableName = "" } = guest.table
+    const table = isBareNumber(label) ? paper.t("dinner.number", { label }) : label
+    const tableWidth = LEADER + ems(table, "serif") + (tableName ? ems(tableName, "serif") * TABLE_NAME + 0.5 : 0)
+    return [{ head: headOf(person), ways: nameLines(guest.name, "serif", "ordinary"), table, tableName, tableWidth }]
+  })
+  return [...groupedBy(listed, ({ head }) => head).values()].flat()
+}
+
+/** The fewest lines in a column of this many ems. The template makes a word smaller that is wider than the column. */
+function wrap({ ways, tableWidth }: Listed, width: number): readonly string[] {
+  const fitting = ways.filter((way) => way.width <= width)
+  const choices = (fitting.length > 0 ? fitting : ways.slice(-1)).map(({ lines, width: widest }) => {
+    const last = lines.length === 1 ? widest : ems(lines.at(-1) ?? "", "serif")
+    return last + tableWidth <= width ? lines : [...lines, ""]
+  })
+  return choices.reduce((best, lines) => (lines.length < best.length ? lines : best))
+}
+
+/** Fills columns of this height in ems. A letter is never the last line of a column. */
+function fillColumns(listed: readonly Listed[], width: number, height: number): Column[] {
+  const columns: Column[] = [[]]
+  let used = 0
+  listed.forEach((guest, at) => {
+    const lines = wrap(guest, width)
+    const heads = guest.head === listed[at - 1]?.head ? [] : [{ head: guest.head }]
+    const needed = heads.length * HEADING + lines.length * LINE
+    if (used > 0 && used + needed > height) {
+      columns.push([])
+      used = 0
+    }
+    columns.at(-1)?.push(...heads, { lines, table: guest.table, tableName: guest.tableName })
+    used += needed
+  })
+  return columns
+}
+
+/** The last value from `from` towards `to` that passes the test, to a thousandth of the way. `from` counts as passing. */
+function furthest(from: number, to: number, passes: (value: number) => boolean): number {
+  let good = from
+  for (let step = (to - from) / 2; Math.abs(step) > Math.abs(to - from) / 1000; step /= 2)
+    if (passes(good + step)) good += step
+  return good
+}
+
+/** The fewest sheets that hold readable type, and the number of columns that gives the largest type on them. */
+function layOut(listed: readonly Listed[], size: PaperSize) {
+  const sheet = sheetOf(size)
+  const titleHeight = sheet.width * TITLE_PART
+  const inEms = (length: number, points: number): number => (length * POINTS_PER_MM) / points
+  const widthOf = (columns: number, points: number): number =>
+    (inEms(sheet.width - 3 * sheet.margin, points) - (columns - 1) * GUTTER) / columns
+  const heightOf = (points: number): number => inEms(sheet.height - 2.5 * sheet.margin - titleHeight, points)
+  const widths = listed.map(({ ways, tableWidth }) => (ways[0]?.width ?? 0) + tableWidth).sort((a, b) => b - a)
+  const usualWidth = widths[Math.floor(widths.length * WRAPPED)] ?? 0
+  const countSheets = (columns: number, points: number): number =>
+    columns > 1 && widthOf(columns, points) < usualWidth
+      ? Number.POSITIVE_INFINITY
+      : Math.ceil(fillColumns(listed, widthOf(columns, points), heightOf(points)).length / columns)
+  const counts = Array.from({ length: MOST_COLUMNS }, (_, at) => at + 1)
+  const sheets = Math.min(...counts.map((count) => countSheets(count, READABLE)))
+  const { columns, points } = counts
+    .filter((count) => countSheets(count, READABLE) === sheets)
+    .map((count) => {
+      const largest = furthest(READABLE, sheet.width * LARGEST, (larger) => countSheets(count, larger) <= sheets)
+      return { columns: count, points: Math.floor(largest * 10) / 10 }
+    })
+    .reduce((best, way) => (way.points > best.points ? way : best))
+  const fill = (height: number): Column[] => fillColumns(listed, widthOf(columns, points), height)
+  const balanced = fill(furthest(heightOf(points), 0, (height) => fill(height).length <= sheets * columns))
+  const em = points / POINTS_PER_MM
+  return {
+    sheet,
+    titleHeight,
+    size: points,
+    layout: { width: widthOf(columns, points) * em, gutter: GUTTER * em, line: LINE * em, heading: HEADING * em },
+    pages: Array.from({ length: Math.ceil(balanced.length / columns) }, (_, page) =>
+      balanced.slice(page * columns, (page + 1) * columns),
+    ),
+  }
+}
+
+/** How the poster comes out on each size of paper, the smallest first. */
+export function posterFits(paper: Paper, dinner: Dinner): SheetFit[] {
+  const listed = listGuests(paper, dinner, "strokes")
+  return PAPER_SIZES.map((size) => {
+    const { size: points, pages } = layOut(listed, size)
+    return { size, points, sheets: pages.length, readable: true }
+  })
+}
+
+/** The guests of a dinner from A to Z, each with their table. Null for any other meeting, and if nobody is seated. */
+export function posterDocument(
+  paper: Paper,
+  meetingId: string,
+  { size, order }: Pick<DocumentInput, "size" | "order">,
+): PosterDocument | null {
+  const dinner = findDinner(paper, meetingId)
+  const listed = dinner ? listGuests(paper, dinner, order) : []
+  if (!dinner || listed.length === 0) return null
+  return {
+    head: guestHead(paper, dinner.meeting, "poster"),
+    invitation: paper.t("dinner.findYourTable"),
+    ...layOut(listed, size),
+  }
+}

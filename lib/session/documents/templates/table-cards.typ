@@ -1,0 +1,40 @@
+#import "stationery.typ": *
+#let draw(data) = [
+#show: stationery.with(data)
+#let (width, height) = (mm(data.sheet.width), mm(data.sheet.height) / 2)
+#let inner = width - 40mm
+
+#let guest-list(guests) = {
+  let count = if guests.len() <= 4 { 1 } else if guests.len() <= 14 { 2 } else { 3 }
+  set text(size: 15pt)
+  box(grid(
+    columns: count,
+    column-gutter: 12mm,
+    align: center + top,
+    ..guests.chunks(calc.ceil(guests.len() / count)).map(names => stack(spacing: 1.8mm, ..names.map(of-name))),
+  ))
+}
+
+#let face(card) = box(width: width, height: height, {
+  let is-listed = card.guests.len() > 0
+  place(center + horizon, rect(width: width - 20mm, height: height - 20mm, stroke: 0.7pt + gold))
+  area(20mm, 14mm, inner, height - 38mm, center + horizon, shrunk(box(align(center, stack(
+    spacing: 2mm,
+    ..(
+      if card.word != "" { text(size: if is-listed { 13pt } else { 20pt }, fill: gold, tracking: 0.2em, upper(card.word)) },
+      shrunk(text(size: if is-listed { 72pt } else { 160pt }, top-edge: 0.82em, bottom-edge: -0.16em, of-name(card.label)), inner),
+      if card.name != "" { shrunk(text(size: if is-listed { 24pt } else { 36pt }, of-name(card.name)), inner) },
+      if is-listed { pad(y: 2mm, ornament(44mm)) },
+      if is-listed { shrunk(guest-list(card.guests), inner) },
+    ).filter(part => part != none),
+  ))), inner + 1mm, height: height - 38mm))
+  area(20mm, height - 21mm, inner, 7mm, center + horizon, shrunk(text(size: 10pt, fill: soft, data.head.heading), inner))
+})
+
+#for (number, card) in data.cards.enumerate() {
+  if number > 0 { pagebreak() }
+  place(top + left, dy: height, face(card))
+  place(top + left, rotate(180deg, face(card)))
+  for side in (left, right) { place(side + horizon, line(length: 8mm, stroke: hair)) }
+}
+]

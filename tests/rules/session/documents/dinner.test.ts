@@ -1,0 +1,222 @@
+import { describe, expect, it } from "vitest"
+import { toFloorPlan } from "@/lib/core/venues/rules/floor-plan/convert"
+import { renderPdf } from "@/lib/platform/typst"
+import { buildDocument } from "@/lib/session/documents/rules/build"
+import { cateringList } from "@/lib/session/documents/rules/catering"
+import { chartWays } from "@/lib/session/documents/rules/chart/advice"
+import { looksFor } from "@/lib/session/documents/rules/chart/looks"
+import { findDinner } from "@/lib/session/documents/rules/dinner/dinner"
+import { floorPlanFits } from "@/lib/session/documents/rules/dinner/floor-plan"
+import { posterFits } from "@/lib/session/documents/rules/dinner/poster"
+import { seatsOn } from "@/lib/session/documents/rules/printed/contents"
+import { differingLines } from "@/lib/session/documents/rules/printed/stale-sheets"
+import { DINNER_KINDS, documentInput } from "@/lib/session/documents/schema"
+import { dinnerHall, dinnerPaper, guestNames } from "@/tests/support/dinner-plan"
+import { bigHall, person, planOf } from "@/tests/support/paper-plan"
+import { collisions, textOf } from "@/tests/support/pdf-text"
+
+const build = (paper, kind: string, choices = {}) =>
+  buildDocument(paper, documentInput.parse({ kind, meeting: "opening", ...choices }), new Map())
+const pagesOf = ({ template, data }) => textOf(renderPdf(template, data, { tags: false }))
+const bare = (text: string): string => text.replace(/\s/g, "")
+const textIn = (pages): string => bare(pages.flatMap(({ boxes }) => boxes.map(({ text }) => text)).join(""))
+
+const NAMES = guestNames(78)
+const dinner = dinnerPaper(NAMES, dinnerHall(8))
+const gala = dinnerPaper(guestNames(150), dinnerHall(15))
+
+describe.each(["en", "zh-CN"] as const)("the papers of a dinner in %s", (locale) => {
+  it.each([
+    ["floor-plan", { size: "a4" }, 1],
+    ["floor-plan", { size: "a1", view: "stage" }, 1],
+    ["seat-chart", {}, 1],
+    ["poster", { size: "a2" }, 1],
+    ["table-cards", {}, 8],
+    ["name-cards", { cards: "tent" }, 13],
+    ["name-cards", { cards: "flat", spares: 3 }, 9],
+  ])("%s %j has every name whole, no version or page number, and %d sheets", async (kind, choices, sheets) => {
+    const names = guestNames(78, locale)
+    const pages = await pagesOf(build(dinnerPaper(names, dinnerHall(8, locale), locale), kind, choices))
+    const text = textIn(pages)
+    expect(names.filter((name) => !text.includes(bare(name)))).toEqual([])
+    expect(text).not.toMatch(/Version|Page\d|Printed|Participants|Draft|第\d+[版页]|印制于|草稿/)
+    expect(pages).toHaveLength(sheets)
+  })
+})
+
+it.each([...DINNER_KINDS, "name-cards"])("%s of the draft says so on every sheet", async (kind) => {
+  const pages = await pagesOf(
+    build({ ...dinnerPaper(NAMES.slice(0, 12), dinnerHall(3)), version: null }, kind, { cards: "flat" }),
+  )
+  expect(pages.filter((page) => !textIn([page]).includes("Draft"))).toEqual([])
+})
+
+it.each(DINNER_KINDS)("a hall of rows has no %s", (kind) => {
+  expect(build(dinnerPaper(NAMES, bigHall(8, 12)), kind)).toBeNull()
+})
+
+describe("the floor plan", () => {
+  it("answers for the seat chart only at an ordinary event", () => {
+    expect(build(dinner, "seat-chart").template).toBe("floor-plan")
+    expect(build(dinner, "seat-chart", { tiles: "2x2" }).template).toBe("seat-chart")
+    expect(build({ ...dinner, assembly: "congress" }, "seat-chart").template).toBe("seat-chart")
+  })
+
+  it("says from which size of paper a gala can be read", () => {
+    const fits = floorPlanFits(findDinner(gala, "opening"))
+    expect(fits.map(({ size, readable }) => [size, readable])).toEqual([
+      ["a4", false],
+      ["a3", true],
+      ["a2", true],
+      ["a1", true],
+    ])
+  })
+
+  it("lists the guests of tables that stand on each other", async () => {
+    const hall = dinnerHall(4)
+    const [first, second] = hall.sections[0].rows
+    second.table = { ...first.table, x: first.table.x + 2 }
+    const pages = await pagesOf(build(dinnerPaper(NAMES.slice(0, 40), hall), "floor-plan"))
+    expect(pages).toHaveLength(2)
+    expect(NAMES.slice(0, 40).filter((name) => !textIn(pages).includes(bare(name)))).toEqual([])
+  })
+})
+
+it("marks meals, diets and wheelchairs only when it is given them, and explains each mark", () => {
+  const diners = new Map([
+    ["p0", { meal: "Beef", hasDiet: true, usesWheelchair: false }],
+    ["p1", { meal: "Salmon", hasDiet: false, usesWheelchair: true }],
+  ])
+  const plan = build({ ...dinner, diners }, "floor-plan").data
+  expect(plan.chairs.filter(({ mark }) => mark)).toMatchObject([
+    { mark: "B*", wheelchair: false },
+    { mark: "S", wheelchair: true },
+  ])
+  expect(plan.key.map(({ mark, text }) => `${mark} ${text}`)).toEqual(["B Beef", "S Salmon", "* Dietary need"])
+  const { cards } = build({ ...dinner, diners }, "name-cards", { cards: "tent" }).data
+  expect(cards.slice(0, 3).map(({ mark }) => mark)).toEqual(["B*", "S", ""])
+  expect(build(dinner, "floor-plan").data).toMatchObject({ key: [], wheelchair: "" })
+})
+
+describe("the poster", () => {
+  it("goes by surname and gives each guest's table", () => {
+    const paper = dinnerPaper(["Zoë Abbott", "Ann Young", "Dr Mia Brennan"], dinnerHall(3))
+    const lines = build(paper, "poster").data.pages.flat(2)
+    expect(lines.map((line) => line.head ?? `${line.lines.join(" ")}: ${line.table} ${line.tableName}`)).toEqual([
+      ...["A", "Zoë Abbott: 1 Top table"],
+      ...["B", "Dr Mia Brennan: 1 Top table"],
+      ...["Y", "Ann Young: 1 Top table"],
+    ])
+  })
+
+  it("takes more sheets instead of type that cannot be read", async () => {
+    const fits = posterFits(gala, findDinner(gala, "opening"))
+    expect(fits.map(({ sheets }) => sheets)).toEqual([2, 1, 1, 1])
+    expect(Math.min(...fits.map(({ points }) => points))).toBeGreaterThanOrEqual(10)
+    expect((await pagesOf(build(gala, "poster", { size: "a4" }))).flatMap(collisions)).toEqual([])
+  })
+})
+
+it("orders place cards by table number and seat, wherever the tables stand", () => {
+  const hall = dinnerHall(3)
+  for (const [at, label] of ["10", "9", "2"].entries()) hall.sections[0].rows[at].label = label
+  const { cards } = build(dinnerPaper(NAMES.slice(0, 30), hall), "name-cards", { cards: "flat" }).data
+  expect([0, 1, 9, 10, 20].map((at) => cards[at].seat)).toEqual([
+    "Table 2, seat 1",
+    "Table 2, seat 2",
+    "Table 2, seat 10",
+    "Table 9, seat 1",
+    "Table 10, seat 1",
+  ])
+})
+
+describe("what outdates a print", () => {
+  const swapped = (a: number, b: number) => {
+    const [seating] = dinner.plan.seating
+    const seats = seating.seats.map((seat, at) => ({
+      ...seat,
+      participationId: `p${at === a ? b : at === b ? a : at}`,
+    }))
+    return { ...dinner, plan: { ...dinner.plan, seating: [{ ...seating, seats }] } }
+  }
+  const withFirstTable = (change: object) => {
+    const hall = dinnerHall(8)
+    Object.assign(hall.sections[0].rows[0].table, change)
+    return dinnerPaper(NAMES, hall)
+  }
+  it.each([
+    ["a swap at one table", swapped(0, 1), [2, 0, 0, 0]],
+    ["a swap between tables", swapped(0, 11), [2, 2, 2, 0]],
+    ["a moved table", withFirstTable({ x: 9 }), [10, 0, 0, 0]],
+    ["a renamed table", withFirstTable({ name: "Orchard" }), [10, 10, 1, 1]],
+  ])("%s", (_, after, counts) => {
+    const papers = [
+      ["floor-plan", {}],
+      ["poster", {}],
+      ["table-cards", {}],
+      ["table-cards", { guests: "none" }],
+    ] as const
+    const changed = papers.map(([kind, choices]) =>
+      differingLines(seatsOn(dinner, "opening", kind, "", choices), seatsOn(after, "opening", kind, "", choices)),
+    )
+    expect(changed.map(({ length }) => length)).toEqual(counts)
+  })
+})
+
+it("totals the caterer's diets by table", () => {
+  const needs = new Map(
+    Object.entries({ p0: "Vegan", p1: "vegan", p2: "No nuts", p11: "Vegan" }).map(([id, diet]) => [
+      id,
+      { diet, access: "" },
+    ]),
+  )
+  const { blocks } = cateringList(dinner, "opening", needs).report
+  expect(blocks.find(({ title }) => title === "Dietary needs by table").rows).toEqual([
+    ["Table 1 · Top table", "Vegan", 2],
+    ["Table 1 · Top table", "No nuts", 1],
+    ["Table 2", "Vegan", 1],
+  ])
+})
+
+describe("the seat chart", () => {
+  const crowded = dinnerPaper(NAMES, bigHall(3, 30))
+
+  it("leaves out no letter of a name, however small the seats are", () => {
+    const letters = (name: string): string => name.replace(/[\s-]/g, "")
+    const { seats, guests } = build(crowded, "seat-chart", { size: "a4" }).data
+    expect(seats.slice(0, 78).map(({ name }) => letters(name))).toEqual(NAMES.map(letters))
+    expect(guests.flat()).toHaveLength(78)
+  })
+
+  it("offers a larger sheet for names that are too small", () => {
+    const ways = chartWays(crowded, "opening", { view: "hall", section: "" })
+    const way = ways.find(({ size, tiles }) => size === "a4" && tiles === "1x1")
+    expect(way).toMatchObject({ readable: false, better: { size: "a1", sheets: 1 } })
+  })
+
+  it("keeps the boxes around a table apart", () => {
+    const { seats } = build({ ...dinner, assembly: "congress" }, "seat-chart").data
+    const touch = (a, b): boolean => Math.abs(a.x - b.x) < a.w + 0.2 && Math.abs(a.y - b.y) < a.h + 0.2
+    expect(seats.filter((seat) => seats.some((other) => other !== seat && touch(seat, other)))).toEqual([])
+  })
+
+  it("draws the zones, doors and turned objects of a floor plan with rows", async () => {
+    const hall = toFloorPlan(bigHall(4, 12))
+    const items = [
+      { key: "a", kind: "area", name: "Bar", x: 4, y: 14, width: 4, height: 2, angle: 210 },
+      { key: "b", kind: "door", name: "Entrance", x: 0, y: 8, width: 3, height: 1 },
+    ]
+    const paper = dinnerPaper(["Ann Young"], { ...hall, floorPlan: { ...hall.floorPlan, height: 18, items } })
+    const built = build(paper, "seat-chart")
+    expect(built.data.zones).toMatchObject([{ name: "Bar", turn: 30 }])
+    expect(textIn(await pagesOf(built))).toMatch(/Bar.*Entrance/)
+  })
+
+  it.each([
+    ["North delegation", "North", "North delegation"],
+    ["North delegation", "ND", "ND"],
+  ])("heads %s (%s) in its legend with %s", (groupName, groupShortName, abbreviation) => {
+    const plan = planOf([person("a", "Ann Young", { groupId: "g", groupName, groupShortName })], bigHall(1, 4))
+    expect(looksFor({ ...dinner, plan }, ["a"]).looks).toMatchObject([{ label: groupName, abbreviation }])
+  })
+})
