@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type MouseEvent, type ReactNode, useState } from "react"
-import { Button } from "@/components/ui/button"
+import { Button, type ButtonSize } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
 import { type HistoryOptions, type PageHistory, useHistory } from "./use-history"
@@ -14,18 +14,36 @@ export const once = (act: () => void) => (event: MouseEvent) => {
 }
 
 /** Undo and redo. Their descriptions name the change they would take back or make again. */
-export function UndoButtons({ history, disabled = false }: { history: PageHistory; disabled?: boolean }) {
+export function UndoButtons({
+  history,
+  disabled = false,
+  size,
+}: {
+  history: PageHistory
+  disabled?: boolean
+  size?: ButtonSize
+}) {
   const t = useTranslations("undo")
   // Redo stays once it has appeared, so that it does not vanish under the pointer or the focus.
   const [showsRedo, setShowsRedo] = useState(false)
   if (history.canRedo && !showsRedo) setShowsRedo(true)
   return (
     <span className="inline-flex items-center gap-1">
-      <Button disabled={disabled || !history.canUndo} title={history.undoLabel} onClick={once(history.undo)}>
+      <Button
+        size={size}
+        disabled={disabled || !history.canUndo}
+        title={history.undoLabel}
+        onClick={once(history.undo)}
+      >
         {t("undo")}
       </Button>
       {showsRedo ? (
-        <Button disabled={disabled || !history.canRedo} title={history.redoLabel} onClick={once(history.redo)}>
+        <Button
+          size={size}
+          disabled={disabled || !history.canRedo}
+          title={history.redoLabel}
+          onClick={once(history.redo)}
+        >
           {t("redo")}
         </Button>
       ) : null}

@@ -17,7 +17,7 @@ export function SharePanel({
 }: {
   eventId: string
   planId: string
-  slot: LateChangeSlot
+  slot: Pick<LateChangeSlot, "actions" | "sharedWith">
   others: readonly { planId: string; title: string }[]
 }) {
   const t = useTranslations("seatChange")

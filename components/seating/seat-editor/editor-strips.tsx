@@ -11,7 +11,11 @@ import type { Live } from "./use-live"
 import { useSeatingWords } from "./use-words"
 
 type Chosen = { scene: SeatScene; hand: Hand; onMove: (ids: readonly string[]) => void }
-type Other = { scene: SeatScene; rehall: SeatingActions["rehall"]; onChanging: (changing: boolean) => void }
+type Other = {
+  scene: Pick<SeatScene, "eventId" | "plan" | "mayEdit">
+  rehall: SeatingActions["rehall"]
+  onChanging: (changing: boolean) => void
+}
 
 /**
  * Messages between the tools and the drawing: people being moved, other users at work, a plan made for another hall.
@@ -72,7 +76,7 @@ function HandStrip({ scene: { people, seatOf, mayEdit }, hand, onMove }: Chosen)
 }
 
 /** The plan was made for another hall: which one, and how much can be kept in the new one. */
-function OtherHall({ scene: { eventId, plan, mayEdit }, rehall, onChanging }: Other) {
+export function OtherHall({ scene: { eventId, plan, mayEdit }, rehall, onChanging }: Other) {
   const { t } = useSeatingWords()
   const { run, busy } = useAction(rehall, { done: (value) => t("rehall.done", value) })
   const { newHall } = plan

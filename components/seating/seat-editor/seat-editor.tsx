@@ -71,7 +71,7 @@ export function SeatEditor(props: SeatEditorProps) {
         <EditorHead
           {...{ scene, show, search }}
           history={steps.history}
-          // Round tables are arranged on a separate page, which handles hosts and diets.
+          // Tables are seated on the floor plan.
           onArrange={() =>
             isRoundHall(plan.geometry) ? router.push(`${path}/tables`) : setDialog({ kind: "arrange" })
           }

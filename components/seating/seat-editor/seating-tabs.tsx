@@ -8,30 +8,31 @@ import { Tabs } from "@/components/ui/tabs"
  * The pages about one meeting's seats, in working order. `segment`: the path below the meeting. `only`: shown only for
  * meetings that have these things.
  */
-const TABS: readonly { segment: string; label: MessageKey<"seating.tabs">; only?: "tables" | "releases" }[] = [
-  { segment: "", label: "map" },
-  { segment: "tables", label: "tables", only: "tables" },
+const TABS: readonly { segment: string; label: MessageKey<"seating.tabs">; only?: "seatMap" | "releases" }[] = [
+  { segment: "", label: "map", only: "seatMap" },
+  { segment: "tables", label: "tables" },
   { segment: "constraints", label: "constraints" },
-  { segment: "changeover", label: "changeover" },
+  { segment: "changeover", label: "changeover", only: "seatMap" },
   { segment: "releases", label: "releases", only: "releases" },
 ]
 
 export function SeatingTabs({
   eventId,
   meetingId,
-  hasTables,
+  isDinner,
   hasReleases,
 }: {
   eventId: string
   meetingId: string
-  hasTables: boolean
+  /** It is seated on the floor plan alone, which has its own list of rules. */
+  isDinner: boolean
   hasReleases: boolean
 }) {
   const t = useTranslations("seating")
   const path = usePathname()
   const base = `/events/${eventId}/seating/${meetingId}`
-  const tabs = TABS.filter(({ only }) => !only || { tables: hasTables, releases: hasReleases }[only])
-  if (tabs.length < 2) return null
+  const tabs = TABS.filter(({ only }) => !only || { seatMap: !isDinner, releases: hasReleases }[only])
+  if (isDinner && !hasReleases && path === `${base}/tables`) return null
   return (
     <Tabs
       max={4}

@@ -5,17 +5,26 @@ import { useEffect, useMemo, useRef, useState } from "react"
 import { type TurnAction, useHistory } from "@/components/core/undo/use-history"
 import { useSaveQueue } from "@/components/ui/saving/use-save-queue"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
+import type { FloorEdit } from "@/lib/core/venues/schema/floor-plan"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { changedSeats, isEmptyStep, type PlanStep, withSteps } from "@/lib/seating/rules/steps"
 import type { SeatingPlanDto, SeatingSeat, StepDone } from "@/lib/seating/schema"
+import type { EditLayoutInput } from "@/lib/seating/schema/layout"
 import type { SeatingActions } from "./types"
 
 /** Findings are read again this long after the last confirmed step (milliseconds). */
 const SETTLE = 1200
 
+/** An edit of the floor plan, saved in turn with the changes of seats. */
+type LayoutStep = { kind: "layout"; edit: FloorEdit }
+
 type Doors = {
   eventId: string
   plan: SeatingPlanDto
-  actions: Pick<SeatingActions, "move" | "lock"> & { turn: TurnAction }
+  actions: Pick<SeatingActions, "move" | "lock"> & {
+    turn: TurnAction
+    editLayout?: (input: EditLayoutInput) => Promise<Outcome<StepDone>>
+  }
   undoable: Undoable | null
 }
 
@@ -32,13 +41,16 @@ export function useSteps({ eventId, plan, actions, undoable }: Doors) {
     settle.current = setTimeout(() => router.refresh(), SETTLE)
   }
   const target = { eventId, planId: plan.id }
-  const { queue, sent, busy } = useSaveQueue<PlanStep, StepDone>({
+  const send = async (step: PlanStep | LayoutStep): Promise<Outcome<StepDone>> => {
+    if (step.kind === "move") return actions.move({ ...target, moves: [...step.moves] })
+    if (step.kind === "lock")
+      return actions.lock({ ...target, participationIds: [...step.participationIds], locked: step.locked })
+    return actions.editLayout?.({ ...target, edit: step.edit }) ?? refuse({ code: "not_allowed" })
+  }
+  const { queue, sent, busy } = useSaveQueue<PlanStep | LayoutStep, StepDone>({
     save: async (step) => {
       clearTimeout(settle.current)
-      const outcome =
-        step.kind === "move"
-          ? await actions.move({ ...target, moves: [...step.moves] })
-          : await actions.lock({ ...target, participationIds: [...step.participationIds], locked: step.locked })
+      const outcome = await send(step)
       if (outcome.ok) readSoon()
       return outcome
     },
@@ -52,24 +64,43 @@ export function useSteps({ eventId, plan, actions, undoable }: Doors) {
       queue.inTurn(async () => {
         const seats = (await work())?.seats
         if (!seats) return null
-        readSoon()
+        // The answer does not hold a layout that has come back.
+        if (actions.editLayout) router.refresh()
+        else readSoon()
         return { step: seats.step, answer: { revision: seats.revision, made: null } }
       }),
   })
   const made = useMemo(() => sent.map(({ step, answer }) => ({ step, revision: answer?.revision ?? null })), [sent])
-  const seats: readonly SeatingSeat[] = useMemo(() => withSteps(plan, made), [plan, made])
+  const seats: readonly SeatingSeat[] = useMemo(
+    () =>
+      withSteps(
+        plan,
+        made.flatMap(({ step, revision }) => (step.kind === "layout" ? [] : { step, revision })),
+      ),
+    [plan, made],
+  )
+  const edits = useMemo(
+    () =>
+      made.flatMap(({ step, revision }) =>
+        step.kind === "layout" && (revision ?? Infinity) > plan.revision ? step.edit : [],
+      ),
+    [made, plan.revision],
+  )
   const { foreign, expect } = useForeign(plan, seats, history.follow)
 
   return {
     seats,
+    /** Edits of the floor plan that the page does not contain yet. */
+    edits,
     busy: busy || history.busy,
     history,
     /** The revision on screen. A newer one on the server was made by somebody else. */
     known: Math.max(plan.revision, ...made.map(({ revision }) => revision ?? 0)),
     /** The seats changed by somebody else's last change. */
     foreign,
-    make: (step: PlanStep) => {
-      if (!isEmptyStep(step)) void history.follow(queue.make(step).then((answer) => answer?.made ?? null))
+    make: (step: PlanStep | LayoutStep) => {
+      if (step.kind === "layout" || !isEmptyStep(step))
+        void history.follow(queue.make(step).then((answer) => answer?.made ?? null))
     },
     /** The server is about to change the whole plan (自动排座, 复制座次) for this user. */
     expect,

@@ -1,76 +1,116 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import { needsFrom } from "@/lib/core/people/rules/needs"
-import { storedHall } from "@/lib/core/venues/rules/stored"
+import type { Participant } from "@/lib/core/people/schema"
+import { canEditVenues } from "@/lib/core/venues/queries/access"
+import { listNamedLayouts } from "@/lib/core/venues/queries/named-layouts"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
+import { layoutOfPlan } from "@/lib/core/venues/rules/stored"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { attendingOf } from "../rules/attending"
+import { judgeConstraints } from "../rules/constraints/judge"
 import { companyOf, peopleIn } from "../rules/constraints/who-where"
-import { engineInput } from "../rules/situation"
+import { isDinnerLayout } from "../rules/dinner-layout"
+import { engineInput, type StoredPlan } from "../rules/situation"
+import { tableFindings } from "../rules/tables/findings"
+import { buildTables } from "../rules/tables/problem"
 import { tableWishes } from "../rules/tables/wishes"
-import type { TablePerson, TableSettings, TableWish } from "../schema/table"
+import type { SeatHallInput } from "../schema"
+import type { FloorData, GuestMarks } from "../schema/floor-page"
+import { constraintsDigest } from "./constraints-digest"
 import { type SeatingPage, seatingPlanFor } from "./plan"
 import { seatingSituations } from "./situation"
 
-/** The data of the page of tables, in addition to the plan. */
-export type TablesPage = SeatingPage & {
-  tables: {
-    settings: TableSettings
-    /** The participants. */
-    people: TablePerson[]
-    wishes: TableWish[]
-    /** False: the actor may not see needs, so `people` contains no diets. */
-    knowsDiets: boolean
-  } | null
+export type TablesPage = SeatingPage & { floor: FloorData | null }
+
+/** By participation id. Null for readers who may not see needs. */
+type Needs = { readonly diets: ReadonlyMap<string, string>; readonly meals: ReadonlyMap<string, string> } | null
+
+function marksOf({ id, guestOfId, tableName, wheelchair }: Participant, needs: Needs): GuestMarks {
+  const meal = needs?.meals.get(id)
+  const diet = needs?.diets.get(id)
+  return {
+    id,
+    ...(guestOfId && { guestOfId }),
+    ...(tableName && { table: tableName }),
+    ...(meal && { meal }),
+    ...(diet && { diet }),
+    ...(needs && wheelchair && { wheelchair }),
+  }
 }
 
-/**
- * The tables of one meeting; `tables` is null without a plan. Null when the event or meeting does not exist or the
- * actor may not see it.
- */
+function banquetOf(
+  input: SeatHallInput,
+  plan: StoredPlan,
+  present: readonly Participant[],
+  needs: Needs,
+): FloorData["banquet"] {
+  const { geometry } = input
+  const company = companyOf(input)
+  const people = present.map((person) => ({
+    id: person.id,
+    name: person.name,
+    category: person.category,
+    groupId: person.groupId,
+    guestOfId: person.guestOfId,
+    rank: person.rank,
+    leads: isHead(person) || isDeputyHead(person),
+    diet: needsFrom(needs?.diets.get(person.id) ?? "").diet,
+  }))
+  // Nobody sits on a stage at a banquet, so the presidium is included.
+  const wishes = tableWishes(plan.constraints, geometry, (who) => peopleIn(who, company, true).map(({ id }) => id))
+  const tables = { geometry, people, wishes, settings: plan.tables, seats: plan.seats, knowsDiets: needs !== null }
+  return { people, knowsDiets: tables.knowsDiets, findings: tableFindings(tables, buildTables(tables)) }
+}
+
+/** The floor plan of one meeting; `floor` is null without a plan. Null when the event or meeting does not exist or the actor may not see it. */
 export async function tablesPageFor(actor: Actor, eventId: string, meetingId: string): Promise<TablesPage | null> {
   const access = await eventFor(actor, eventId)
   const page = await seatingPlanFor(actor, eventId, meetingId)
   if (!access || !page) return null
   const [situation] = page.plan ? await seatingSituations(eventId, meetingId) : []
-  if (!situation?.plan || !situation.hall) return { ...page, tables: null }
+  if (!situation?.plan || !situation.hall) return { ...page, floor: null }
   const { plan, hall, attendIds } = situation
-  const knowsDiets = maySeePersonalData(actor, access.membership)
-  const listed = knowsDiets ? await listedPeople(eventId, db(), attendIds) : []
-  const dietOf = new Map(listed.map((person) => [person.id, needsFrom(person.diet).diet] as const))
+  const needs: Needs = maySeePersonalData(actor, access.membership)
+    ? {
+        diets: new Map((await listedPeople(eventId, db(), attendIds)).map(({ id, diet }) => [id, diet])),
+        meals: await loadMeals(db(), eventId, meetingId),
+      }
+    : null
   const attending = attendingOf(attendIds)
   const present = situation.participants.filter((person) => attending.has(person.id))
-  const company = companyOf(engineInput(situation, hall.geometry, access.event.settings, plan.settings))
+  const input = engineInput(situation, hall.geometry, access.event.settings, plan.settings)
+  const verdicts = judgeConstraints({ ...input, ...plan }, plan.constraints)
+  const { roomId } = await db().hall.findUniqueOrThrow({ where: { id: plan.hallId }, select: { roomId: true } })
+  const isBanquet = eventTraits(access.event).followsCongressRules && isRoundHall(hall.geometry)
   return {
     ...page,
-    tables: {
+    floor: {
       settings: plan.tables,
-      people: present.map((person) => ({
-        id: person.id,
-        name: person.name,
-        category: person.category,
-        groupId: person.groupId,
-        guestOfId: person.guestOfId,
-        rank: person.rank,
-        leads: isHead(person) || isDeputyHead(person),
-        diet: dietOf.get(person.id) ?? "",
-      })),
-      // Nobody sits on a stage at a banquet, so the presidium is included.
-      wishes: tableWishes(plan.constraints, hall.geometry, (who) => peopleIn(who, company, true).map(({ id }) => id)),
-      knowsDiets,
+      guests: present.map((person) => marksOf(person, needs)),
+      rules: page.mayEdit
+        ? {
+            list: plan.constraints,
+            seen: constraintsDigest(plan.constraints),
+            brokenIds: verdicts.filter(({ holds }) => !holds).map(({ constraintId }) => constraintId),
+          }
+        : null,
+      layouts: { named: await listNamedLayouts(actor, roomId), maySave: await canEditVenues(actor) },
+      banquet: isBanquet ? banquetOf(input, plan, present, needs) : null,
     },
   }
 }
 
-/** True when the meeting's hall (of its plan, or of its room) has tables. */
-export async function meetingHasTables(actor: Actor, eventId: string, meetingId: string): Promise<boolean> {
-  if (!(await eventFor(actor, eventId))) return false
-  const meeting = await db().meeting.findFirst({
-    where: { id: meetingId, eventId },
-    select: { room: { select: { hall: true } }, seatingPlan: { select: { hall: true } } },
-  })
-  const hall = meeting?.seatingPlan?.hall ?? meeting?.room?.hall
-  return hall ? storedHall(hall.description).sections.some((section) => section.layout?.kind === "round") : false
+/** True when a meeting is seated on its floor plan alone, without the seat map. A congress always has both. */
+export async function isSeatedOnFloorPlan(actor: Actor, eventId: string, meetingId: string): Promise<boolean> {
+  const access = await eventFor(actor, eventId)
+  if (!access || eventTraits(access.event).followsCongressRules) return false
+  const plan = await db().seatingPlan.findFirst({ where: { meetingId, eventId }, select: { layout: true, hall: true } })
+  return plan !== null && isDinnerLayout(hallGeometry(layoutOfPlan(plan)))
 }

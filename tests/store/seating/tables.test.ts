@@ -1,17 +1,12 @@
 import { beforeAll, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
-import { meetingHasTables, tablesPageFor } from "@/lib/seating/queries/tables"
-import { movesBetween } from "@/lib/seating/rules/moves"
-import { compileTables } from "@/lib/seating/rules/tables/compile"
-import { layTables } from "@/lib/seating/rules/tables/lay"
-import { buildTables } from "@/lib/seating/rules/tables/problem"
-import { advanceSearch, startSearch } from "@/lib/seating/rules/tables/search"
+import { isSeatedOnFloorPlan, tablesPageFor } from "@/lib/seating/queries/tables"
 import { seatingSettings } from "@/lib/seating/schema"
 import { tableSettings } from "@/lib/seating/schema/table"
 import { arrange } from "@/lib/seating/store/arrange"
 import { clearPlan } from "@/lib/seating/store/clear"
-import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
+import { seatRest } from "@/lib/seating/store/seat-rest"
 import { setTables } from "@/lib/seating/store/tables"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
@@ -43,7 +38,6 @@ const page = async (actor = own.organiser) => {
 beforeAll(async () => {
   own = await session()
   const { roomId } = await db().meeting.findUniqueOrThrow({ where: { id: own.elsewhere } })
-  expect(await meetingHasTables(own.organiser, own.eventId, own.elsewhere)).toBe(false)
   await db().hall.create({ data: { roomId: roomId ?? "", name: "宴会厅", description: DESCRIPTION } })
   const made = await createPlan(own.organiser, { eventId: own.eventId, meetingId: own.elsewhere })
   if (!made.ok) throw new Error(made.refusal.code)
@@ -52,14 +46,14 @@ beforeAll(async () => {
 
 it("a hall with tables has a page of tables, for those who may see the event", async () => {
   const stranger = await user("tables-stranger", "ORGANISER")
-  expect(await meetingHasTables(own.organiser, own.eventId, own.elsewhere)).toBe(true)
-  expect(await meetingHasTables(own.organiser, own.eventId, own.plenary)).toBe(false)
-  expect(await meetingHasTables(stranger, own.eventId, own.elsewhere)).toBe(false)
+  expect((await page()).floor?.banquet?.findings.map((finding) => finding.code)).toContain("main_empty")
+  // A congress keeps the seat map beside it.
+  expect(await isSeatedOnFloorPlan(own.organiser, own.eventId, own.elsewhere)).toBe(false)
   expect(await tablesPageFor(stranger, own.eventId, own.elsewhere)).toBeNull()
 })
 
 it("what was decided about tables is kept, also when the plan is arranged or cleared, and is refused to those without a right", async () => {
-  const { people } = (await page()).tables ?? { people: [] }
+  const { people } = (await page()).floor?.banquet ?? { people: [] }
   const tables = tableSettings.parse({ host: people[0]?.id, guests: [people[1]?.id], least: 4 })
   expect(code(await setTables(own.organiser, { eventId: own.eventId, planId, tables }))).toBe("ok")
   const checker = await user("tables-checker", "CHECKER")
@@ -69,38 +63,35 @@ it("what was decided about tables is kept, also when the plan is arranged or cle
   )
   expect(code(await setTables(own.organiser, { eventId: own.eventId, planId: "none", tables }))).toBe("no_such_plan")
   await arrange(own.organiser, { eventId: own.eventId, planId, settings: seatingSettings.parse({}) })
-  expect((await page()).tables?.settings).toEqual(tables)
+  expect((await page()).floor?.settings).toEqual(tables)
   await clearPlan(own.organiser, { eventId: own.eventId, planId })
-  expect((await page()).tables?.settings).toEqual(tables)
+  expect((await page()).floor?.settings).toEqual(tables)
   const entry = await db().auditEntry.findFirstOrThrow({ where: { action: "seating.tables" } })
   expect(JSON.stringify(entry.after)).toContain(people[0]?.id)
 })
 
 it("diets reach only those who may see needs", async () => {
-  const [person] = (await page()).tables?.people ?? []
-  await db().participation.update({ where: { id: person?.id }, data: { diet: "halal" } })
+  const [person] = (await page()).floor?.banquet?.people ?? []
+  await db().participation.update({ where: { id: person?.id }, data: { diet: "halal", wheelchair: true } })
   const clerk = await user("tables-clerk", "CLERK")
   await db().eventMember.create({ data: { eventId: own.eventId, userId: clerk.id, areas: ["seating"] } })
-  const seen = (await page()).tables
+  const seen = (await page()).floor?.banquet
   expect(seen?.knowsDiets).toBe(true)
   expect(seen?.people.find(({ id }) => id === person?.id)?.diet).toBe("halal")
   const hidden = await page(clerk)
   expect(hidden.mayEdit).toBe(true)
-  expect(hidden.tables?.knowsDiets).toBe(false)
+  expect(hidden.floor?.banquet?.knowsDiets).toBe(false)
   expect(JSON.stringify(hidden)).not.toContain("halal")
+  const inWheelchairs = ({ floor }) => floor.guests.filter(({ wheelchair }) => wheelchair).map(({ id }) => id)
+  expect(inWheelchairs(await page())).toContain(person?.id)
+  expect(inWheelchairs(hidden)).toEqual([])
 })
 
-it("a plan that was found is taken as one gesture of moves, with the reasons", async () => {
-  const { plan, tables } = await page()
-  if (!plan || !tables) throw new Error("no plan")
-  const built = buildTables({ geometry: plan.geometry, seats: plan.seats, ...tables })
-  const found = advanceSearch(compileTables(built.problem), startSearch(built.problem, 1, built.now), 2000)
-  const moves = movesBetween(plan.seats, layTables(built, plan.seats, found.best))
-  expect(moves.length).toBe(tables.people.length)
-  expect(code(await applyMoves(own.organiser, { eventId: own.eventId, planId, moves }))).toBe("ok")
-  const after = (await page()).plan
-  expect(after?.seats.length).toBe(tables.people.length)
-  expect(new Set(after?.seats.map(({ reason }) => reason?.code))).toEqual(new Set(["table_place"]))
-  const host = after?.seats.find(({ participationId }) => participationId === tables.settings.host)
+it("the one button seats everybody by the table settings, with the reasons", async () => {
+  expect(code(await seatRest(own.organiser, { eventId: own.eventId, planId, anew: false }))).toBe("ok")
+  const { plan, floor } = await page()
+  expect(plan?.seats.length).toBe(floor?.guests.length)
+  expect(new Set(plan?.seats.map(({ reason }) => reason?.code))).toEqual(new Set(["table_place"]))
+  const host = plan?.seats.find(({ participationId }) => participationId === floor?.settings.host)
   expect(host?.reason).toMatchObject({ as: "mainHost", table: "1" })
 })

@@ -8,6 +8,9 @@ const plan = { eventId, planId }
 
 const seats = () => new File(["姓名,排\n赵新,3\n"], "seats.csv", { type: "text/csv" })
 
+const PIXEL = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="
+const picture = () => new File([Buffer.from(PIXEL, "base64")], "plan.png", { type: "image/png" })
+
 export const seatingInputs: Record<string, Trial> = {
   createPlanAction: { input: { eventId, meetingId: thirdMeetingId } },
   seatEverybodyAction: { input: { eventId } },
@@ -53,5 +56,8 @@ export const seatingInputs: Record<string, Trial> = {
   withdrawReleaseAction: { input: { releaseId }, mayRefuse: ["only_author_withdraws"] },
   editLayoutAction: { input: { ...plan, edit: { op: "add", key: "new", what: "round", name: "" } } },
   startLayoutAction: { input: { ...plan, from: { kind: "tables", guests: 20, size: 10 } } },
+  saveLayoutAction: { input: { ...plan, name: "晚宴" } },
+  uploadFloorPictureAction: { input: { ...plan, file: picture() } },
+  seatRestAction: { input: { ...plan, anew: false } },
   saveTablesAction: { input: { ...plan, tables: tableSettings.parse({ least: 4 }) } },
 }

@@ -51,7 +51,8 @@ export const floorEdit = z.discriminatedUnion("op", [
   edit("remove", { id }),
   edit("move", { id, x, y }),
   edit("rotate", { id, angle: z.number().min(0).max(360) }),
-  edit("resize", { id, width: length, height: length }),
+  /** Sets place, angle and size at once. Only an item has a size of its own. */
+  edit("place", { id, x, y, angle: z.number().min(0).max(360), width: length, height: length }),
   edit("rename", { id, name }),
   /** A table that has this number already gets the old one of this table. */
   edit("number", { id, label: hallLabel }),

@@ -100,7 +100,7 @@ describe("editing", () => {
           { op: "remove", id },
           { op: "move", id, x: a, y: b },
           { op: "rotate", id, angle: a * 6 },
-          { op: "resize", id, width: a, height: b },
+          { op: "place", id, x: b, y: a, angle: b, width: a, height: b },
           { op: "rename", id, name: `Name ${a}` },
           { op: "number", id, label: String(b % 6) },
           { op: "renumber" },

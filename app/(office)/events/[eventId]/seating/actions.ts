@@ -3,17 +3,20 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { arrangeInput, copyPlanInput, createPlanInput, lockInput, movesInput, planInput } from "@/lib/seating/schema"
-import { editLayoutInput, startLayoutInput } from "@/lib/seating/schema/layout"
+import { editLayoutInput, floorPictureInput, saveLayoutInput, startLayoutInput } from "@/lib/seating/schema/layout"
+import { seatRestInput } from "@/lib/seating/schema/seat-rest"
 import { tableSettingsInput } from "@/lib/seating/schema/table"
 import { arrange } from "@/lib/seating/store/arrange"
 import { clearPlan, deletePlan } from "@/lib/seating/store/clear"
 import { copyPlan } from "@/lib/seating/store/copy"
-import { editLayout, startLayout } from "@/lib/seating/store/layout"
+import { uploadFloorPicture } from "@/lib/seating/store/floor-picture"
+import { editLayout, saveNamedLayout, startLayout } from "@/lib/seating/store/layout"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
 import { moveToHall } from "@/lib/seating/store/rehall"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { seatRest } from "@/lib/seating/store/seat-rest"
 import { setTables } from "@/lib/seating/store/tables"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
@@ -32,6 +35,14 @@ export const editLayoutAction = formAction("seating.layout", editLayoutInput, ed
 export const startLayoutAction = formAction("seating.layout.start", startLayoutInput, editPlan(startLayout), () =>
   refresh(),
 )
+export const saveLayoutAction = formAction("seating.layout.save", saveLayoutInput, saveNamedLayout, () => refresh())
+export const uploadFloorPictureAction = formAction(
+  "seating.layout.picture",
+  floorPictureInput,
+  editPlan(uploadFloorPicture),
+  () => refresh(),
+)
+export const seatRestAction = formAction("seating.rest", seatRestInput, editPlan(seatRest), () => refresh())
 export const seatEverybodyAction = formAction(
   "seating.everybody",
   createPlanInput.partial({ meetingId: true }),

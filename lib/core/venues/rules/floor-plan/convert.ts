@@ -61,7 +61,11 @@ function itemsOf({ sections }: HallDescription, drawn: HallGeometry, scale: Scal
   }
   return [
     ...drawn.doors.map(({ name, area, side, ...at }) => ({
-      ...{ kind: "door" as const, name, ...DOOR_SIZE, ...scale(at), ...sectionOf(area) },
+      kind: "door" as const,
+      name,
+      ...DOOR_SIZE,
+      ...scale(at),
+      ...sectionOf(area),
       ...((side === "left" || side === "right") && { angle: 90 }),
     })),
     ...drawn.fixtures.map(({ area, ...fixture }) => ({ ...fixture, ...scale(fixture), ...sectionOf(area) })),

@@ -31,7 +31,11 @@ function drawPart(part: LayoutPart & { at?: Placement | undefined; shift?: numbe
     turnedAbout(at, { ...thing, x: thing.x + origin.x, y: thing.y + origin.y })
   return {
     ...placed,
-    ...{ id, area, name, origin, box: { ...at, ...size } },
+    id,
+    area,
+    name,
+    origin,
+    box: { ...at, ...size },
     seats: placed.seats.map(put),
     tables: placed.tables.map(put),
     fixtures: placed.fixtures.map(put),

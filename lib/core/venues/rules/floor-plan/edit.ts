@@ -7,7 +7,7 @@ import { validateHall } from "../hall-check"
 import { tableSize } from "../layout/placed-tables"
 import { addBlock, changeBlock, findBlock, resizeBlock } from "./blocks"
 import { DOOR_SIZE, type FloorDescription, toFloorPlan } from "./convert"
-import { blockId, CHAIR_REACH, floorObjects, isTable, itemId } from "./objects"
+import { blockId, CHAIR_REACH, floorObjects, hasSeats, isTable, itemId } from "./objects"
 import { findFreePlace, landingPlace, resizeRoom } from "./space"
 import { addChair, addTable, changeTable, mapTables, markSeat, numberTable, renumberTables } from "./tables"
 
@@ -110,9 +110,12 @@ function editObject(
       return id === blockId("stage")
         ? description
         : change(description, object, { at: land({ ...object, angle: edit.angle % 360 }) })
-    case "resize": {
-      const size = { width: edit.width, height: edit.height }
-      return changeItem(description, id, { ...size, ...land({ ...object, ...size }) })
+    case "place": {
+      const size = hasSeats(object) ? {} : { width: edit.width, height: edit.height }
+      const angle = id === blockId("stage") ? 0 : edit.angle % 360
+      return change(changeItem(description, id, size), object, {
+        at: land({ ...object, ...size, x: edit.x, y: edit.y, angle }),
+      })
     }
     case "rename":
       return object.kind === "rows" && edit.name === "" ? description : change(description, object, { name: edit.name })

@@ -31,7 +31,10 @@ export function layOutTables(name: string, tables: readonly WantedTable[]): Floo
     labels.add(label)
     const at = { x: WALL + ((index % columns) + 0.5) * cell.x, y: WALL + (Math.floor(index / columns) + 0.5) * cell.y }
     return {
-      ...{ key: String(index), label, blocks: [table.chairs], ...(table.main && { main: true }) },
+      key: String(index),
+      label,
+      blocks: [table.chairs],
+      ...(table.main && { main: true }),
       table: { shape: "round", ...at, ...(table.name && { name: table.name }) },
     }
   })

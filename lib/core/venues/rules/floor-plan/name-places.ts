@@ -38,8 +38,13 @@ function* placesBeside(seat: Seat, name: string, type: NameType, isVertical: boo
       const along = Math.max(...lines.map(type.widthOf))
       const across = lines.length * type.lineHeight
       const place = (left: number, top: number, align: NamePlace["align"], upright = false): NamePlace => ({
-        ...{ left, top, right: left + (upright ? across : along), bottom: top + (upright ? along : across) },
-        ...{ lines, align, isVertical: upright },
+        left,
+        top,
+        right: left + (upright ? across : along),
+        bottom: top + (upright ? along : across),
+        lines,
+        align,
+        isVertical: upright,
       })
       const pushed = Math.sign(outY) * lift * type.lineHeight
       const side = outX > 0 ? "start" : "end"
@@ -164,7 +169,8 @@ function placeInTurn(
 
 /**
  * Places the names of seated people, by seat id, so that none touches another name, a chair or a table. Names are never
- * shortened: a table whose names do not all fit at this size of type gets none. `margin`: the space outside the walls.
+ * shortened: a table whose names do not all fit at this size of type gets none. `margin`: the space outside the walls,
+ * which is used last.
  */
 export function placeNames(
   geometry: HallGeometry,
@@ -175,7 +181,7 @@ export function placeNames(
   let best = new Map<string, NamePlace>()
   // A long line of one table can take the space that its neighbour needs.
   for (const widest of [Number.POSITIVE_INFINITY, 4.5, 3.5, 2.5]) {
-    const places = placeInTurn(geometry, names, type, { margin, widest })
+    const places = placeInTurn(geometry, names, type, { margin: widest > 3 ? 0 : margin, widest })
     if (places.size > best.size) best = places
     if (best.size >= names.size) break
   }

@@ -43,12 +43,16 @@ function standsOn(object: Shape, stage: Shape): boolean {
   return stage.kind === "stage" && Math.abs(x) < stage.width / 2 && Math.abs(y) < stage.height / 2
 }
 
-/** The ids of objects that are in each other's way. One of two must have seats, and a table may stand on a stage. */
-export function findOverlaps(objects: readonly FloorObject[]): Set<string> {
-  const overlapping = new Set<string>()
-  for (const seated of objects.filter(hasSeats))
-    for (const other of objects)
-      if (other !== seated && shapesMeet(seated, other) && !standsOn(seated, other))
-        overlapping.add(seated.id).add(other.id)
-  return overlapping
+/** One of two must have seats, and a table may stand on a stage. */
+const isInTheWay = (a: FloorObject, b: FloorObject): boolean =>
+  a.id !== b.id && (hasSeats(a) || hasSeats(b)) && shapesMeet(a, b) && !standsOn(a, b) && !standsOn(b, a)
+
+/** The ids of an object and of those in its way; empty if none is. */
+export function findOverlapsOf(object: FloorObject, others: readonly FloorObject[]): Set<string> {
+  const ids = others.filter((other) => isInTheWay(object, other)).map(({ id }) => id)
+  return new Set(ids.length > 0 ? [object.id, ...ids] : [])
 }
+
+/** The ids of all objects that are in another's way. */
+export const findOverlaps = (objects: readonly FloorObject[]): Set<string> =>
+  new Set(objects.filter(hasSeats).flatMap((object) => [...findOverlapsOf(object, objects)]))

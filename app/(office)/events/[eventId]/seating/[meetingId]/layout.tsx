@@ -10,7 +10,7 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { meetingTitle } from "@/lib/core/meetings/queries/title"
 import { requireActor } from "@/lib/platform/auth"
 import { rostrumAlarmFor } from "@/lib/seating/queries/release"
-import { meetingHasTables } from "@/lib/seating/queries/tables"
+import { isSeatedOnFloorPlan } from "@/lib/seating/queries/tables"
 
 type Props = { params: Promise<{ eventId: string; meetingId: string }>; children: ReactNode }
 
@@ -24,14 +24,14 @@ export default async function MeetingSeatingLayout({ params, children }: Props) 
   const { eventId, meetingId } = await params
   const actor = await requireActor()
   const alarm = await rostrumAlarmFor(actor, eventId, meetingId)
-  const hasTables = await meetingHasTables(actor, eventId, meetingId)
+  const isDinner = await isSeatedOnFloorPlan(actor, eventId, meetingId)
   const isSeen = (await meetingTitle(actor, eventId, meetingId)) !== null
   const isClosed = isSeen && (await stateOfMeeting(meetingId)).phase === "closed"
   const hasReleases = (await eventFor(actor, eventId))?.event.settings.secondCheck ?? true
   const t = await getTranslations("releases")
   return (
     <>
-      <SeatingTabs eventId={eventId} meetingId={meetingId} hasTables={hasTables} hasReleases={hasReleases} />
+      <SeatingTabs eventId={eventId} meetingId={meetingId} isDinner={isDinner} hasReleases={hasReleases} />
       {isClosed ? <ClosedNote meetingId={meetingId} /> : null}
       {alarm && hasReleases && !isClosed ? (
         <div className="no-print mb-4">

@@ -1,4 +1,4 @@
-import { notFound } from "next/navigation"
+import { notFound, redirect } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
 import type { z } from "zod"
 import { SeatEditor } from "@/components/seating/seat-editor/seat-editor"
@@ -18,6 +18,7 @@ import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { lateChangeFor } from "@/lib/seating/queries/change"
 import { arrangePreview, type SeatingPage, seatingPlanFor } from "@/lib/seating/queries/plan"
+import { isSeatedOnFloorPlan } from "@/lib/seating/queries/tables"
 import { releaseNumbers, seatsOfPlan, seatsOfRelease } from "@/lib/seating/queries/versions"
 import { sentPlan } from "@/lib/seating/rules/sent-plan"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
@@ -39,7 +40,12 @@ import { applyChangeAction, reopenSeatsAction, shareHallAction, unshareHallActio
 
 type Props = {
   params: Promise<{ eventId: string; meetingId: string }>
-  searchParams: Promise<{ arrange?: string | string[]; compare?: string | string[]; change?: string | string[] }>
+  searchParams: Promise<{
+    seat?: string | string[]
+    arrange?: string | string[]
+    compare?: string | string[]
+    change?: string | string[]
+  }>
 }
 
 export async function generateMetadata() {
@@ -59,12 +65,16 @@ function fromAddress<S extends z.ZodType>(text: string | string[] | undefined, s
 export default async function MeetingSeatingPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId, meetingId } = await params
+  const asked = await searchParams
+  if (await isSeatedOnFloorPlan(actor, eventId, meetingId)) {
+    const query = typeof asked.seat === "string" ? `?${new URLSearchParams({ seat: asked.seat })}` : ""
+    redirect(`/events/${eventId}/seating/${meetingId}/tables${query}`)
+  }
   const page = await seatingPlanFor(actor, eventId, meetingId)
   if (!page) notFound()
   const { plan, meeting, event } = page
   const t = await getTranslations("seating")
   const locale = (await getLocale()) as Locale
-  const asked = await searchParams
   const choices = fromAddress(asked.arrange, seatingSettings, 2000)
   const changed = page.mayEdit ? fromAddress(asked.change, lateChange, 60_000) : null
   const preview = plan && page.mayEdit && choices ? await previewFigures(actor, eventId, meetingId, choices) : null

@@ -1,81 +1,79 @@
-import { notFound } from "next/navigation"
+import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { StartPlan } from "@/components/seating/seat-editor/start-plan"
+import { FloorPlan } from "@/components/seating/floor-plan/floor-plan"
 import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
-import { EmptyState, Panel } from "@/components/ui/panel"
+import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { tablesPageFor } from "@/lib/seating/queries/tables"
 import { sentPlan } from "@/lib/seating/rules/sent-plan"
 import { turnSeatsAction } from "../../../history/actions"
-import { createPlanAction, lockAction, moveAction, saveTablesAction } from "../../actions"
-import { TablePlan } from "./_components/table-plan"
+import {
+  clearAction,
+  copyAction,
+  deletePlanAction,
+  editLayoutAction,
+  lockAction,
+  moveAction,
+  rehallAction,
+  saveLayoutAction,
+  saveTablesAction,
+  seatRestAction,
+  startLayoutAction,
+  uploadFloorPictureAction,
+} from "../../actions"
+import { applyChangeAction, reopenSeatsAction, shareHallAction, unshareHallAction } from "../../change/actions"
+import { setConstraintsAction } from "../constraints/actions"
 
-type Props = { params: Promise<{ eventId: string; meetingId: string }> }
-
-export async function generateMetadata() {
-  return { title: (await getTranslations("tables"))("title") }
+type Props = {
+  params: Promise<{ eventId: string; meetingId: string }>
+  searchParams: Promise<{ seat?: string | string[] }>
 }
 
-export default async function TablesPage({ params }: Props) {
+export async function generateMetadata() {
+  return { title: (await getTranslations("floorPlan"))("views.plan") }
+}
+
+export default async function FloorPlanPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId, meetingId } = await params
   const page = await tablesPageFor(actor, eventId, meetingId)
   if (!page) notFound()
-  const { plan, tables, meeting, mayEdit } = page
-  const t = await getTranslations("tables")
-  const has = plan === null || plan.geometry.tables.length > 0
+  const { plan, floor, meeting, mayEdit } = page
+  if (!plan || !floor) redirect(`/events/${eventId}/seating/${meetingId}`)
+  const { seat } = await searchParams
   return (
-    <>
-      <PageHead
-        serif
-        title={page.hallName ? `${meeting.title} · ${page.hallName}` : meeting.title}
-        lead={
-          plan && has
-            ? t("lead", {
-                tables: plan.geometry.tables.length,
-                seats: plan.geometry.seats.filter((seat) => seat.table && !seat.blocked).length,
-                people: page.attending,
-              })
-            : t("attending", { people: page.attending })
-        }
-        actions={
-          plan ? (
-            <PrintChartLink actor={actor} eventId={eventId} meetingId={meetingId} />
-          ) : (
-            <LinkButton href={`/events/${eventId}/seating`}>{t("back")}</LinkButton>
-          )
-        }
-      />
-      {plan && tables && has ? (
-        <TablePlan
-          eventId={eventId}
-          sent={sentPlan(plan)}
-          data={tables}
-          mayEdit={mayEdit}
-          undoable={mayEdit ? await undoableFor(actor, { eventId, area: "seating", planId: plan.id }) : null}
-          actions={{ move: moveAction, lock: lockAction, turn: turnSeatsAction, save: saveTablesAction }}
-        />
-      ) : (
-        <Panel>
-          {page.hallName === null || !has ? (
-            <EmptyState title={t("empty.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>
-              {t("empty.text")}
-            </EmptyState>
-          ) : (
-            <EmptyState
-              title={t("start.title")}
-              action={
-                mayEdit ? <StartPlan eventId={eventId} meetingId={meetingId} create={createPlanAction} /> : undefined
-              }
-            >
-              {t(mayEdit ? "start.text" : "start.wait")}
-            </EmptyState>
-          )}
-        </Panel>
-      )}
-    </>
+    <FloorPlan
+      eventId={eventId}
+      title={meeting.title}
+      sent={sentPlan(plan)}
+      data={floor}
+      mayEdit={mayEdit}
+      mayExcuse={mayEdit && page.mayRun && !eventTraits(page.event).needsLeaveReason}
+      others={page.others}
+      seatId={typeof seat === "string" ? seat : undefined}
+      undoable={mayEdit ? await undoableFor(actor, { eventId, area: "seating", planId: plan.id }) : null}
+      print={<PrintChartLink key="print" actor={actor} eventId={eventId} meetingId={meetingId} />}
+      actions={{
+        move: moveAction,
+        lock: lockAction,
+        turn: turnSeatsAction,
+        clear: clearAction,
+        copy: copyAction,
+        remove: deletePlanAction,
+        rehall: rehallAction,
+        apply: applyChangeAction,
+        reopen: reopenSeatsAction,
+        share: shareHallAction,
+        unshare: unshareHallAction,
+        editLayout: editLayoutAction,
+        startLayout: startLayoutAction,
+        saveLayout: saveLayoutAction,
+        uploadPicture: uploadFloorPictureAction,
+        seatRest: seatRestAction,
+        saveTables: saveTablesAction,
+        saveRules: setConstraintsAction,
+      }}
+    />
   )
 }
