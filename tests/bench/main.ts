@@ -35,6 +35,7 @@ const BENCHES = [
   { name: "first-start", processes: 1, times: 1 },
   { name: "editor", processes: 1, times: 1, built: true },
   { name: "board", processes: 1, times: 1, built: true },
+  { name: "floor-plan", processes: 1, times: 1, built: true },
   { name: "programme", processes: 1, times: 1, built: true },
   { name: "clicks", processes: 1, times: 1, built: true },
   { name: "guest-list", processes: 1, times: 1, built: true },

@@ -47,16 +47,25 @@ export async function paintTimes(page: Page, address: string): Promise<Paint> {
 /** `lengths`: of each frame, in milliseconds. */
 export type Dragged = { frames: number; slowest: number; moves: number; lengths: number[] }
 
+/** The thing to drag, the area over which it goes, the element that captures the pointer, and what shows that it is being dragged. */
+type DragSelectors = { thing: string; area: string; root: string; proof: string }
+const MEETING = {
+  thing: "[data-board] [data-meeting]",
+  area: "[data-board]",
+  root: "[data-hand-root]",
+  proof: "[data-card]",
+}
+
 /**
  * Frames a second while a meeting is dragged over the board with an event in every frame, through rooms and times; and the longest
  * script of one move (judging, ghost, hints).
  */
-export const dragFrames = (page: Page, seconds: number): Promise<Dragged> =>
+export const dragFrames = (page: Page, seconds: number, what: DragSelectors = MEETING): Promise<Dragged> =>
   page.evaluate(
-    (length) =>
+    ({ length, selectors }) =>
       new Promise((resolve, reject) => {
-        const block = document.querySelector<HTMLElement>("[data-board] [data-meeting]")
-        const board = document.querySelector<HTMLElement>("[data-board]")
+        const block = document.querySelector<HTMLElement>(selectors.thing)
+        const board = document.querySelector<HTMLElement>(selectors.area)
         if (!block || !board) {
           reject(new Error("no board"))
           return
@@ -80,7 +89,7 @@ export const dragFrames = (page: Page, seconds: number): Promise<Dragged> =>
               clientY,
             }),
           )
-        const root = board.closest<HTMLElement>("[data-hand-root]")
+        const root = board.closest<HTMLElement>(selectors.root)
         if (root) root.setPointerCapture = () => undefined
         const frames: number[] = []
         let slowest = 0
@@ -89,7 +98,7 @@ export const dragFrames = (page: Page, seconds: number): Promise<Dragged> =>
           frames.push(now)
           const passed = (now - (frames[0] ?? now)) / 1000
           if (passed >= length) {
-            if (!document.querySelector("[data-card]")) reject(new Error("nothing was dragged"))
+            if (!document.querySelector(selectors.proof)) reject(new Error("nothing was dragged"))
             const lengths = frames.slice(1).map((time, at) => time - (frames[at] ?? time))
             document.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }))
             resolve({ frames: (frames.length - 1) / passed, slowest, moves, lengths })
@@ -106,5 +115,5 @@ export const dragFrames = (page: Page, seconds: number): Promise<Dragged> =>
         pointer("pointerdown", x, y)
         requestAnimationFrame(step)
       }),
-    seconds,
+    { length: seconds, selectors: what },
   )
