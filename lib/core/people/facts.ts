@@ -86,6 +86,8 @@ function facts(
   )
   const places = byId(Participation)
   const unitOf = ({ id, standsForId }: (typeof listed)[number]) => places.get(standsForId ?? id)?.forUnit
+  const tableOf = ({ tableName, standsForId }: (typeof listed)[number]) =>
+    tableName || places.get(standsForId ?? "")?.tableName
   const doubles = [...sharing].filter(([, same]) => same.length > 1)
   return {
     participants: listed.map((person) => ({
@@ -94,7 +96,7 @@ function facts(
         ? { entryKind: "placeholder" as const }
         : person.listedUntil && { entryKind: "former" as const }),
       ...(unitOf(person) && { forUnit: unitOf(person) }),
-      ...(person.tableName && { tableName: person.tableName }),
+      ...(tableOf(person) && { tableName: tableOf(person) }),
       ...(person.guestOfId && { guestOfId: person.guestOfId }),
       ...(chosen.has(person.id) && {
         optionIds: chosen

@@ -34,7 +34,7 @@ export type Participant = Pick<PersonValues, Exclude<(typeof PLANNED_FIELDS)[num
   forUnit?: string
   /** They come in this person's party. */
   guestOfId?: string
-  /** The table that the list names for them, if any. Published plans do not have it. */
+  /** The table that the list names for them, or for the person whom they replace. Published plans do not have it. */
   tableName?: string
   /** The options that they have chosen and have a place in, if any. Meals and free answers are not among them. */
   optionIds?: readonly string[]

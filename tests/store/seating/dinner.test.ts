@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
+import { participantsOf } from "@/lib/core/people/queries/participants"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { db } from "@/lib/platform/db"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
@@ -90,4 +91,33 @@ test("a halal table is filled only by somebody who may see diets", async () => {
   expect((await seats())[omar]).not.toMatch(/^0\/1\//)
   accepted(await seatRest(actor, { ...own, anew: true }))
   expect(Object.entries(await seats()).flatMap(([id, seatId]) => (seatId.startsWith("0/1/") ? id : []))).toEqual([omar])
+})
+
+test("after two drop-outs a late couple sits side by side, and nobody else moves", async () => {
+  const { actor, own, addPeople, setCell, idOf, read, seats } = await dinner()
+  const before = await seats()
+  await setCell("Ben Reed", "reply", "DECLINED")
+  accepted(await addPeople("Name,Email,Partner\nVera Egan,vera@example.org,Niall Egan\nNiall Egan,,Vera Egan"))
+  accepted(await seatRest(actor, { ...own, anew: false }))
+  const gone = await Promise.all(["Ben Reed", "Nora Reed"].map(idOf))
+  const late = await Promise.all(["Vera Egan", "Niall Egan"].map(idOf))
+  const after = await seats()
+  expect(
+    Object.keys(after)
+      .filter((id) => after[id] !== before[id])
+      .sort(),
+  ).toEqual(late.sort())
+  expect(
+    Object.keys(before)
+      .filter((id) => !after[id])
+      .sort(),
+  ).toEqual(gone.sort())
+  expect((await read()).findings).toEqual([])
+})
+
+test("a substitute has the table of the person whom they replace", async () => {
+  const { eventId, idOf } = await dinner()
+  const id = await idOf("Omar Aziz")
+  await db().participation.update({ where: { id }, data: { standsForId: await idOf("Ann Moss") } })
+  expect(await participantsOf(eventId, db(), [id])).toMatchObject([{ tableName: "Kestrel Law" }])
 })

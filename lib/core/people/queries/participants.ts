@@ -77,7 +77,9 @@ async function readPeople<Field extends keyof GroupedPerson>(
       json_object_agg(id, "entryKind") FILTER (WHERE "entryKind" IS NOT NULL) AS kinds,
       json_object_agg(id, history) FILTER (WHERE history IS NOT NULL) AS histories
     FROM (
-      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host, place."tableName" AS "listedTable",
+      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host,
+        CASE WHEN place."standsForId" IS NULL OR place."tableName" <> '' THEN place."tableName"
+          ELSE (SELECT "tableName" FROM "Participation" WHERE id = place."standsForId") END AS "listedTable",
         CASE WHEN place."standsForId" IS NULL THEN place."forUnit"
           ELSE (SELECT "forUnit" FROM "Participation" WHERE id = place."standsForId") END AS "forUnit",
         CASE WHEN person."isPlaceholder" THEN 'placeholder' WHEN place."tasksOnly" THEN 'tasksOnly'
