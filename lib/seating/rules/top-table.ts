@@ -2,6 +2,7 @@ import { ASSEMBLIES } from "@/lib/core/events/rules/assembly"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatingCustoms, SeatingSettings } from "../schema"
+import { numberedTables } from "./tables/claims"
 
 /** The most seats of a generated top table. */
 export const LONGEST_TOP_TABLE = 15
@@ -34,9 +35,15 @@ export function topTablePeople(
 }
 
 /** The seats on the stage and at the head table of a dinner. */
-export function topTableSeats({ seats, tables }: HallGeometry): Set<string> {
-  const main = new Set(tables.filter((table) => table.main && table.shape === "round").map(({ id }) => id))
-  return new Set(seats.filter(({ area, table }) => area === "stage" || main.has(table ?? "")).map(({ id }) => id))
+export function topTableSeats(geometry: HallGeometry): Set<string> {
+  const main = new Set(
+    numberedTables(geometry)
+      .filter((table) => table.main)
+      .map(({ id }) => id),
+  )
+  return new Set(
+    geometry.seats.filter(({ area, table }) => area === "stage" || main.has(table ?? "")).map(({ id }) => id),
+  )
 }
 
 /** Whether somebody is kept off the hosts' side of a table. */

@@ -73,11 +73,9 @@ function inheritsSeat(plan: ChangeInput, absentId: string, substituteId: string,
   )
 }
 
-/** Whether guests belong to a round table instead of a place in an order, so that nobody moves up. */
+/** Whether guests belong to a numbered table instead of a place in an order, so that nobody moves up. */
 export const sitsByTable = ({ customs, geometry }: ChangeInput): boolean =>
-  seatsByGivenRank(customs) &&
-  geometry.seats.every((seat) => seat.area === "stage" || atRoundTable(seat)) &&
-  geometry.tables.every(({ shape }) => shape === "round")
+  seatsByGivenRank(customs) && geometry.seats.every((seat) => seat.area === "stage" || atRoundTable(seat))
 
 /** The plan as it was. Leave or another delegation may have been entered already, but what they break is the doing of this change. */
 function planBefore(plan: ChangeInput, { regrouped = [] }: SeatChange, left: readonly string[]): ChangeInput {
