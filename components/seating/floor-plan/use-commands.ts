@@ -1,6 +1,7 @@
 "use client"
 
 import { useState } from "react"
+import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useToast } from "@/components/ui/toasts"
 import { isTableSection } from "@/lib/core/venues/rules/floor-plan/draw"
 import { blockId, itemId } from "@/lib/core/venues/rules/floor-plan/objects"
@@ -19,16 +20,16 @@ function usePlacing({ geometry, seats, guests, placeOf, chairOf, steps }: Floor)
   const [announced, announce] = useState("")
   const known = (ids: readonly string[]): Guest[] => ids.flatMap((id) => guests.get(id) ?? [])
   const partyOf = (id: string): string[] => [id, ...(guests.get(id)?.party ?? []).filter((other) => other !== id)]
-  const sayLocked = (id: string): void => tell(t("locked", { name: words.names(known([id])) }), "refused")
+  const nameOf = (id: string): string => words.names(known([id]))
+  const refusalWords = useRefusalWords()
   return {
     announced,
     /** The person first, then the rest of their party. */
     partyOf,
     place: (ids: readonly string[], target: PartyTarget): boolean => {
-      const placed = placeParty({ geometry, seats, partyOf }, ids, target)
+      const placed = placeParty({ geometry, seats, partyOf, nameOf }, ids, target)
       if (!placed.ok) {
-        if (placed.refusal.code === "locked") sayLocked(placed.refusal.participationId)
-        else tell(t("noRoom", { count: ids.length, names: words.names(known(ids)) }), "refused")
+        tell(refusalWords(placed.refusal), "refused")
         return false
       }
       steps.make({ kind: "move", moves: placed.value })
@@ -41,7 +42,7 @@ function usePlacing({ geometry, seats, guests, placeOf, chairOf, steps }: Floor)
     unseat: (ids: readonly string[]): void => {
       const places = ids.flatMap((id) => placeOf.get(id) ?? [])
       const locked = places.find((place) => place.locked)
-      if (locked) sayLocked(locked.participationId)
+      if (locked) tell(t("locked", { name: nameOf(locked.participationId) }), "refused")
       if (locked || places.length === 0) return
       const moves = places.map(({ participationId, seatId }) => ({
         participationId,

@@ -1,7 +1,6 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import { needsFrom } from "@/lib/core/people/rules/needs"
@@ -29,19 +28,17 @@ import { seatingSituations } from "./situation"
 
 export type TablesPage = SeatingPage & { floor: FloorData | null }
 
-/** By participation id. Null for readers who may not see needs. */
-type Needs = { readonly diets: ReadonlyMap<string, string>; readonly meals: ReadonlyMap<string, string> } | null
+/** Diets by participation id. Null for readers who may not see needs. */
+type Diets = ReadonlyMap<string, string> | null
 
-function marksOf({ id, guestOfId, tableName, wheelchair }: Participant, needs: Needs): GuestMarks {
-  const meal = needs?.meals.get(id)
-  const diet = needs?.diets.get(id)
+function marksOf({ id, guestOfId, tableName, wheelchair }: Participant, diets: Diets): GuestMarks {
+  const diet = diets?.get(id)
   return {
     id,
     ...(guestOfId && { guestOfId }),
     ...(tableName && { table: tableName }),
-    ...(meal && { meal }),
     ...(diet && { diet }),
-    ...(needs && wheelchair && { wheelchair }),
+    ...(diets && wheelchair && { wheelchair }),
   }
 }
 
@@ -49,7 +46,7 @@ function banquetOf(
   input: SeatHallInput,
   plan: StoredPlan,
   present: readonly Participant[],
-  needs: Needs,
+  diets: Diets,
 ): FloorData["banquet"] {
   const { geometry } = input
   const company = companyOf(input)
@@ -61,11 +58,11 @@ function banquetOf(
     guestOfId: person.guestOfId,
     rank: person.rank,
     leads: isHead(person) || isDeputyHead(person),
-    diet: needsFrom(needs?.diets.get(person.id) ?? "").diet,
+    diet: needsFrom(diets?.get(person.id) ?? "").diet,
   }))
   // Nobody sits on a stage at a banquet, so the presidium is included.
   const wishes = tableWishes(plan.constraints, geometry, (who) => peopleIn(who, company, true).map(({ id }) => id))
-  const tables = { geometry, people, wishes, settings: plan.tables, seats: plan.seats, knowsDiets: needs !== null }
+  const tables = { geometry, people, wishes, settings: plan.tables, seats: plan.seats, knowsDiets: diets !== null }
   return { people, knowsDiets: tables.knowsDiets, findings: tableFindings(tables, buildTables(tables)) }
 }
 
@@ -77,11 +74,8 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
   const [situation] = page.plan ? await seatingSituations(eventId, meetingId) : []
   if (!situation?.plan || !situation.hall) return { ...page, floor: null }
   const { plan, hall, attendIds } = situation
-  const needs: Needs = maySeePersonalData(actor, access.membership)
-    ? {
-        diets: new Map((await listedPeople(eventId, db(), attendIds)).map(({ id, diet }) => [id, diet])),
-        meals: await loadMeals(db(), eventId, meetingId),
-      }
+  const diets: Diets = maySeePersonalData(actor, access.membership)
+    ? new Map((await listedPeople(eventId, db(), attendIds)).map(({ id, diet }) => [id, diet]))
     : null
   const attending = attendingOf(attendIds)
   const present = situation.participants.filter((person) => attending.has(person.id))
@@ -93,7 +87,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
     ...page,
     floor: {
       settings: plan.tables,
-      guests: present.map((person) => marksOf(person, needs)),
+      guests: present.map((person) => marksOf(person, diets)),
       rules: page.mayEdit
         ? {
             list: plan.constraints,
@@ -102,7 +96,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
           }
         : null,
       layouts: { named: await listNamedLayouts(actor, roomId), maySave: await canEditVenues(actor) },
-      banquet: isBanquet ? banquetOf(input, plan, present, needs) : null,
+      banquet: isBanquet ? banquetOf(input, plan, present, diets) : null,
     },
   }
 }

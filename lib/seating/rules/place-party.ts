@@ -4,11 +4,14 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { SeatingSeat, SeatMove } from "../schema"
 
 export type PartyTarget = { readonly seatId: string } | { readonly tableId: string }
-export type PartyRefusal = { readonly code: "no_room" } | { readonly code: "locked"; readonly participationId: string }
+export type PartyRefusal =
+  | { readonly code: "no_room_at_table"; readonly count: number }
+  | { readonly code: "person_locked"; readonly name: string }
 
 type Plan = {
   readonly geometry: HallGeometry
   readonly seats: readonly SeatingSeat[]
+  readonly nameOf: (participationId: string) => string
   /** Everybody of a person's party, with that person. */
   readonly partyOf: (participationId: string) => readonly string[]
 }
@@ -75,12 +78,12 @@ export function placeParty(plan: Plan, ids: readonly string[], target: PartyTarg
         : plan.partyOf(there).filter((id) => seatOf.has(id))
   const leaving = new Set([...moving, ...displaced])
   const locked = plan.seats.find((seat) => seat.locked && leaving.has(seat.participationId))
-  if (locked) return refuse({ code: "locked", participationId: locked.participationId })
+  if (locked) return refuse({ code: "person_locked", name: plan.nameOf(locked.participationId) })
   const others = new Map([...seatOf].filter(([id]) => !leaving.has(id)).map(([id, seatId]) => [seatId, id]))
   const home = seatOf.get(lead)
   const arrived = seatedAt(plan, others, moving, target)
   const after = arrived && displaced.length > 0 && home ? seatedBack(plan, arrived, displaced, home) : arrived
-  if (!after) return refuse({ code: "no_room" })
+  if (!after) return refuse({ code: "no_room_at_table", count: moving.length })
   const goals = new Map(Array.from(after, ([seatId, id]) => [id, seatId]))
   const moves = [...new Set([...leaving, ...goals.keys()])].map(
     (id): SeatMove => ({ participationId: id, from: seatOf.get(id) ?? null, to: goals.get(id) ?? null, reason: null }),

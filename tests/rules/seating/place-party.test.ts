@@ -18,7 +18,7 @@ function planOf(tables, waiting = "") {
   )
   const people = [...seats.map((seat) => seat.participationId), ...waiting]
   const partyOf = (id) => [id, ...people.filter((other) => other !== id && other.toLowerCase() === id.toLowerCase())]
-  return { geometry, seats, partyOf }
+  return { geometry, seats, partyOf, nameOf: (id) => id }
 }
 function tablesAfter({ geometry, seats }, moves) {
   const at = new Map(afterMoves(seats, moves).map((seat) => [seat.seatId, seat.participationId]))
@@ -41,9 +41,9 @@ it.each([
   ["a couple turns round", ["Aa.."], "Aa", seat(0, 1), ["aA.."]],
   ["one alone changes places with one", ["Aa..", "Bb.."], "A", seat(1, 0), ["Ba..", "Ab.."]],
   ["newcomers unseat whoever has the seat", ["BbXY"], "Nn", seat(0, 0), ["NnXY"]],
-  ["a full table", ["Aa..", "XYZ."], "Aa", table(1), "no_room"],
+  ["a full table", ["Aa..", "XYZ."], "Aa", table(1), "no_room_at_table"],
   ["a locked guest is not pushed", ["Aa..", ".L.X"], "Aa", table(1), ["....", "XLAa"]],
-  ["a locked guest is not displaced", ["A...", "L..."], "A", seat(1, 0), "locked"],
+  ["a locked guest is not displaced", ["A...", "L..."], "A", seat(1, 0), "person_locked"],
 ])("%s", (_, before, who, target, after) => {
   const plan = planOf(before, before.join("").includes(who[0]) ? "" : who)
   const placed = placeParty(plan, [...who], target)

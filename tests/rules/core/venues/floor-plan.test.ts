@@ -41,6 +41,7 @@ describe("a stored hall as a floor plan", () => {
         usualHall("Room", "Floor", { layout, capacity: 36 }),
       ]),
     ),
+    "tables before an empty stage": { ...sample("banquet-hall"), stage: { name: "Stage", rows: [] } },
     "tables numbered from the centre": hallDescription.parse({
       name: "Room",
       sections: [

@@ -96,16 +96,21 @@ export const toFloorPlan = oncePer((given: HallDescription): FloorDescription =>
   })
   const items = itemsOf(description, drawn, scale)
   const { stage } = description
-  const platform = drawn.stage && {
-    x: drawn.stage.x + drawn.stage.width / 2,
-    y: drawn.stage.y + drawn.stage.height / 2,
+  const onStage = seatsIn("stage")
+  if (drawn.stage && onStage.length === 0) {
+    const { name, x, y, width: across, height } = drawn.stage
+    items.push({
+      key: "stage",
+      kind: "stage",
+      name,
+      width: across,
+      height,
+      ...scale({ x: x + across / 2, y: y + height / 2 }),
+    })
   }
   return {
     name: description.name,
-    ...(stage &&
-      platform && {
-        stage: { ...withoutItems(stage), at: stage.rows.length > 0 ? centreOf(seatsIn("stage")) : platform },
-      }),
+    ...(stage && onStage.length > 0 && { stage: { ...withoutItems(stage), at: centreOf(onStage) } }),
     sections,
     floorPlan: { width, height: drawn.height * spread.y, items },
   }

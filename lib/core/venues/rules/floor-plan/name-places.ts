@@ -180,10 +180,12 @@ export function placeNames(
 ): Map<string, NamePlace> {
   let best = new Map<string, NamePlace>()
   // A long line of one table can take the space that its neighbour needs.
-  for (const widest of [Number.POSITIVE_INFINITY, 4.5, 3.5, 2.5]) {
-    const places = placeInTurn(geometry, names, type, { margin: widest > 3 ? 0 : margin, widest })
-    if (places.size > best.size) best = places
-    if (best.size >= names.size) break
-  }
+  for (const outside of margin > 0 ? [0, margin] : [0])
+    for (const widest of [Number.POSITIVE_INFINITY, 4.5, 3.5, 2.5]) {
+      const places = placeInTurn(geometry, names, type, { margin: outside, widest })
+      if (places.size > best.size) best = places
+      // If no table has room, shorter lines will not help enough.
+      if (best.size >= names.size || (best.size === 0 && widest < 4)) return best
+    }
   return best
 }

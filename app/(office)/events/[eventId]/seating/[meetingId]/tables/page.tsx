@@ -3,6 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { FloorPlan } from "@/components/seating/floor-plan/floor-plan"
 import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { mealsFor } from "@/lib/core/guest-list/queries/meals"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { tablesPageFor } from "@/lib/seating/queries/tables"
@@ -41,13 +42,15 @@ export default async function FloorPlanPage({ params, searchParams }: Props) {
   if (!page) notFound()
   const { plan, floor, meeting, mayEdit } = page
   if (!plan || !floor) redirect(`/events/${eventId}/seating/${meetingId}`)
+  const meals = await mealsFor(actor, eventId, meetingId)
+  const guests = floor.guests.map((guest) => (meals.has(guest.id) ? { ...guest, meal: meals.get(guest.id) } : guest))
   const { seat } = await searchParams
   return (
     <FloorPlan
       eventId={eventId}
       title={meeting.title}
       sent={sentPlan(plan)}
-      data={floor}
+      data={{ ...floor, guests }}
       mayEdit={mayEdit}
       mayExcuse={mayEdit && page.mayRun && !eventTraits(page.event).needsLeaveReason}
       others={page.others}
