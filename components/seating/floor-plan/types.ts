@@ -14,7 +14,7 @@ import type { tableSettingsInput } from "@/lib/seating/schema/table"
 
 type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>) => Promise<Outcome<T>>
 
-export type FloorActions = Pick<SeatingActions, "move" | "lock" | "turn" | "clear" | "copy" | "remove" | "rehall"> &
+type FloorActions = Pick<SeatingActions, "move" | "lock" | "turn" | "clear" | "copy" | "remove" | "rehall"> &
   LateChangeSlot["actions"] & {
     editLayout: ServerAction<typeof editLayoutInput, StepDone>
     startLayout: ServerAction<typeof startLayoutInput, StepDone & { unseated: number }>

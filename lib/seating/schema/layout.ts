@@ -8,7 +8,7 @@ export const editLayoutInput = planInput.extend({ edit: floorEdit })
 export type EditLayoutInput = z.output<typeof editLayoutInput>
 
 /** What a session's layout starts from. */
-export const layoutSource = z.discriminatedUnion("kind", [
+const layoutSource = z.discriminatedUnion("kind", [
   /** "150 guests at tables of 10". */
   z.object({
     kind: z.literal("tables"),

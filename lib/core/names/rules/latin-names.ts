@@ -19,7 +19,7 @@ export const isParticle = (word: string): boolean => PARTICLE.test(word)
 /** True for a name in an alphabet, without any Chinese character. */
 export const isAlphabetic = (name: string): boolean => !/\p{sc=Han}/u.test(name) && /\p{L}/u.test(name)
 
-export function splitName(name: string): { surname: string[]; given: string[] } {
+function splitName(name: string): { surname: string[]; given: string[] } {
   const [first = [], second = []] = name
     .replace(/(?!^)\([^()]*\)/g, " ")
     .split(",")

@@ -4,7 +4,7 @@ import { FIXTURES, hallLabel, MAX_OBJECT_NAME, placement, sectionKey, storedName
 
 export const MAX_CHAIRS = 30
 export const MAX_TABLES = 300
-export const MAX_FLOOR_ITEMS = 300
+const MAX_FLOOR_ITEMS = 300
 /** The longest side of a room, in seat units. */
 export const MAX_FLOOR_SIDE = 1000
 
