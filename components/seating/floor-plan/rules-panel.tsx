@@ -65,6 +65,7 @@ export function RulesPanel({ floor }: { floor: Floor }): ReactElement | null {
               <Button
                 size="sm"
                 tone="quiet"
+                submits={false}
                 disabled={save.busy}
                 aria-label={t("rules.remove", { rule: text })}
                 onClick={() => remove(rule)}

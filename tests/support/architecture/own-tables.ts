@@ -9,7 +9,6 @@ export const OWN_TABLES: Readonly<Record<string, string>> = {
   [`${EVENT}/costs/_components/sums-panel.tsx`]: "a matrix of sums by budget and settlement",
   [`${EVENT}/coverage/table.tsx`]: "a matrix of groups and needs, whose rows unfold",
   [`${EVENT}/schedule/arrange/_components/proposal-list.tsx`]: "a form in which each move is accepted or left out",
-    "the editor of banquet tables, with a heading for each",
   "app/(office)/meetings/[meetingId]/minutes/issue/page.tsx": "a table within the text of a paper",
   "components/core/findings/readiness-matrix.tsx": "a matrix of meetings and checks",
   "components/core/imports/rows.tsx": "the rows of a file under its own headings, each of which is a choice",

@@ -73,13 +73,13 @@ it.each([
   expect(printed.refusal.code).toBe(code)
 })
 
-it("prints a dinner for 80 as a legible chart, a guest list and cards", async () => {
+it("prints a dinner for 80 as a legible floor plan with whole names, and cards", async () => {
   const names = ["Alexandra Featherstonehaugh-Montgomery", "Priya Ramanathan", ...NAMES.slice(2)].join("\n")
   const { value } = await printQuickChart(clerk, quickChartInput.parse({ names, layout: "round" }), new Date(), "en")
   const pages = await textOf(Buffer.from(value.base64, "base64"))
-  expect(pages).toHaveLength(82)
+  expect(pages).toHaveLength(81)
   const words = pages[0].boxes.filter(({ text }) => /[a-z]/i.test(text))
   expect(words.length).toBeGreaterThan(80)
   expect(words.filter(({ size }) => size < 6.49)).toEqual([])
-  expect(pages[1].boxes.map(({ text }) => text).join("")).toContain("Featherstonehaugh-Montgomery")
+  expect(words.map(({ text }) => text).join("")).toContain("Featherstonehaugh-Montgomery")
 })
