@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Catalogue, catalogueOf, quotedNames } from "@/lib/platform/catalogue"
+import { type Catalogue, catalogueOf, type ForeignKey, quotedNames } from "@/lib/platform/catalogue"
 import type { Tx } from "@/lib/platform/db"
 import { COUNTERS, changedColumns, rowOf } from "../rules/rows"
 import type { KeptRow } from "../schema/removed"
@@ -53,15 +53,23 @@ export async function changedSince(
   return changed
 }
 
-/** A row is deleted only when nothing refers to it, and inserted only when all that it refers to is there. */
-function statementOf({ foreignKeys }: Catalogue, { way, written, wanted }: Batch): string {
+/**
+ * A row is deleted only when nothing refers to it, and inserted only when all that it refers to is there. `withCycles`: optional
+ * references between the rows of the batch do not count, so that rows which refer to each other go and come together.
+ */
+function statementOf({ foreignKeys }: Catalogue, { way, written, wanted }: Batch, withCycles: boolean): string {
   const { name } = wanted.table
+  const isInBatch = (key: ForeignKey, values: string, columns: readonly string[]): string =>
+    withCycles && key.table === key.target && key.onDelete === "clear"
+      ? `(${values}) IN (SELECT ${quotedNames(columns, "kept")} FROM ${keptRows(wanted)})`
+      : "false"
   if (way === "delete") {
     const unused = foreignKeys
       .filter(({ target }) => target === name)
       .map(
-        ({ table, columns, targetColumns }) => `NOT EXISTS (SELECT FROM "${table}" other
-          WHERE (${quotedNames(columns, "other")}) = (${quotedNames(targetColumns, "stored")}))`,
+        (key) => `NOT EXISTS (SELECT FROM "${key.table}" other
+          WHERE (${quotedNames(key.columns, "other")}) = (${quotedNames(key.targetColumns, "stored")})
+            AND NOT ${isInBatch(key, quotedNames(wanted.table.key, "other"), wanted.table.key)})`,
       )
     return `DELETE FROM "${name}" stored USING ${keptRows(wanted)} WHERE ${[sameRow(wanted), ...unused].join(" AND ")}`
   }
@@ -75,7 +83,10 @@ function statementOf({ foreignKeys }: Catalogue, { way, written, wanted }: Batch
       ? ""
       : `UPDATE "${name}" stored SET ${values.join()} FROM ${keptRows(wanted)} WHERE ${sameRow(wanted)}`
   }
-  const owned = wanted.keys.map((key) => `(num_nulls(${quotedNames(key.columns, "kept")}) > 0 OR ${hasTarget(key)})`)
+  const owned = wanted.keys.map((key) => {
+    const values = quotedNames(key.columns, "kept")
+    return `(num_nulls(${values}) > 0 OR ${hasTarget(key)} OR ${isInBatch(key, values, key.targetColumns)})`
+  })
   return `INSERT INTO "${name}" (${quotedNames(wanted.columns)}) OVERRIDING SYSTEM VALUE
     SELECT ${quotedNames(wanted.columns, "kept")} FROM ${keptRows(wanted)} WHERE ${["true", ...owned].join(" AND ")} ON CONFLICT DO NOTHING`
 }
@@ -86,18 +97,20 @@ const singly = (batch: Batch): Batch[] =>
 /** Writes what can be written, again and again, because one row may wait for another. Returns the batches that are not done. */
 async function writeAll(tx: Tx, catalogue: Catalogue, batches: readonly Batch[]): Promise<Batch[]> {
   const waiting = new Map(batches.map((batch) => [batch, batch.wanted.rows.length]))
-  for (let progress = true; progress; ) {
-    progress = false
+  // Cycles are tried only after a round in which nothing was written.
+  for (let idleRounds = 0; idleRounds < 2; ) {
+    let progress = false
     for (const way of WAYS)
       for (const [batch, count] of waiting) {
         if (batch.way !== way) continue
-        const statement = statementOf(catalogue, batch)
+        const statement = statementOf(catalogue, batch, idleRounds > 0)
         const written = statement === "" ? 0 : await attempt(tx, statement, batch.wanted)
         progress ||= written > 0
         // The owner whose counter alone was raised may be gone.
         if (written >= count || batch.written.length === 0) waiting.delete(batch)
         else waiting.set(batch, count - written)
       }
+    idleRounds = progress ? 0 : idleRounds + 1
   }
   return [...waiting.keys()]
 }
