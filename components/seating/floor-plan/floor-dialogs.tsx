@@ -9,7 +9,7 @@ import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { tableRings } from "@/lib/seating/rules/tables/ring"
 import type { FloorData } from "@/lib/seating/schema/floor-page"
-import { AbsentDialog, FillDialog, MoveDialog, ReserveDialog } from "./guest-dialogs"
+import { AbsentDialog, FillDialog, MoveDialog, PartnerDialog, ReserveDialog } from "./guest-dialogs"
 import { DetailsDialog, RoomDialog, SaveDialog, StartDialog } from "./layout-dialogs"
 import { RuleDialog } from "./rules-panel"
 import type { Commands } from "./use-commands"
@@ -135,6 +135,8 @@ export function FloorDialogs({ floor, commands }: { floor: Floor; commands: Comm
       return <FillDialog {...shared} id={dialog.id} />
     case "absent":
       return <AbsentDialog {...shared} id={dialog.id} />
+    case "partner":
+      return <PartnerDialog floor={floor} id={dialog.id} />
     case "reserve":
       return <ReserveDialog {...shared} id={dialog.id} />
     case "rule":

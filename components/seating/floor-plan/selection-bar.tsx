@@ -51,6 +51,9 @@ function GuestTools({ floor, commands, guest }: Shared & { guest: Guest }): Reac
             label={`${t("more")} ▾`}
             entries={[
               { label: t("rules.add"), onSelect: () => floor.open({ kind: "rule", id }) },
+              ...(floor.data.maySetPartners && guest.attends
+                ? [{ label: t("partner.open"), onSelect: () => floor.open({ kind: "partner", id }) }]
+                : []),
               ...(place ? [{ label: t(place.locked ? "guest.unlock" : "guest.lock"), onSelect: lock }] : []),
               ...(floor.mayExcuse && place && guest.attends
                 ? [{ label: t("absent.open"), onSelect: () => floor.open({ kind: "absent", id }) }]

@@ -2,6 +2,7 @@ import type { ReactNode } from "react"
 import type { z } from "zod"
 import type { LateChangeSlot } from "@/components/seating/seat-change/types"
 import type { SeatingActions } from "@/components/seating/seat-editor/types"
+import type { answerCellsInput } from "@/lib/core/guest-list/schema"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SentPlan } from "@/lib/seating/rules/sent-plan"
@@ -22,6 +23,7 @@ type FloorActions = Pick<SeatingActions, "move" | "lock" | "turn" | "clear" | "c
     uploadPicture: ServerAction<typeof floorPictureInput, StepDone>
     seatRest: ServerAction<typeof seatRestInput, StepDone & { seated: number; unseated: number }>
     saveTables: ServerAction<typeof tableSettingsInput, StepDone>
+    setAnswers: ServerAction<typeof answerCellsInput>
     saveRules: ServerAction<typeof constraintsInput>
   }
 
@@ -48,7 +50,7 @@ export type FloorPlanProps = {
 export type Selection = { readonly kind: "object" | "person" | "chair"; readonly id: string } | null
 
 export type FloorDialog =
-  | { readonly kind: "move" | "absent" | "fill" | "reserve" | "details"; readonly id: string }
+  | { readonly kind: "move" | "absent" | "partner" | "fill" | "reserve" | "details"; readonly id: string }
   | { readonly kind: "rule"; readonly id?: string }
   | { readonly kind: "start" | "save" | "room" | "anew" | "clear" | "copy" | "share" | "remove" | "banquet" | "help" }
   | null

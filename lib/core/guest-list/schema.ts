@@ -56,6 +56,7 @@ export type Attendee = {
   readonly name: string
   readonly isUnnamed: boolean
   readonly guestOfId: string | null
+  readonly partnerId: string | null
   readonly reply: ReplyState
   /** They have a row in `Presence` about the whole event. */
   readonly hasReplied: boolean

@@ -23,6 +23,7 @@ const reads = {
     "groupId",
     "standsForId",
     "guestOfId",
+    "partnerId",
     "forUnit",
     "tableName",
     "category",
@@ -98,6 +99,7 @@ function facts(
       ...(unitOf(person) && { forUnit: unitOf(person) }),
       ...(tableOf(person) && { tableName: tableOf(person) }),
       ...(person.guestOfId && { guestOfId: person.guestOfId }),
+      ...(person.partnerId && { partnerId: person.partnerId }),
       ...(chosen.has(person.id) && {
         optionIds: chosen
           .get(person.id)

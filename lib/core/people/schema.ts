@@ -34,6 +34,8 @@ export type Participant = Pick<PersonValues, Exclude<(typeof PLANNED_FIELDS)[num
   forUnit?: string
   /** They come in this person's party. */
   guestOfId?: string
+  /** They sit with this person, who is an attendee in their own right. Published plans do not have it. */
+  partnerId?: string
   /** The table that the list names for them, or for the person whom they replace. Published plans do not have it. */
   tableName?: string
   /** The options that they have chosen and have a place in, if any. Meals and free answers are not among them. */

@@ -79,6 +79,7 @@ export const peopleTables = {
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),
       absentDays: thisTimeOnly(day(z.array(calendarDay).max(60).default([]))),
       guestOfId: thisTimeOnly(perhaps("Participation")),
+      partnerId: thisTimeOnly(perhaps("Participation")),
       isUnnamed: flag,
       forUnit: label(),
       askedFor: prose(),

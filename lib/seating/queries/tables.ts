@@ -1,6 +1,6 @@
-import { maySeePersonalData } from "@/lib/core/events/policy"
+import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { eventTraits, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import { needsFrom } from "@/lib/core/people/rules/needs"
@@ -16,6 +16,7 @@ import { attendingOf } from "../rules/attending"
 import { judgeConstraints } from "../rules/constraints/judge"
 import { companyOf, peopleIn } from "../rules/constraints/who-where"
 import { isDinnerLayout } from "../rules/dinner-layout"
+import { partyLinks } from "../rules/parties"
 import { engineInput, type StoredPlan } from "../rules/situation"
 import { tableFindings } from "../rules/tables/findings"
 import { buildTables } from "../rules/tables/problem"
@@ -31,11 +32,12 @@ export type TablesPage = SeatingPage & { floor: FloorData | null }
 /** Diets by participation id. Null for readers who may not see needs. */
 type Diets = ReadonlyMap<string, string> | null
 
-function marksOf({ id, guestOfId, tableName, wheelchair }: Participant, diets: Diets): GuestMarks {
+function marksOf(person: Participant, diets: Diets): GuestMarks {
+  const { id, tableName, wheelchair } = person
   const diet = diets?.get(id)
   return {
     id,
-    ...(guestOfId && { guestOfId }),
+    ...partyLinks(person),
     ...(tableName && { table: tableName }),
     ...(diet && { diet }),
     ...(diets && wheelchair && { wheelchair }),
@@ -55,7 +57,7 @@ function banquetOf(
     name: person.name,
     category: person.category,
     groupId: person.groupId,
-    guestOfId: person.guestOfId,
+    ...partyLinks(person),
     rank: person.rank,
     leads: isHead(person) || isDeputyHead(person),
     diet: needsFrom(diets?.get(person.id) ?? "").diet,
@@ -88,6 +90,7 @@ export async function tablesPageFor(actor: Actor, eventId: string, meetingId: st
     floor: {
       settings: plan.tables,
       guests: present.map((person) => marksOf(person, diets)),
+      maySetPartners: hasGuestList(access.event) && mayEditArea(actor, access.membership, "people"),
       rules: page.mayEdit
         ? {
             list: plan.constraints,

@@ -44,8 +44,8 @@ export function splitParties(
 }
 
 export function checkParties({ geometry, seats }: PlanToCheck, sitting: readonly SeatedPerson[]): SeatingFinding[] {
-  if (!sitting.some(({ person }) => person.guestOfId)) return []
   const placeOf = new Map(sitting.map((place) => [place.person, place]))
+  if (partiesOf(placeOf.keys()).length === placeOf.size) return []
   return splitParties(geometry, [...placeOf.keys()], seats).map((party) => ({
     ...warningAbout(party.flatMap((person) => placeOf.get(person) ?? [])),
     code: "party_split",

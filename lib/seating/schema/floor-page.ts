@@ -1,10 +1,9 @@
 import type { Constraint } from "./constraint"
-import type { TableFinding, TablePerson, TableSettings } from "./table"
+import type { PartyLinks, TableFinding, TablePerson, TableSettings } from "./table"
 
 /** What the floor plan shows of a guest beyond the name. `meal`, `diet` and `wheelchair` are missing for readers who may not see needs. */
-export type GuestMarks = {
+export type GuestMarks = PartyLinks & {
   readonly id: string
-  readonly guestOfId?: string
   /** The table that the guest list names. */
   readonly table?: string
   readonly meal?: string
@@ -16,6 +15,8 @@ export type GuestMarks = {
 export type FloorData = {
   readonly settings: TableSettings
   readonly guests: readonly GuestMarks[]
+  /** The user may say who is whose partner. */
+  readonly maySetPartners: boolean
   /** Null for users who may only view the plan. `seen`: the digest to save the list with. */
   readonly rules: {
     readonly list: readonly Constraint[]

@@ -53,13 +53,15 @@ export type TableSettings = z.output<typeof tableSettings>
 export const tableSettingsInput = z.object({ eventId: idInput, planId: idInput, tables: tableSettings })
 export type TableSettingsInput = z.output<typeof tableSettingsInput>
 
+/** What joins somebody to a party. Only `partiesOf` interprets it. */
+export type PartyLinks = { readonly guestOfId?: string; readonly partnerId?: string }
+
 /** A guest, as needed for arranging tables. `diet` is "" for readers who may not see needs. */
-export type TablePerson = {
+export type TablePerson = PartyLinks & {
   id: string
   name: string
   category: Category
   groupId: string | null
-  guestOfId?: string
   /** 团长 or 副团长 of a delegation. */
   leads: boolean
   rank: number | null

@@ -6,6 +6,7 @@ import { proposeChange } from "@/lib/seating/rules/change/propose"
 import { checkSeating } from "@/lib/seating/rules/check"
 import { judgeConstraints } from "@/lib/seating/rules/constraints/judge"
 import { firstTables } from "@/lib/seating/rules/first-tables"
+import { partiesOf } from "@/lib/seating/rules/parties"
 import { seatHall } from "@/lib/seating/rules/seat-hall"
 import { seatOthers } from "@/lib/seating/rules/seat-rest"
 import { tableKey } from "@/lib/seating/rules/tables/claims"
@@ -249,4 +250,20 @@ describe("seating the rest", () => {
       if (geometry.seats.length > 0) expect(placed.length).toBeGreaterThan(0)
     }
   })
+})
+
+test.each([
+  ["one-sided partners", { a: {}, b: {}, c: { partnerId: "a" } }, ["ac", "b"]],
+  ["mutual partners", { a: { partnerId: "b" }, b: { partnerId: "a" } }, ["ab"]],
+  ["a chain", { a: { partnerId: "c" }, b: { partnerId: "d" }, c: { partnerId: "b" }, d: {} }, ["abcd"]],
+  [
+    "a cycle",
+    { a: { partnerId: "b" }, b: { partnerId: "c" }, c: { partnerId: "a" }, d: { partnerId: "d" } },
+    ["abc", "d"],
+  ],
+  ["partners with guests", { g: { guestOfId: "b" }, a: { partnerId: "b" }, b: {} }, ["abg"]],
+  ["an absent host", { g: { guestOfId: "x" }, a: { partnerId: "x" }, b: { partnerId: "y" } }, ["ag", "b"]],
+])("the parties of %s", (_, links, parties) => {
+  const people = Object.entries(links).map(([id, own]) => ({ id, ...own }))
+  expect(partiesOf(people).map((members) => members.map(({ id }) => id).join(""))).toEqual(parties)
 })

@@ -115,6 +115,23 @@ test("after two drop-outs a late couple sits side by side, and nobody else moves
   expect((await read()).findings).toEqual([])
 })
 
+test("partners with their own addresses sit side by side, a split is reported, and no published plan has the link", async () => {
+  const { actor, own, addPeople, setCell, idOf, read, publish } = await dinner()
+  accepted(
+    await addPeople("Name,Email,Partner\nAl Orr,a@example.org,Bo Orr\nCy Fox,c@example.org,\nBo Orr,b@example.org,"),
+  )
+  accepted(await seatRest(actor, { ...own, anew: false }))
+  expect((await read()).findings).toEqual([])
+  accepted(await setCell("Omar Aziz", "partner", "Ann Moss"))
+  const [split, ...others] = (await read()).findings.filter(({ code }) => code === "party_split")
+  const couple = await Promise.all(["Omar Aziz", "Ann Moss"].map(idOf))
+  expect([split.participationIds.toSorted(), others]).toEqual([couple.sort(), []])
+  accepted(await seatRest(actor, { ...own, anew: true }))
+  expect((await read()).findings).toEqual([])
+  await publish()
+  expect(JSON.stringify(await db().planVersion.findMany())).not.toMatch(/partnerId/)
+})
+
 test("a substitute has the table of the person whom they replace", async () => {
   const { eventId, idOf } = await dinner()
   const id = await idOf("Omar Aziz")

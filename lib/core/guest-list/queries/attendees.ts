@@ -65,7 +65,7 @@ export async function loadAttendees(tx: Tx, eventId: string, ids?: readonly stri
     : Prisma.empty
   const [row] = await tx.$queryRaw<{ people: string }[]>`
     SELECT coalesce(json_agg(attendee), '[]')::text AS people FROM (
-      SELECT place.id, place."personId", (SELECT name FROM "Person" WHERE id = place."personId") AS name, place."isUnnamed", place."guestOfId",
+      SELECT place.id, place."personId", (SELECT name FROM "Person" WHERE id = place."personId") AS name, place."isUnnamed", place."guestOfId", place."partnerId",
         coalesce(principal."absentDays", place."absentDays") AS "absentDays", own.reply IS NOT NULL AS "hasReplied",
         ${REPLY} AS reply,
         ARRAY(SELECT json_build_object('id', id, 'questionId', "questionId", 'value', coalesce("optionId", text), 'isWaiting', "isWaiting",

@@ -18,6 +18,10 @@ export const personalCopy: PersonalCopy = {
       const [host] = own.guestOfId
         ? await db().person.findMany({ where: { participations: { some: { id: own.guestOfId } } } })
         : []
+      const partners = await db().person.findMany({
+        where: { participations: { some: { OR: [{ partnerId: id }, { partnerOf: { some: { id } } }] } } },
+        orderBy: { name: "asc" },
+      })
       lines.push(
         [
           t("copy.absentDays"),
@@ -34,6 +38,13 @@ export const personalCopy: PersonalCopy = {
           ),
         ],
         [t("columns.host"), host?.name ?? ""],
+        [
+          t("columns.partner"),
+          listed(
+            partners.map(({ name }) => name),
+            locale,
+          ),
+        ],
       )
       for (const question of own.answers.length > 0 ? await loadQuestions(db(), eventId) : [])
         lines.push([question.label, valuesText(question, valuesOf(own, question.id), t)])

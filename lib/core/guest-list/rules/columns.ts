@@ -11,6 +11,7 @@ import {
   type ReplyState,
 } from "../schema"
 import { valuesOf } from "./answers"
+import { findPartners } from "./partners"
 import { daysText, dayText, valuesText, valueText, type Words } from "./words"
 
 export type ColumnWithCells = AddedColumn & { cell(attendee: Attendee): AddedCell | null }
@@ -135,10 +136,11 @@ export function questionColumn(
   }
 }
 
-/** Whom somebody brings, and whose guest they are. */
+/** Whom somebody brings, whose guest they are, and their partner. */
 export function partyColumns(people: readonly Attendee[], { t }: Words): ColumnWithCells[] {
   const parties = groupedBy(people, ({ guestOfId }) => guestOfId)
   const names = new Map(people.map(({ id, name }) => [id, name]))
+  const partnersOf = findPartners(people)
   const cellOf = (text = ""): AddedCell | null => (text === "" ? null : { values: [text], text })
   return [
     {
@@ -160,6 +162,14 @@ export function partyColumns(people: readonly Attendee[], { t }: Words): ColumnW
       label: t("columns.host"),
       isInUse: false,
       cell: ({ guestOfId }) => cellOf(names.get(guestOfId ?? "")),
+    },
+    {
+      id: "partner",
+      label: t("columns.partner"),
+      isInUse: people.some(({ partnerId }) => names.has(partnerId ?? "")),
+      editor: "text",
+      hint: t("partnerHint"),
+      cell: ({ id }) => cellOf(partnersOf(id)[0]?.name),
     },
   ]
 }

@@ -82,6 +82,7 @@ export const STRANGER: Attendee = {
   name: "",
   isUnnamed: false,
   guestOfId: null,
+  partnerId: null,
   reply: "DECLINED",
   hasReplied: false,
   absentDays: [],

@@ -9,9 +9,10 @@ import { loadAttendees } from "../queries/attendees"
 import { matchGuests } from "../rules/guests"
 import { type AnswerCells, REPLIES, type Wanted } from "../schema"
 import { type OpenRefusal, openGuestList } from "./open"
+import { type PartnerRefusal, setPartner } from "./partners"
 import { type WriteRefusal, writeAnswers } from "./write"
 
-type Written = Outcome<{ changed: number }, OpenRefusal | WriteRefusal>
+type Written = Outcome<{ changed: number }, OpenRefusal | WriteRefusal | PartnerRefusal>
 
 /** Sets one column of the table for these people, as one change that can be undone. */
 export const setAnswerCells = (actor: Actor, { eventId, column, ...input }: AnswerCells, now: Date): Promise<Written> =>
@@ -37,6 +38,7 @@ export const setAnswerCells = (actor: Actor, { eventId, column, ...input }: Answ
       }
     }
     await keepStep(tx, actor, IMPORT_STEPS, eventId)
+    if (column === "partner") return setPartner(opened.value, ids, values.join(";").trim())
     return writeAnswers(
       opened.value,
       ids.map((id) => ({ id, ...changeOf(id) })),

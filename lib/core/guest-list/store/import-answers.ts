@@ -14,6 +14,7 @@ import { loadQuestions } from "../queries/questions"
 import { matchGuests, nameGiven } from "../rules/guests"
 import type { AnswerWrites } from "../rules/import/plan"
 import type { Answers, Wanted } from "../schema"
+import { type PartnerChange, writePartners } from "./partners"
 import { writeAnswers } from "./write"
 
 /** Adds the file's new questions and options, and gives each option the session that it names. They stay if the import is undone. */
@@ -117,11 +118,16 @@ export async function writeImportedAnswers(
     }
   })
   const written = wanted.length > 0 ? await writeAnswers(writing, wanted) : accept(null)
-  for (const [at, { partnerAt }] of people.entries())
-    if (partnerAt)
+  for (const [at, { joiningAt }] of people.entries())
+    if (joiningAt)
       await tx.participation.updateMany({
-        where: { id: { in: partnerAt.flatMap((other) => ids[other] ?? []) } },
+        where: { id: { in: joiningAt.flatMap((other) => ids[other] ?? []) } },
         data: { guestOfId: ids[at] },
       })
+  const partners = places.flatMap((place, at): PartnerChange[] => {
+    const { partner } = people[at] ?? {}
+    return partner ? [{ ...place, partnerId: ids[partner.at ?? -1] ?? partner.id, formerIds: partner.formerIds }] : []
+  })
+  if (partners.length > 0) await writePartners(writing, await loadAttendees(tx, event.id), partners)
   return written
 }

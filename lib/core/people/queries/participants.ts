@@ -60,6 +60,7 @@ async function readPeople<Field extends keyof GroupedPerson>(
     kinds: Record<string, string> | null
     options: Record<string, string[]> | null
     hosts: Record<string, string> | null
+    partners: Record<string, string> | null
     tables: Record<string, string> | null
     units: Record<string, string> | null
     endedAt: Date | null
@@ -71,13 +72,14 @@ async function readPeople<Field extends keyof GroupedPerson>(
   const [row] = await tx.$queryRaw<Row[]>`
     SELECT json_build_array(${arrays})::text AS arrays, max("endedAt") AS "endedAt",
       json_object_agg(id, host) FILTER (WHERE ${withOptions} AND host IS NOT NULL) AS hosts,
+      json_object_agg(id, partner) FILTER (WHERE ${withOptions} AND partner IS NOT NULL) AS partners,
       json_object_agg(id, "listedTable") FILTER (WHERE ${withOptions} AND "listedTable" <> '') AS tables,
       json_object_agg(id, "forUnit") FILTER (WHERE ${withOptions} AND "forUnit" <> '') AS units,
       json_object_agg(id, options) FILTER (WHERE options IS NOT NULL) AS options,
       json_object_agg(id, "entryKind") FILTER (WHERE "entryKind" IS NOT NULL) AS kinds,
       json_object_agg(id, history) FILTER (WHERE history IS NOT NULL) AS histories
     FROM (
-      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host,
+      SELECT ${columns}, past.at AS "endedAt", chosen.options, place."guestOfId" AS host, place."partnerId" AS partner,
         CASE WHEN place."standsForId" IS NULL OR place."tableName" <> '' THEN place."tableName"
           ELSE (SELECT "tableName" FROM "Participation" WHERE id = place."standsForId") END AS "listedTable",
         CASE WHEN place."standsForId" IS NULL THEN place."forUnit"
@@ -104,6 +106,9 @@ async function readPeople<Field extends keyof GroupedPerson>(
       if (row.options[person.id]) Object.assign(person, { optionIds: row.options[person.id] })
   if (row?.hosts)
     for (const person of people) if (row.hosts[person.id]) Object.assign(person, { guestOfId: row.hosts[person.id] })
+  if (row?.partners)
+    for (const person of people)
+      if (row.partners[person.id]) Object.assign(person, { partnerId: row.partners[person.id] })
   if (row?.tables)
     for (const person of people) if (row.tables[person.id]) Object.assign(person, { tableName: row.tables[person.id] })
   if (row?.units)

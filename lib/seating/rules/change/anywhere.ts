@@ -3,7 +3,7 @@ import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatGiven } from "../../schema"
 import { companySeats, giveAccessible } from "../accessible"
 import { withClosed } from "../closed-seats"
-import { partiesOf } from "../parties"
+import { partiesOf, partyIdsByMember } from "../parties"
 import { numberedTables } from "../tables/claims"
 import { seatTables } from "../tables/seat-tables"
 import { seatsByGivenRank } from "../top-table"
@@ -80,14 +80,14 @@ export function seatAnywhere(plan: SortedOut, at: Map<string, string>): void {
   )
   const { placeOf } = slotMap(geometry)
   const person = new Map(participants.map((participant) => [participant.id, participant]))
+  const partyIds = partyIdsByMember(participants)
   const taken = new Set([...at.values(), ...[...plan.holds, ...plan.reserves].map((kept) => kept.seatId)])
   const free = [...placeOf.values()].map(({ seat }) => seat).filter((seat) => !seat.accessible && !taken.has(seat.id))
   for (const id of without) {
     if (at.has(id)) continue
     const own = person.get(id)
     const sitsInZone = !byGivenRank && own?.category !== "DEPUTY"
-    const partyOf = (other: string): string => person.get(other)?.guestOfId ?? other
-    const party = new Set([...at.keys()].filter((other) => partyOf(other) === partyOf(id)))
+    const party = new Set(partyIds.get(id)?.filter((other) => at.has(other)))
     const near = [...at].flatMap(([other, seatId]): Seat[] => {
       const fellow = person.get(other)
       const seat = placeOf.get(seatId)?.seat

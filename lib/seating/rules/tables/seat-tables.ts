@@ -8,7 +8,7 @@ import { notSideBySide } from "../constraints/breaches"
 import { hallIndex } from "../constraints/hall-index"
 import { seatRulesOf } from "../constraints/seat-rules"
 import { companyOf } from "../constraints/who-where"
-import { longestRun, partiesOf } from "../parties"
+import { longestRun, partiesOf, partyIdsByMember } from "../parties"
 import { byRank } from "../stage-people"
 import { unitKey } from "./claims"
 import { type FreeRun, freeRuns, placeOfSeat, seatBesideOwn } from "./free-runs"
@@ -213,10 +213,8 @@ export function seatTables(
   sit(seatBesideOwn(index, begun, seatOf, isFree, costBeside))
 
   const runs = freeRuns(index, isFree)
-  const hasPartyMember = (id: string): boolean => {
-    const host = people.get(id)?.guestOfId ?? id
-    return [...seatOf.keys()].some((other) => (people.get(other)?.guestOfId ?? other) === host)
-  }
+  const partyIds = partyIdsByMember(people.values())
+  const hasPartyMember = (id: string): boolean => partyIds.get(id)?.some((other) => seatOf.has(other)) ?? false
   const rest = lines
     .map((line) =>
       line.ids.filter((id) => !seatOf.has(id) && (maySplit || !begun.includes(line) || !hasPartyMember(id))),

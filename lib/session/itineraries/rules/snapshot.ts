@@ -73,6 +73,7 @@ export function buildSnapshot(rows: DraftRows): PlanSnapshot {
 function withChosenRole({
   optionIds: _options,
   guestOfId: _host,
+  partnerId: _partner,
   tableName: _table,
   ...person
 }: Participant): Participant {

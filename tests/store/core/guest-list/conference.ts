@@ -91,7 +91,7 @@ export async function conference() {
         ),
       ),
     async setCell(name, label, given) {
-      const own = ["reply", "days", "guests"].includes(label)
+      const own = ["reply", "days", "guests", "partner"].includes(label)
       const [column, values] = own ? [label, [given].flat()] : Object.entries(await byIds({ [label]: given }))[0]
       return editPlan(setAnswerCells)(actor, { eventId, ids: [await idOf(name)], column, values }, NOW)
     },

@@ -39,6 +39,7 @@ const TIES = [
   // The guest list adds its own columns to the table of people.
   "absentDays",
   "guestOfId",
+  "partnerId",
   "isUnnamed",
   // The table of places has these.
   "forUnit",

@@ -6,16 +6,18 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { Attendee, Question, Reply } from "../../schema"
 import { areSame, valuesOf } from "../answers"
 import { nameGiven } from "../guests"
+import { findPartners, partnerMark } from "../partners"
 import type { AnswerColumn, EventAsks } from "./columns"
 import type { RowAnswers } from "./values"
 
 /**
- * What changes for one person. `inFile`: what the file says, for the next import. `partnerAt`: the positions of the people in the
- * file who join their party.
+ * What changes for one person. `inFile`: what the file says, for the next import. `joiningAt`: the positions of the people in the
+ * file who become their guests. `partner`: their new one by position in the file or by id, if any, and those who no longer are.
  */
 export type PersonAnswers = Pick<RowAnswers, "reply" | "absentDays" | "guests" | "answers" | "guestMeals"> & {
   readonly inFile: Record<string, string>
-  partnerAt?: readonly number[]
+  joiningAt?: readonly number[]
+  partner?: { readonly at?: number; readonly id?: string; readonly formerIds: readonly string[] }
 }
 
 export type Stored = { readonly attendees: readonly Attendee[]; readonly imported: ReadonlyMap<string, Imported> }
@@ -57,6 +59,7 @@ export function compareAnswers(
   const brought = groupedBy(people.keys(), (at) => rowOf(hostNamedIn(people[at] as PlannedPerson, rows[at]))[0])
   const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
   const tickets = columns.find(({ use }) => use === "days")
+  const partnersOf = findPartners(attendees)
   const inParty = new Set<number>()
   return rows.map((row, at) => {
     const { write, shown } = people[at] as PlannedPerson
@@ -112,10 +115,13 @@ export function compareAnswers(
       )
     })
     for (const other of joining) inParty.add(other).add(at)
-    if (joining.length > 0) found.partnerAt = joining
+    if (joining.length > 0) found.joiningAt = joining
     const party = (parties.get(before?.id ?? "") ?? []).map(nameGiven)
+    const isPartner = (name: string): boolean =>
+      earlier.partner === partnerMark(name) || partnersOf(before?.id ?? "").some((other) => other.name === name)
     const names = (row.guests ?? []).filter(
-      (name) => party.includes(name) || name === "" || !(rowsNamed.has(name) || listedNames.has(name)),
+      (name) =>
+        party.includes(name) || name === "" || !(rowsNamed.has(name) || listedNames.has(name) || isPartner(name)),
     )
     const marked = (own: readonly string[]): string[] => own.map((name, nth) => name || `+${nth + 1}`)
     const ofGuests = { label: word("columns.guests"), from: marked(party).join("; "), to: marked(names).join("; ") }

@@ -8,6 +8,7 @@ import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { NO, type QuestionKind, YES } from "../../schema"
 import { type AnswerColumn, type EventAsks, readColumns } from "./columns"
 import { compareAnswers, type PersonAnswers, type Stored } from "./compare"
+import { comparePartners, withListedSpellings } from "./partners"
 import { type RowAnswers, ValueReader } from "./values"
 
 /** `labels`: the options that the file uses. `id`: the event has the question already. */
@@ -107,7 +108,13 @@ export class AnswerImport {
 
   /** Finds what the file changes, and adds that to the preview. */
   compare(people: readonly PlannedPerson[], stored: Stored): void {
-    this.#people = compareAnswers({ rows: this.#latest(people), people, columns: this.#columns }, stored, this.event)
+    const rows = withListedSpellings(this.#latest(people), people, stored.attendees)
+    this.#people = compareAnswers({ rows, people, columns: this.#columns }, stored, this.event)
+    // An export's column of guests says nothing about partners.
+    const mayClear = this.#columns.some(
+      ({ use, heading }) => use === "guests" && !this.event.ownHeadings.guests.includes(heading),
+    )
+    comparePartners({ rows, people, mayClear }, stored, this.#people)
   }
 
   writes(): AnswerWrites {

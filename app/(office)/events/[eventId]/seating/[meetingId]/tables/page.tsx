@@ -9,6 +9,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { tablesPageFor } from "@/lib/seating/queries/tables"
 import { sentPlan } from "@/lib/seating/rules/sent-plan"
 import { turnSeatsAction } from "../../../history/actions"
+import { setAnswersAction } from "../../../people/actions"
 import {
   clearAction,
   copyAction,
@@ -75,6 +76,7 @@ export default async function FloorPlanPage({ params, searchParams }: Props) {
         uploadPicture: uploadFloorPictureAction,
         seatRest: seatRestAction,
         saveTables: saveTablesAction,
+        setAnswers: setAnswersAction,
         saveRules: setConstraintsAction,
       }}
     />
