@@ -119,7 +119,14 @@ export const Chairs = memo(function Chairs(props: Props): ReactElement {
         const who = guest?.shownName ?? words.t(seat.blocked ? "outOfUse" : "empty")
         return (
           // biome-ignore lint/a11y/useSemanticElements: SVG has no button
-          <g key={seat.id} role="button" tabIndex={isOpen ? 0 : -1} data-seat={seat.id} data-person={guest?.id}>
+          <g
+            key={seat.id}
+            role="button"
+            tabIndex={isOpen ? 0 : -1}
+            data-seat={seat.id}
+            data-person={guest?.id}
+            textDecoration={guest?.attends === false ? "line-through" : undefined}
+          >
             <title>{words.t("chair", { seat: words.seat(seat), who })}</title>
             <circle
               className="floor-ring"

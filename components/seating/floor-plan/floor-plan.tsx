@@ -4,6 +4,7 @@ import { type ReactElement, useEffect, useLayoutEffect, useRef } from "react"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { OtherHall } from "@/components/seating/seat-editor/editor-strips"
 import { useSeatingWords } from "@/components/seating/seat-editor/use-words"
+import { ActionButton } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
 import { PendingBar } from "@/components/ui/pending-bar"
@@ -34,6 +35,17 @@ function Notes({ floor }: { floor: Floor }): ReactElement {
       {live.present || live.news ? (
         <p role="status" className={STRIP}>
           {live.news || seating("live.present", { name: live.present ?? "" })}
+        </p>
+      ) : null}
+      {floor.isOpen && floor.mayEdit ? (
+        <p className={STRIP}>
+          {t("nobody")}
+          <ActionButton
+            size="sm"
+            label={t("inviteAll")}
+            action={floor.actions.assignEverybody}
+            input={{ eventId: floor.eventId, meetingId: floor.meetingId }}
+          />
         </p>
       ) : null}
       {plan.hallFrom ? <p className={STRIP}>{t("shared", { title: plan.hallFrom.title })}</p> : null}

@@ -7,7 +7,7 @@ import { useAction } from "@/components/ui/use-action"
 import { hasSeats, isTable } from "@/lib/core/venues/rules/floor-plan/objects"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
-import { FormDialog } from "./form-dialog"
+import { FieldsDialog } from "./fields-dialog"
 import { holderId } from "./holder"
 import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
@@ -37,7 +37,7 @@ export function MoveDialog({ floor, commands, id }: Props): ReactElement {
     if (commands.place(fields.has("party") ? party : [id], seatId === "" ? { tableId } : { seatId })) floor.open(null)
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("move.title", { name: floor.guests.get(id)?.shownName ?? "" })}
       confirm={t("move.confirm")}
       disabled={tables.length === 0}
@@ -65,7 +65,7 @@ export function MoveDialog({ floor, commands, id }: Props): ReactElement {
       {others.length > 0 ? (
         <CheckField name="party" defaultChecked label={t("move.with", { names: words.names(others) })} />
       ) : null}
-    </FormDialog>
+    </FieldsDialog>
   )
 }
 
@@ -78,7 +78,7 @@ export function FillDialog({ floor, commands, id }: Props): ReactElement {
     if (commands.place(commands.partyOf(chosen), { seatId: id })) floor.open(null)
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={seat(floor.chairOf.get(id))}
       confirm={t("move.confirm")}
       disabled={chosen === ""}
@@ -91,73 +91,7 @@ export function FillDialog({ floor, commands, id }: Props): ReactElement {
         value={[chosen]}
         onChange={([person]) => setChosen(person?.id ?? "")}
       />
-    </FormDialog>
-  )
-}
-
-/** Records that a guest, and perhaps their party, does not come to this session. Their seats are left empty. */
-export function AbsentDialog({ floor, commands, id, whole }: Props & { whole: WholeChange }): ReactElement {
-  const { t } = useFloorWords()
-  const close = (): void => floor.open(null)
-  const apply = useAction(floor.actions.apply, { done: t("absent.done"), onDone: close })
-  const party = commands.partyOf(id).filter((member) => floor.placeOf.has(member))
-  const [absent, setAbsent] = useState([id])
-  const shown = absent.map((participationId) => ({
-    participationId,
-    from: floor.placeOf.get(participationId)?.seatId ?? null,
-    to: null,
-  }))
-  return (
-    <FormDialog
-      title={t("absent.title")}
-      lead={t("absent.lead", { title: floor.title })}
-      confirm={t("absent.confirm")}
-      busy={apply.busy}
-      disabled={absent.length === 0}
-      onClose={close}
-      onSubmit={() => whole(() => apply.run({ ...floor.target, change: { absent }, method: "leaveGap", shown }))}
-    >
-      {party.map((member) => (
-        <CheckField
-          key={member}
-          label={floor.guests.get(member)?.shownName}
-          checked={absent.includes(member)}
-          onChange={({ target }) =>
-            setAbsent(target.checked ? [...absent, member] : absent.filter((other) => other !== member))
-          }
-        />
-      ))}
-    </FormDialog>
-  )
-}
-
-/** Sets or clears the partner of the guest `id` in the guest list. Nobody is moved. */
-export function PartnerDialog({ floor, id }: Omit<Props, "commands">): ReactElement {
-  const { t } = useFloorWords()
-  const close = (): void => floor.open(null)
-  const save = useAction(floor.actions.setAnswers, { done: t("partner.done"), onDone: close })
-  const own = floor.guests.get(id)
-  const others = [...floor.guests.values()].filter((guest) => guest.id !== id)
-  const stored = own?.partnerId ?? others.find(({ partnerId }) => partnerId === id)?.id ?? ""
-  const [chosen, setChosen] = useState(stored)
-  const absent = stored === "" || floor.guests.has(stored) ? [] : [{ id: stored, name: t("partner.absent") }]
-  return (
-    <FormDialog
-      title={t("partner.title", { name: own?.shownName ?? "" })}
-      lead={t("partner.lead")}
-      confirm={t("save")}
-      busy={save.busy}
-      onClose={close}
-      onSubmit={() => save.run({ eventId: floor.eventId, ids: [id], column: "partner", values: [chosen] })}
-    >
-      <Picker
-        label={t("partner.who")}
-        empty={t("partner.nobody")}
-        from={[...others.map(personCandidate), ...absent]}
-        value={[chosen]}
-        onChange={([person]) => setChosen(person?.id ?? "")}
-      />
-    </FormDialog>
+    </FieldsDialog>
   )
 }
 
@@ -192,7 +126,7 @@ export function ReserveDialog({ floor, id, whole }: Omit<Props, "commands"> & { 
     whole(() => save.run({ ...floor.target, tables: { ...settings, reserved } }))
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("reserve.title", { table: table ? words.object(table) : "" })}
       lead={t("reserve.lead")}
       confirm={t("save")}
@@ -213,6 +147,6 @@ export function ReserveDialog({ floor, id, whole }: Omit<Props, "commands"> & { 
           </option>
         ))}
       </SelectField>
-    </FormDialog>
+    </FieldsDialog>
   )
 }

@@ -11,7 +11,7 @@ import { hasSeats } from "@/lib/core/venues/rules/floor-plan/objects"
 import { type FloorObject, MAX_CHAIRS, MAX_FLOOR_SIDE, MAX_TABLES } from "@/lib/core/venues/schema/floor-plan"
 import { MAX_OBJECT_NAME } from "@/lib/core/venues/schema/hall-parts"
 import { type LayoutSource, MAX_PICTURE_MB } from "@/lib/seating/schema/layout"
-import { FormDialog, NumberField, numberIn } from "./form-dialog"
+import { FieldsDialog, NumberField, numberIn } from "./fields-dialog"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
 import type { WholeChange } from "./whole-change"
@@ -38,7 +38,7 @@ export function StartDialog({ floor, whole }: Props): ReactElement {
     return kind === "room" ? { kind } : { kind: "named", id: kind }
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("start.title")}
       lead={t("start.lead")}
       confirm={t("start.confirm")}
@@ -72,7 +72,7 @@ export function StartDialog({ floor, whole }: Props): ReactElement {
         </div>
       ) : null}
       {floor.seats.length > 0 ? <Callout tone="amber">{t("start.warning")}</Callout> : null}
-    </FormDialog>
+    </FieldsDialog>
   )
 }
 
@@ -84,7 +84,7 @@ export function SaveDialog({ floor }: Pick<Props, "floor">): ReactElement {
   const [name, setName] = useState("")
   const isTaken = floor.data.layouts.named.some((layout) => layout.name === name.trim())
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("keep.title")}
       lead={t("keep.lead")}
       confirm={t(isTaken ? "keep.replace" : "save")}
@@ -99,7 +99,7 @@ export function SaveDialog({ floor }: Pick<Props, "floor">): ReactElement {
         value={name}
         onChange={({ target }) => setName(target.value)}
       />
-    </FormDialog>
+    </FieldsDialog>
   )
 }
 
@@ -122,7 +122,7 @@ export function RoomDialog({ floor, whole }: Props): ReactElement {
     close()
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("room.title")}
       lead={t("units")}
       confirm={t("save")}
@@ -159,7 +159,7 @@ export function RoomDialog({ floor, whole }: Props): ReactElement {
           </Button>
         </>
       ) : null}
-    </FormDialog>
+    </FieldsDialog>
   )
 }
 
@@ -180,7 +180,7 @@ export function DetailsDialog({ floor, object }: { floor: Floor; object: FloorOb
     floor.open(null)
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={words.object(object)}
       lead={t("units")}
       confirm={t("save")}
@@ -206,6 +206,6 @@ export function DetailsDialog({ floor, object }: { floor: Floor; object: FloorOb
           <NumberField label={t("details.angle")} name="angle" value={object.angle} min={0} max={360} />
         )}
       </div>
-    </FormDialog>
+    </FieldsDialog>
   )
 }

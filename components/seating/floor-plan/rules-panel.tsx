@@ -9,7 +9,7 @@ import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import type { Constraint } from "@/lib/seating/schema/constraint"
-import { FormDialog } from "./form-dialog"
+import { FieldsDialog } from "./fields-dialog"
 import { newKey } from "./holder"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
@@ -98,7 +98,7 @@ export function RuleDialog({ floor, id }: { floor: Floor; id: string | undefined
     })
   }
   return (
-    <FormDialog
+    <FieldsDialog
       title={t("rules.add")}
       lead={t("rules.lead")}
       confirm={t("rules.save")}
@@ -127,6 +127,6 @@ export function RuleDialog({ floor, id }: { floor: Floor; id: string | undefined
           <option value="wish">{t("rules.wish")}</option>
         </SelectField>
       </div>
-    </FormDialog>
+    </FieldsDialog>
   )
 }

@@ -9,9 +9,11 @@ import { TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { matchesKey } from "@/lib/core/names/rules/search"
 import { groupColour } from "@/lib/core/venues/rules/group-colours"
+import { MAX_OBJECT_NAME } from "@/lib/core/venues/schema/hall-parts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { messageWith, plainValues } from "@/lib/kernel/sentence"
 import { wordValues } from "@/lib/seating/rules/word-values"
+import type { SeatingFinding } from "@/lib/seating/schema"
 import { RulesPanel } from "./rules-panel"
 import type { Selection } from "./types"
 import type { Floor } from "./use-floor"
@@ -108,6 +110,25 @@ function WaitingList({ floor }: { floor: Floor }): ReactElement | null {
   )
 }
 
+/** Offers to give a name from the list to the unnamed table at which all of its people sit. */
+function NameTable({ floor, finding }: { floor: Floor; finding: SeatingFinding | undefined }): ReactElement | null {
+  const { t } = useFloorWords()
+  if (finding?.code !== "listed_table_missing" || !floor.mayDraw) return null
+  const [id, ...others] = new Set(finding.seatIds.map((seatId) => floor.chairOf.get(seatId)?.table))
+  const table = others.length === 0 ? floor.objectOf.get(id ?? "") : undefined
+  if (table?.name !== "") return null
+  const name = finding.table.slice(0, MAX_OBJECT_NAME)
+  return (
+    <button
+      type="button"
+      className={classNames(LINE, "bg-transparent pl-8 text-blue")}
+      onClick={() => floor.edit({ op: "rename", id: table.id, name })}
+    >
+      {t("problems.nameTable", { label: table.label, name })}
+    </button>
+  )
+}
+
 function Problems({ floor }: { floor: Floor }): ReactElement | null {
   const { t, object } = useFloorWords()
   const { finding: say } = useSeatingWords()
@@ -115,11 +136,12 @@ function Problems({ floor }: { floor: Floor }): ReactElement | null {
   const locale = useLocale()
   const free = floor.geometry.seats.filter(({ id, blocked }) => !blocked && !floor.guestAt.has(id)).length
   const overlapping = floor.objects.filter(({ id }) => floor.overlaps.has(id))
-  const problems: { text: string; shows?: Selection }[] = [
+  const problems: { text: string; shows?: Selection; finding?: SeatingFinding }[] = [
     ...(floor.waiting.length > free ? [{ text: t("problems.chairs", { count: floor.waiting.length - free }) }] : []),
     ...floor.plan.findings
       .filter(({ code }) => code !== "without_seat" && code !== "other_hall")
       .map((finding) => ({
+        finding,
         text: say(finding),
         shows: finding.participationIds[0] ? { kind: "person" as const, id: finding.participationIds[0] } : null,
       })),
@@ -135,7 +157,7 @@ function Problems({ floor }: { floor: Floor }): ReactElement | null {
   return (
     <Panel title={t("problems.title")} aside={problems.length}>
       <ul className={LIST} style={{ maxHeight: "30vh" }}>
-        {problems.map(({ text, shows = null }, at) => (
+        {problems.map(({ text, shows = null, finding }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: problems have no identity of their own
           <li key={at}>
             <button type="button" className={classNames(LINE, "bg-transparent")} onClick={() => floor.select(shows)}>
@@ -144,6 +166,7 @@ function Problems({ floor }: { floor: Floor }): ReactElement | null {
               </span>
               {text}
             </button>
+            <NameTable {...{ floor, finding }} />
           </li>
         ))}
       </ul>

@@ -6,7 +6,7 @@ import type { answerCellsInput } from "@/lib/core/guest-list/schema"
 import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SentPlan } from "@/lib/seating/rules/sent-plan"
-import type { StepDone } from "@/lib/seating/schema"
+import type { createPlanInput, StepDone } from "@/lib/seating/schema"
 import type { constraintsInput } from "@/lib/seating/schema/constraint"
 import type { FloorData } from "@/lib/seating/schema/floor-page"
 import type { editLayoutInput, floorPictureInput, saveLayoutInput, startLayoutInput } from "@/lib/seating/schema/layout"
@@ -24,12 +24,16 @@ type FloorActions = Pick<SeatingActions, "move" | "lock" | "turn" | "clear" | "c
     seatRest: ServerAction<typeof seatRestInput, StepDone & { seated: number; unseated: number }>
     saveTables: ServerAction<typeof tableSettingsInput, StepDone>
     setAnswers: ServerAction<typeof answerCellsInput>
+    assignEverybody: ServerAction<typeof createPlanInput>
     saveRules: ServerAction<typeof constraintsInput>
   }
 
 export type FloorPlanProps = {
   eventId: string
+  meetingId: string
   title: string
+  /** Nobody is assigned to the session, which is open to all. */
+  isOpen: boolean
   sent: SentPlan
   data: FloorData
   mayEdit: boolean

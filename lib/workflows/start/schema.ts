@@ -3,6 +3,7 @@ import { createAccountInput } from "@/lib/core/accounts/schema"
 import { createBodyInput } from "@/lib/core/directory/schema/inputs"
 import { eventSettings, idInput, newEventInput, oneEventInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { createMeetingInput } from "@/lib/core/meetings/schema"
 import { officeSettings } from "@/lib/core/office/schema"
 import { participantInput } from "@/lib/core/people/schema"
 import { venueInput } from "@/lib/core/venues/schema"
@@ -76,3 +77,9 @@ export type SeatsInput = z.output<typeof seatsInput>
 
 export const sessionInput = newEventInput.extend({ venue: venueInput.omit({ id: true }).optional() })
 export type SessionInput = z.output<typeof sessionInput>
+
+/** A dinner for everybody, in the room with `roomId` or else in a new one. */
+export const dinnerInput = createMeetingInput
+  .pick({ eventId: true, title: true, day: true, from: true, to: true })
+  .extend({ roomId: z.union([idInput, z.literal("")]).default(""), roomName: z.string().trim().max(60).default("") })
+export type DinnerInput = z.output<typeof dinnerInput>

@@ -139,9 +139,10 @@ test("on a phone a guest is moved by the menu, and one who drops out frees only 
   const before = await seats()
   await saved(page, () => choose(page, headMenu(page, "Add"), "Round table"))
   await pressButton(page, "Table lists")
-  const line = page.locator("ol [data-person]").nth(12)
-  const id = await line.getAttribute("data-person")
-  await line.tap()
+  const [{ id }] = await rows(
+    `select p.id from "Participation" p join "Person" q on q.id = p."personId" where q.name = 'George Davies'`,
+  )
+  await page.locator(`ol [data-person="${id}"]`).tap()
   await lookAt(page, "floor-plan-phone")
   await bar(page).getByRole("button", { name: "Move…" }).tap()
   await saved(page, () => page.getByRole("dialog").getByRole("button", { name: "Seat", exact: true }).tap())
@@ -151,6 +152,6 @@ test("on a phone a guest is moved by the menu, and one who drops out frees only 
   await pressButton(page, "Free their seats")
   await seeText(page, "Their seats are free.")
   moved.delete(id)
-  expect(await seats()).toEqual(moved)
+  await expect.poll(seats).toEqual(moved)
   expect(await page.getByText("Without a seat").count()).toBe(0)
 })

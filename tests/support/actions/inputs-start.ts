@@ -33,5 +33,6 @@ export const startInputs: Record<string, Trial> = {
   addStaffAction: { input: { eventId, name: "陶慧", phone: "" } },
   nameOwnersAction: { input: { eventId, owners: [{ area: "cards", ownerId: staffId }] } },
   createCheckerAction: { input: { eventId, loginName: "checker2", displayName: "陈国平" } },
+  addDinnerAction: { input: { eventId, title: "晚宴", roomName: "宴会厅（新）" } },
   seatMeetingsAction: { input: { eventId } },
 }

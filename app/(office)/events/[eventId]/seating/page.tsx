@@ -3,12 +3,14 @@ import { getLocale, getTranslations } from "next-intl/server"
 import type { ReactElement } from "react"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { LinkButton } from "@/components/ui/button"
+import { type ButtonTone, LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import { roomsFor } from "@/lib/core/venues/queries/rooms"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
@@ -16,6 +18,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
 import { UnmatchedWarning } from "../schedule/unmatched-warning"
 import { seatEverybodyAction } from "./actions"
+import { AddDinner } from "./add-dinner"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("seating"))("title") }
@@ -62,32 +65,45 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
   const states = [...found.states, ...undrawn].sort(
     (a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE),
   )
+  const isCongress = eventTraits(found.event).followsCongressRules
+  const rooms = (await roomsFor(actor)).map((room) => ({ id: room.id, title: roomTitle(room) }))
+  const days = { first: found.event.startsOn, last: found.event.endsOn }
+  const addDinner = (tone?: ButtonTone): ReactElement | null =>
+    found.mayEdit && !isCongress ? <AddDinner {...{ eventId, days, rooms, tone }} /> : null
   return (
     <>
       <PageHead
         title={t("title")}
         lead={t("lead")}
         actions={
-          eventTraits(found.event).followsCongressRules ? (
+          isCongress ? (
             <>
               <LinkButton href={`/events/${eventId}/seating/rotation`}>{t("tabs.rotation")}</LinkButton>
               <LinkButton href={`/events/${eventId}/seating/orders`}>{orders("title")}</LinkButton>
             </>
-          ) : found.mayEdit && count > 0 ? (
-            <ActionButton
-              label={t("seatEverybody", { count })}
-              tone="primary"
-              action={seatEverybodyAction}
-              input={{ eventId }}
-            />
-          ) : undefined
+          ) : (
+            <>
+              {states.length > 0 ? addDinner() : null}
+              {found.mayEdit && count > 0 ? (
+                <ActionButton
+                  label={t("seatEverybody", { count })}
+                  tone="primary"
+                  action={seatEverybodyAction}
+                  input={{ eventId }}
+                />
+              ) : null}
+            </>
+          )
         }
       />
       <UnmatchedWarning eventId={eventId} />
       <Panel className="!overflow-visible">
         {states.length === 0 ? (
-          <EmptyState title={t("empty.title")} action={<LinkButton href="/venues">{t("empty.action")}</LinkButton>}>
-            {t("empty.text")}
+          <EmptyState
+            title={t("empty.title")}
+            action={addDinner("primary") ?? <LinkButton href="/venues">{t("empty.action")}</LinkButton>}
+          >
+            {t(isCongress ? "empty.text" : "empty.dinner")}
           </EmptyState>
         ) : (
           <ul className="m-0 list-none p-0">

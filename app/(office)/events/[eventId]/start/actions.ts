@@ -11,6 +11,7 @@ import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
   checkerInput,
+  dinnerInput,
   hallFileInput,
   headsInput,
   ordinalInput,
@@ -19,6 +20,7 @@ import {
   seatsInput,
   staffInput,
 } from "@/lib/workflows/start/schema"
+import { addDinner } from "@/lib/workflows/start/store/dinner"
 import { placeHall } from "@/lib/workflows/start/store/hall"
 import { nameOwners } from "@/lib/workflows/start/store/owners"
 import { addStaff, createChecker, nameHeads } from "@/lib/workflows/start/store/people"
@@ -42,6 +44,7 @@ export const saveOrdinalAction = formAction("start.ordinal", ordinalInput, editP
 export const nameHeadsAction = formAction("start.heads", headsInput, editPlan(nameHeads), refresh)
 export const addStaffAction = formAction("start.staff", staffInput, editPlan(addStaff), refresh)
 export const createCheckerAction = formAction("start.checker", checkerInput, createChecker, refresh)
+export const addDinnerAction = formAction("start.dinner", dinnerInput, editPlan(addDinner))
 export const seatMeetingsAction = formAction("start.seats", seatsInput, seat, refresh)
 
 export const nameOwnersAction = formAction(

@@ -4,6 +4,7 @@ import { FloorPlan } from "@/components/seating/floor-plan/floor-plan"
 import { PrintChartLink } from "@/components/seating/seat-map/print-chart-link"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { mealsFor } from "@/lib/core/guest-list/queries/meals"
+import { isOpenSession } from "@/lib/core/meetings/rules/open-session"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { tablesPageFor } from "@/lib/seating/queries/tables"
@@ -20,6 +21,7 @@ import {
   rehallAction,
   saveLayoutAction,
   saveTablesAction,
+  seatEverybodyAction,
   seatRestAction,
   startLayoutAction,
   uploadFloorPictureAction,
@@ -49,6 +51,8 @@ export default async function FloorPlanPage({ params, searchParams }: Props) {
   return (
     <FloorPlan
       eventId={eventId}
+      meetingId={meetingId}
+      isOpen={isOpenSession(meeting, eventTraits(page.event))}
       title={meeting.title}
       sent={sentPlan(plan)}
       data={{ ...floor, guests }}
@@ -77,6 +81,7 @@ export default async function FloorPlanPage({ params, searchParams }: Props) {
         seatRest: seatRestAction,
         saveTables: saveTablesAction,
         setAnswers: setAnswersAction,
+        assignEverybody: seatEverybodyAction,
         saveRules: setConstraintsAction,
       }}
     />

@@ -17,8 +17,17 @@ type Props = {
   children: ReactNode
 }
 
-/** A dialog that is one form: Enter confirms it, and invalid fields stop it. */
-export function FormDialog({ title, lead, confirm, busy, disabled, onClose, onSubmit, children }: Props): ReactElement {
+/** A dialog whose fields go to the page rather than straight to a server action. Enter confirms it, and invalid fields stop it. */
+export function FieldsDialog({
+  title,
+  lead,
+  confirm,
+  busy,
+  disabled,
+  onClose,
+  onSubmit,
+  children,
+}: Props): ReactElement {
   const t = useTranslations("shell")
   const id = useId()
   const footer = (
