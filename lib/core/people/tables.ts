@@ -64,6 +64,7 @@ export const peopleTables = {
       executiveGroup: label(),
       listNumber: whole,
       tableName: prose(),
+      honorific: personal(),
       diet: personal(),
       accessNeeds: personal(),
       wheelchair: personal(flag.schema),

@@ -6,6 +6,7 @@ const OF_EVENTS = [
   "presidiumDuty",
   "executiveGroup",
   "tableName",
+  "honorific",
   "diet",
   "accessNeeds",
   "wheelchair",

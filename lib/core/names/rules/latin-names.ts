@@ -3,6 +3,9 @@ import { folded } from "./folded"
 
 const TITLE =
   /^(?:mr|mrs|ms|miss|mx|dr|prof|professor|sir|dame|lord|lady|baroness|the|rt|hon|revd?|reverend|fr|rabbi|cllr|councillor|senator|judge|capt|col|herr|frau|mme)\.?$/i
+/** These are no sure sign of a title inside a name, because some are also names. */
+const FURTHER_TITLE =
+  /^(?:master|madame?|baron|earl|count|countess|viscount|viscountess|duke|duchess|prince|princess|hrh|he|his|her|honour|excellency|right|very|most|honourable|canon|bishop|father|sister|imam|sheikh|doctor|lt|maj|major|gen|brig|cdr|sgt|captain|colonel|admiral|先生|女士|小姐|夫人|博士|教授)$/i
 /** Degrees and honours count only in their usual capitals, because Ma and Obe are surnames. */
 const SUFFIX =
   /^(?:[JS]n?r|II|III|IV|Esq|PhD|DPhil|MD|MBA|[BM]Sc|[OMCKD]BE|[KQ]C|MP|MEP|JP|FRS|FR?SA|CPA|LL[BMD]|RN|MPH|EdD)$/
@@ -13,6 +16,9 @@ const SKIPS_PARTICLES: readonly string[] = ["NL", "DE", "AT", "ES", "PT", "BR", 
 
 export const skipsParticles = (): boolean => SKIPS_PARTICLES.includes(officeProfile().country)
 export const isTitle = (word: string): boolean => TITLE.test(word)
+/** True for a whole form of address, such as "The Rt Hon", "Lt Col" or 女士, and false for "Professor of Law". */
+export const isHonorific = (text: string): boolean =>
+  text.split(/[\s.]+/).every((word, at) => (word === "" && at > 0) || isTitle(word) || FURTHER_TITLE.test(word))
 export const isSuffix = (word: string): boolean => SUFFIX.test(word.replaceAll(".", ""))
 export const isParticle = (word: string): boolean => PARTICLE.test(word)
 

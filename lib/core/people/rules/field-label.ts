@@ -18,7 +18,7 @@ export const fieldLabel = (field: Labelled, assembly: Assembly, t: Words): strin
   labelOutsideCongress(field, assembly, t) ?? t(`fields.${field}`)
 
 /**
- * The fields that this kind of event shows. Those of the presidium outside a congress, and written access needs and the table inside one, show
+ * The fields that this kind of event shows. Those of the presidium outside a congress, and access needs, table and honorific inside one, show
  * only if they are `inUse`: somebody has a value.
  */
 export function fieldsShown<Field extends string>(
@@ -30,7 +30,7 @@ export function fieldsShown<Field extends string>(
   return fields.filter((field) => {
     if (field === "sex" || field === "ethnicity") return recordsEthnicity
     if (inUse.includes(field)) return true
-    return field === "accessNeeds" || field === "tableName"
+    return field === "accessNeeds" || field === "tableName" || field === "honorific"
       ? !followsCongressRules
       : hasPresidium || !OF_PRESIDIUM.includes(field)
   })

@@ -11,6 +11,7 @@ export const NAME_LIMIT = 50
 const TEXT_LIMIT = 200
 /** As long as the name of a table on a floor plan. */
 const TABLE_NAME_LIMIT = 40
+const HONORIFIC_LIMIT = 40
 const NEEDS_LIMIT = 1000
 
 type Field = {
@@ -190,6 +191,14 @@ export const FIELDS = {
     bulk: true,
     width: 16,
     input: z.string().trim().max(TABLE_NAME_LIMIT).optional(),
+  },
+  /** Dr, Lady, 女士: how this event's stationery addresses them. Older clients do not send it. */
+  honorific: {
+    ...line(HONORIFIC_LIMIT),
+    owner: "participation",
+    open: true,
+    width: 10,
+    input: z.string().trim().max(HONORIFIC_LIMIT).optional(),
   },
   /** A code, or free text. */
   diet: { ...line(NEEDS_LIMIT), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },

@@ -165,6 +165,19 @@ async function writeSaid(tx: Tx, people: readonly PlaceWrite[]): Promise<void> {
       WHERE p.id = v.id AND (NOT p.imported @> v.said OR v."listNumber" IS NOT NULL OR v."keptColumns" IS NOT NULL)`
 }
 
+/** Sorts people by the surnames of the file. A spelling that is stored already stays, because the office may have chosen it. */
+async function writeSpellings(
+  tx: Tx,
+  eventId: string,
+  spellings: readonly (readonly [id: string, spelling: string])[],
+): Promise<void> {
+  if (spellings.length > 0)
+    await tx.$executeRaw`
+      UPDATE "Event" SET settings = jsonb_set(settings, '{sortAs}',
+        ${JSON.stringify(Object.fromEntries(spellings))}::jsonb || coalesce(settings -> 'sortAs', '{}'))
+      WHERE id = ${eventId}`
+}
+
 /** Writes a plan in the caller's transaction. Returns the participation ids of its people, in their order. */
 export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: EventWrites): Promise<string[]> {
   const groups = await writeGroups(tx, eventId, plan)
@@ -181,5 +194,11 @@ export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: E
   const returning = returningIn(onList).map(({ id }) => id)
   if (returning.length > 0) await tx.participation.updateMany({ where: { id: { in: returning } }, data: ON_LIST })
   const added = created.values()
-  return plan.people.map(({ listed }) => listed?.id ?? added.next().value ?? "")
+  const ids = plan.people.map(({ listed }) => listed?.id ?? added.next().value ?? "")
+  await writeSpellings(
+    tx,
+    eventId,
+    plan.people.flatMap(({ sortAs }, at) => (sortAs ? [[ids[at] ?? "", sortAs] as const] : [])),
+  )
+  return ids
 }

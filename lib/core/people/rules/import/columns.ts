@@ -4,7 +4,7 @@ import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
-import { isTitle } from "@/lib/core/names/rules/latin-names"
+import { isHonorific, isTitle } from "@/lib/core/names/rules/latin-names"
 import { clauses } from "@/lib/kernel/listed"
 import { officeLocale } from "@/lib/kernel/office-profile"
 import { FIELDS, type FieldName, GROUP_ROLES } from "../../schema/fields"
@@ -55,6 +55,18 @@ const posts = perName(
   ),
   true,
 )
+
+const anyHonorific = words(FIELDS.honorific.limit)
+/** Only a column that says so takes any text. Under "Title", a job title is kept as written and is not printed. */
+const honorific: Kind<string> = {
+  holds: "Dr, Lady, Sir and the like",
+  fits: (cell) => cell.length <= FIELDS.honorific.limit,
+  read(at) {
+    if (/honorific|courtesy|尊称/i.test(at.heading) || isHonorific(at.text)) return anyHonorific.read(at)
+    at.keep?.(at.heading, at.text)
+    return undefined
+  },
+}
 
 /** As an exported list writes them. */
 const ROLE_WORDS = { HEAD: /^(?:正职|head)$/i, DEPUTY_HEAD: /^(?:副职|deputy head)$/i, MEMBER: /^(?:否|no)$/i }
@@ -209,6 +221,7 @@ export const PEOPLE_COLUMNS = {
       "桌号|桌次|桌名|餐桌|餐桌号|用餐桌号|晚宴桌号|Table|Table number|Table no.|Table #|Table name|Dinner table|Table assignment|Assigned table",
     kind: label(FIELDS.tableName.limit),
   },
+  honorific: { headings: "尊称|Honorific|Courtesy title", kind: honorific },
   diet: {
     headings:
       "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",

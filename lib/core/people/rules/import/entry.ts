@@ -17,7 +17,7 @@ import { type Complain, NO_NAME, type ReadName, readEthnicity, readName, readNee
 import type { PersonRow } from "./columns"
 import { dutyBehind, dutyNamed } from "./duty"
 import { headingOf } from "./headings"
-import { joinNameParts } from "./name-parts"
+import { joinNameParts, spellingBySurname } from "./name-parts"
 import type { UnitContact } from "./placeholder-text"
 import { kindOfWord } from "./words"
 import { joinNeeds, needsWrittenIn } from "./written-needs"
@@ -36,6 +36,8 @@ export type Entry = {
   readonly secondPost: string
   /** The file says that they do not come. */
   readonly isAway: boolean
+  /** "García Álvarez, José", if the file gives a surname that the name alone would not be sorted by. */
+  readonly sortAs?: string
   /** A remark or an extra column gives their diet in words. */
   namesDiet?: boolean
   /** Set for a place that a unit holds without a name: the contact that is written beside it. */
@@ -168,6 +170,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
     rank: cells.rank?.[at] ?? null,
     executiveGroup: cells.executiveGroup ?? "",
     tableName: cells.tableName ?? "",
+    honorific: cells.honorific ?? "",
     diet: allOf("diet") || dietInRemark(remark),
     accessNeeds,
     wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
@@ -191,7 +194,8 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const beside = phrases([isMarked ? annotation : "", ...overruled.map((text) => text || "")], "zh-CN")
   const kept = beside === "" ? [] : [{ heading: BESIDE_NAME, text: beside }]
   const secondPost = cells.post?.[at] === undefined ? "" : (cells.unitAndPost?.[at] ?? "")
-  return { row, values, given, furtherPhones, kept, secondPost, isAway, namesDiet: Boolean(further?.diet) }
+  const sortAs = spellingBySurname(named.name, cells)
+  return { row, values, sortAs, given, furtherPhones, kept, secondPost, isAway, namesDiet: Boolean(further?.diet) }
 }
 
 function awayIn(text: string): string {

@@ -15,8 +15,9 @@ import type { NewGroup } from "./group-check"
 import { type ImportSituation, type PersonWrite, type PlannedPerson, planPeople, settleRows } from "./plan"
 import { findWithdrawn } from "./withdrawn"
 
-/** `said`: what the file says of them (changes.ts). `listNumber`: null where theirs stays. */
-export type PlaceWrite = PersonWrite & { readonly said: Imported; readonly listNumber: number | null }
+/** `said`: what the file says of them (changes.ts). `listNumber`: null where theirs stays. `sortAs`: see `Entry`. */
+export type PlaceWrite = PersonWrite &
+  Pick<Entry, "sortAs"> & { readonly said: Imported; readonly listNumber: number | null }
 /** `removed`: the ids of those who are taken off the list. */
 export type EventWrites = {
   readonly people: readonly PlaceWrite[]
@@ -100,9 +101,14 @@ export function planEventPeople(
   for (const number of numbers.values()) last = Math.max(last, number)
   const isAppended = offset > 0 && [...numbers.keys()].some(({ listed }) => !listed)
   const ignoresColumn = numbers.size === 0 && numbered.some(({ entry }) => entry.row.hasColumn("listNumber"))
-  const writes = people.map(({ entry: { values, given }, write }): PlaceWrite => {
+  const writes = people.map(({ entry: { values, given, sortAs }, write }): PlaceWrite => {
     const own = Math.min(numbers.get(write) ?? write.listed?.listNumber ?? ++last, 99_999)
-    return { said: saidBy(values, given), listNumber: own === write.listed?.listNumber ? null : own, ...write }
+    return {
+      said: saidBy(values, given),
+      listNumber: own === write.listed?.listNumber ? null : own,
+      ...(sortAs && { sortAs }),
+      ...write,
+    }
   })
   const renumbered = writes.filter(
     ({ listed, listNumber, keptColumns }, at) =>

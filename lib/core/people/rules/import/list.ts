@@ -1,7 +1,7 @@
 import type { List } from "@/lib/core/imports/schema/list"
 import { OFFICE_PHONE_HEADINGS, PEOPLE_COLUMNS, type PeopleColumn, ROLE_HEADINGS } from "./columns"
 import type { PeopleContext } from "./kinds"
-import { tellNameColumns } from "./name-columns"
+import { findHonorifics, tellNameColumns } from "./name-columns"
 import { readRegistrationStates } from "./registration-states"
 import { reshapePeople } from "./reshape"
 import { ACCESS_HEADING, DIET_HEADING } from "./written-needs"
@@ -53,7 +53,10 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
         text,
       ),
     leaving: LEAVING,
-    tell: tellNameColumns,
+    tell(seen) {
+      const honorifics = fields.includes("honorific") ? findHonorifics(seen) : undefined
+      return tellNameColumns(seen).map((use, at) => (seen[at] === honorifics ? "honorific" : use))
+    },
     reshape: (table, headings, context) => reshapePeople(table, headings, context, fields),
   }
 }

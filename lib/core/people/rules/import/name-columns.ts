@@ -3,7 +3,7 @@ import { isMostly } from "@/lib/core/imports/rules/samples"
 import type { ToldColumn } from "@/lib/core/imports/schema/list"
 import { KEEP } from "@/lib/core/imports/schema/preview"
 import { folded } from "@/lib/core/names/rules/folded"
-import { isParticle, isTitle } from "@/lib/core/names/rules/latin-names"
+import { isHonorific, isParticle, isTitle } from "@/lib/core/names/rules/latin-names"
 import { type Cell, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { namesIn } from "./several-names"
@@ -73,6 +73,18 @@ export function tellNameColumns(columns: readonly ToldColumn[]): (string | undef
       agreesWithAddresses(column.sample, cells),
   )
   return columns.map((column) => (column === only && !other ? "name" : undefined))
+}
+
+/** The column that holds honorifics under a heading that may also mean a job title or a greeting. */
+export function findHonorifics(columns: readonly ToldColumn[]): ToldColumn | undefined {
+  if (columns.some(({ known }) => known.includes("honorific"))) return undefined
+  return columns.find(
+    (column) =>
+      /^(?:title|salutation|(?:name )?prefix|称谓|称呼)$/i.test(column.heading.trim()) &&
+      !isAboutOthers({ upper: column.upper, lower: column.heading }) &&
+      column.sample.length > 0 &&
+      isMostly(column, isHonorific),
+  )
 }
 
 /** For the field of one half of a name: whether a text could be it, while the column of names has only the other half. */

@@ -1,5 +1,7 @@
 import type { Kind } from "@/lib/core/imports/schema/list"
+import { filingName, isAlphabetic } from "@/lib/core/names/rules/latin-names"
 import { pick } from "@/lib/kernel/pick"
+import { NAME_LIMIT } from "../../schema/fields"
 import { wholeName } from "./cells"
 import { PEOPLE_COLUMNS } from "./columns"
 
@@ -8,6 +10,20 @@ export function joinNameParts(written: string, { familyName, givenName }: Readon
   if (written === `${givenName} ${familyName}`) return wholeName(String(familyName), String(givenName))
   if ((familyName === undefined) === (givenName === undefined)) return written
   return wholeName(String(familyName ?? written), String(givenName ?? written))
+}
+
+/** The name with the row's surname first, if that sorts it differently. Without a column of its own, the surname is what the given name leaves. */
+export function spellingBySurname(
+  name: string,
+  { familyName, givenName }: { readonly familyName?: string; readonly givenName?: string },
+): string | undefined {
+  const rest = givenName && name.startsWith(`${givenName} `) ? name.slice(givenName.length + 1) : ""
+  const surname = familyName ?? rest
+  if (surname === "" || !isAlphabetic(name) || !` ${name} `.includes(` ${surname} `)) return undefined
+  const spelling = `${surname}, ${` ${name} `.replace(` ${surname} `, " ").trim()}`
+  return name === surname || filingName(spelling) === filingName(name)
+    ? undefined
+    : spelling.slice(0, NAME_LIMIT).trim()
 }
 
 type NameColumn<Value, Context> = { readonly headings: string; readonly kind: Kind<Value, Context> }
