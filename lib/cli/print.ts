@@ -33,9 +33,9 @@ const KINDS = [
   "table-cards",
 ] as const
 
-/** The choices of a paper are options of the same name: --size a4, --part stage … A plan file has no meals to mark. */
+/** The choices of a paper are options of the same name: --size a4, --part stage … A plan file has no meals and no honorifics. */
 const CHOICES = Object.keys(documentInput.shape).filter(
-  (name) => !["kind", "version", "meeting", "marks"].includes(name),
+  (name) => !["kind", "version", "meeting", "marks", "titles"].includes(name),
 )
 
 type Asked = { ask: DocumentInput; plan: string; output: string }

@@ -51,7 +51,8 @@ const choiceMaker =
       | "rows"
       | "turn"
       | "marks"
-      | "guests",
+      | "guests"
+      | "titles",
     values: readonly Value[],
     label: (value: Value) => string,
   ): PaperOption => ({
@@ -169,20 +170,29 @@ export function dinnerPapersOf(sheet: PrintSheet, offersMarks: boolean, t: Trans
       ? [choice("marks", ["none", "meals"], (value) => (value === "none" ? t("choice.marks.none") : label))]
       : []
   const order = choice("order", ["strokes", "pinyin"], (value) => t(`choice.order.${value}`))
+  const titles = choice("titles", ["shown", "none"], (value) => t(`choice.titles.${value}`))
+  const fewest = Math.min(...fits["floor-plan"].filter(({ readable }) => readable).map(({ sheets }) => sheets))
   return [
     {
       kind: "floor-plan",
-      options: [size(fits["floor-plan"], ({ readable }) => readable), ...marks(t("choice.marks.all"))],
+      options: [
+        size(fits["floor-plan"], ({ readable, sheets }) => readable && sheets === fewest),
+        ...marks(t("choice.marks.all")),
+      ],
       formats: ["pdf", "png"],
     },
     {
       kind: "poster",
-      options: [size(fits.poster, ({ points }) => points >= GOOD_POSTER), ...(sheet.isAlphabetical ? [] : [order])],
+      options: [
+        size(fits.poster, ({ points }) => points >= GOOD_POSTER),
+        ...(sheet.isAlphabetical ? [] : [order]),
+        titles,
+      ],
       formats: ["pdf"],
     },
     {
       kind: "table-cards",
-      options: [choice("guests", ["listed", "none"], (value) => t(`choice.guests.${value}`))],
+      options: [choice("guests", ["listed", "none"], (value) => t(`choice.guests.${value}`)), titles],
       formats: ["pdf"],
     },
     {
@@ -193,6 +203,7 @@ export function dinnerPapersOf(sheet: PrintSheet, offersMarks: boolean, t: Trans
           serverDefault: CARD_FORMATS[0],
         },
         ...marks(t("choice.marks.meals")).map((option) => ({ ...option, preselected: "meals" })),
+        titles,
         choice("spares", SPARES, (value) => t("choice.spares.count", { count: Number(value) })),
       ],
       formats: ["pdf"],

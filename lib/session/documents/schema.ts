@@ -97,6 +97,8 @@ export const documentInput = z.object({
   marks: z.enum(["none", "meals"]).default("none"),
   /** Whether table cards name the guests. */
   guests: z.enum(["listed", "none"]).default("listed"),
+  /** Whether a poster, table cards and small place cards have honorifics. */
+  titles: z.enum(["shown", "none"]).default("shown"),
   /** Number of blank cards at the end, for unexpected guests. */
   spares: z.coerce.number().int().min(0).max(60).default(0),
   /** "changed": only cards and slips that are missing or differ from the printed ones. */

@@ -27,10 +27,8 @@ export function cateringDigest(plan: PlanToPrint["plan"], meetingId: string, peo
   const t = wordsFor("en", "documents")
   const list = cateringList({ plan, version: null, now: new Date(0), locale: "en", t }, meetingId, needs)
   // The diets by table follow from the other rows, and the hashes of lists printed by earlier releases lack them.
-  const rows = list?.report.blocks.flatMap((block) =>
-    block.kind === "table" && block.title !== t("catering.dietsByTable")
-      ? block.rows.map((row) => JSON.stringify(row))
-      : [],
+  const rows = list?.detailed.flatMap((block) =>
+    block.title !== t("catering.dietsByTable") ? block.rows.map((row) => JSON.stringify(row)) : [],
   )
   return rows ? fingerprint(rows.sort().join()) : null
 }

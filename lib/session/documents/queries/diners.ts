@@ -1,6 +1,8 @@
 import { loadMealQuestionIds } from "@/lib/core/guest-list/queries/meals"
 import { needsFrom } from "@/lib/core/people/rules/needs"
 import { db } from "@/lib/platform/db"
+import { dietBeyondDish } from "../rules/catering"
+import { type DocumentInput, isSmallCard } from "../schema"
 import type { Diner } from "../schema/dinner"
 import type { PrintedRecord } from "../schema/printed"
 import { loadDiners } from "./catering"
@@ -11,9 +13,27 @@ export async function loadMarkedDiners(eventId: string, meetingId: string): Prom
   return new Map(
     people.map(({ id, meal, diet, wheelchair, accessNeeds }) => [
       id,
-      { meal, hasDiet: diet.trim() !== "", usesWheelchair: wheelchair || needsFrom(accessNeeds).wheelchair },
+      {
+        meal,
+        hasDiet: dietBeyondDish(diet, meal).trim() !== "",
+        usesWheelchair: wheelchair || needsFrom(accessNeeds).wheelchair,
+      },
     ]),
   )
+}
+
+/** Today's honorifics by participation id, if this paper has them. Callers check permissions. */
+export async function loadHonorifics(
+  eventId: string,
+  { kind, cards, titles }: DocumentInput,
+): Promise<Map<string, string> | undefined> {
+  const isStationery = kind === "poster" || kind === "table-cards" || (kind === "name-cards" && isSmallCard(cards))
+  if (!isStationery || titles === "none") return undefined
+  const rows = await db().participation.findMany({
+    where: { eventId, honorific: { not: "" } },
+    select: { id: true, honorific: true },
+  })
+  return new Map(rows.map(({ id, honorific }) => [id, honorific]))
 }
 
 /**

@@ -1,8 +1,10 @@
 import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
 import { hasLeftList } from "@/lib/core/people/rules/entry-kind"
+import { storedDiet } from "@/lib/core/people/rules/needs"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { clauses } from "@/lib/kernel/listed"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
 import type { ReportPaper, ReportTable } from "../schema/report"
 import { findDinner } from "./dinner/dinner"
@@ -10,6 +12,14 @@ import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } f
 
 type Needs = { readonly diet: string; readonly access: string; readonly meal?: string }
 type Place = { readonly id: string; readonly place: string; readonly seat: string }
+
+/** A stored diet without the clauses that only repeat the chosen dish. */
+export function dietBeyondDish(diet: string, meal = ""): string {
+  const keyOf = (text: string): string => storedDiet(text.trim()).toLowerCase()
+  const parts = diet.split(/[;；]/).map((part) => part.trim())
+  const others = parts.filter((part) => keyOf(part) !== keyOf(meal))
+  return others.length === parts.length ? diet : clauses(others, diet.includes("；") ? "zh-CN" : "en")
+}
 
 /** Where these people sit, in the order of the hall. Those without a seat come last. */
 function findPlaces(paper: Paper, meetingId: string, ids: ReadonlySet<string>): Place[] {
@@ -56,12 +66,34 @@ function dietsByTable({ t }: Paper, byPlace: readonly [string, readonly Needs[]]
   return rows.length > 0 ? [{ kind: "table", title: t("catering.dietsByTable"), columns, rows }] : []
 }
 
-/** The caterer's list of one meeting, and whom it names: people with a need, or everybody where dishes are chosen. `needs` is by participation id. */
+/** A row for each dish at each table, with the seats and names of those who have chosen it. */
+function guestsByDish(paper: Paper, guests: readonly (Place & Needs)[]): ReportTable {
+  const { t, locale } = paper
+  const rows = [...groupedBy(guests, ({ place }) => place)].flatMap(([place, group]) =>
+    [...groupedBy(group, ({ meal }) => meal ?? t("catering.noMeal"))]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([dish, diners]) => {
+        const names = diners.map(({ id, seat }) => `${seat}\u00a0${toldApart(paper, id)}`.trim())
+        return [place, dish, clauses(names, locale)]
+      }),
+  )
+  const columns = [
+    { header: t("catering.columns.where"), width: 18 },
+    { header: t("catering.columns.meal"), width: 12 },
+    { header: t("catering.columns.guests"), width: 64 },
+  ]
+  return { kind: "table", title: t("catering.mealsBySeat"), columns, rows }
+}
+
+/**
+ * The caterer's list of one meeting, and whom it names: people with a need, or everybody where dishes are chosen. `needs` is by
+ * participation id. Where dishes are chosen, `report` is kept short, and `detailed` has a row for each guest and all totals.
+ */
 export function cateringList(
   paper: Paper,
   meetingId: string,
   needs: ReadonlyMap<string, Needs>,
-): { report: ReportPaper; people: string[] } | null {
+): { report: ReportPaper; detailed: ReportTable[]; people: string[] } | null {
   const meeting = meetingOf(paper, meetingId)
   if (!meeting) return null
   const { t } = paper
@@ -109,7 +141,7 @@ export function cateringList(
       ]),
     },
   ]
-  const blocks: ReportTable[] = [
+  const detailed: ReportTable[] = [
     ...(meals.length > 0 ? ofMeals.slice(0, 1) : []),
     ...dietsByTable(paper, byPlace),
     {
@@ -133,11 +165,40 @@ export function cateringList(
     }),
     ...(meals.length > 0 ? ofMeals.slice(1) : []),
   ]
+  const short: ReportTable[] = [
+    ...ofMeals.slice(0, 1),
+    {
+      kind: "table",
+      title: t("catering.needs"),
+      columns: [
+        column("where", 12),
+        column("seat", 6),
+        column("name", 20),
+        column("meal", 14),
+        column("diet", 22),
+        column("access", 20),
+      ],
+      rows: named.map(({ id, place, seat, meal, diet, access }) => [
+        place,
+        seat,
+        toldApart(paper, id),
+        meal ?? t("catering.noMeal"),
+        diet,
+        access,
+      ]),
+    },
+    guestsByDish(paper, guests),
+  ]
   const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("catering.confidential")]
     .filter(Boolean)
     .join(" · ")
   return {
-    report: { title: t("catering.title", { meeting: meeting.title }), subtitle, blocks },
+    report: {
+      title: t("catering.title", { meeting: meeting.title }),
+      subtitle,
+      blocks: meals.length > 0 ? short : detailed,
+    },
+    detailed,
     people: (meals.length > 0 ? guests : named).map(({ id }) => id),
   }
 }

@@ -1,7 +1,7 @@
 import { isHan } from "@/lib/core/names/rules/han"
 import { pinyinFull } from "@/lib/core/names/rules/search-key"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
-import { firstStrokes, strokeOrder } from "@/lib/core/people/rules/name-order"
+import { firstStrokes, spellingOf, strokeOrder } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
@@ -116,10 +116,11 @@ export function orderForIndex(paper: Paper, people: readonly Participant[], orde
 
 function bySurname(paper: Paper, people: readonly Participant[]): Ordered {
   const { sorted, titleOf } = byStrokes(paper, people)
-  return {
-    sorted,
-    titleOf: (person) => (isSetAsLatin(person.name, paper.assembly) ? indexLetter(person.name) : titleOf(person)),
+  const letterOf = (person: Participant): string => {
+    const spelling = spellingOf(person, paper.plan.event.settings)
+    return isSetAsLatin(spelling, paper.assembly) ? indexLetter(spelling) : titleOf(person)
   }
+  return { sorted, titleOf: letterOf }
 }
 
 function byStrokes({ plan, t }: Paper, people: readonly Participant[]): Ordered {

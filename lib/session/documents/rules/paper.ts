@@ -39,6 +39,8 @@ export type Paper = {
   readonly barred?: readonly BarredAbsence[]
   /** Meals and needs by participation id, if marks are wanted and the reader may see them. */
   readonly diners?: ReadonlyMap<string, Diner>
+  /** Honorifics by participation id, if they are wanted. */
+  readonly honorifics?: ReadonlyMap<string, string>
   /** The contact that the event names now. */
   readonly contact?: { readonly name: string; readonly phone: string }
   readonly now: Date

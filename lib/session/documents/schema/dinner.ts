@@ -22,9 +22,8 @@ export type FloorPlanDocument = {
   /** The top of the sheet that the title takes, and the bottom that the key takes. */
   titleHeight: number
   keyHeight: number
-  /** Millimetres for one seat unit, and the size of the names in points. */
+  /** Millimetres for one seat unit. */
   unit: number
-  size: number
   walls: Shape
   /** The gap in the wall, and the place of the door's name. */
   doors: readonly { gap: Shape; label: Shape; name: string }[]
@@ -32,16 +31,25 @@ export type FloorPlanDocument = {
   fixtures: readonly (Shape & { isSolid: boolean; name: string })[]
   /** `names`: the table's name on one line, on two and on three, from which the template takes the largest. */
   tables: readonly (Shape & { round: boolean; main: boolean; label: string; names: readonly string[] })[]
-  chairs: readonly (Shape & { taken: boolean; mark: string; wheelchair: boolean })[]
-  /** Lines are separated by "\n". */
-  names: readonly (Shape & { text: string; align: "start" | "middle" | "end" })[]
-  /** Lines from a chair to its name, where that had to move away. */
+  /** The guests of a table, on its `round` top or near it. `size` is in points. The row without a seat is the table's name. */
+  lists: readonly (Shape & {
+    round: boolean
+    main: boolean
+    label: string
+    size: number
+    rows: readonly { seat: string; text: string; mark: string }[]
+  })[]
+  /** `number`: the seat's number, if its guest is in a list. */
+  chairs: readonly (Shape & { taken: boolean; number: string; mark: string; wheelchair: boolean })[]
+  /** Lines are separated by "\n". `size` is in points. */
+  names: readonly (Shape & { text: string; size: number; align: "start" | "middle" | "end" })[]
+  /** Lines from a chair to its name, where that had to move away, and from a table to its list. */
   leaders: readonly { from: Pick<Shape, "x" | "y">; to: Pick<Shape, "x" | "y"> }[]
   key: MarkKey
   /** The key's text for a wheelchair's place; "" if none is marked. */
   wheelchair: string
-  /** Tables that stand too close to others for names beside their chairs. They are listed on a second sheet. */
-  crowded: readonly { title: string; guests: readonly { seat: string; name: string }[] }[]
+  /** Tables without room for readable names on the drawing. They are listed on a second sheet. */
+  crowded: readonly { title: string; guests: readonly { seat: string; name: string; mark: string }[] }[]
 }
 
 /** The table stands on the last of `lines`, which is empty if the name leaves no room. */

@@ -7,7 +7,7 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { cateringDigest, cateringPlan, loadDiners } from "../queries/catering"
 import { planToPrint } from "../queries/plan"
-import { cateringList } from "../rules/catering"
+import { cateringList, dietBeyondDish } from "../rules/catering"
 import { isFinal } from "../rules/paper"
 import type { cateringInput } from "../schema/catering"
 import type { PrintedFile, PrintRefusal } from "./print"
@@ -34,12 +34,19 @@ export async function printCateringList(
   const peopleWords = wordsFor(locale, "people")
   const people = await loadDiners(eventId, meeting)
   const needs = new Map(
-    people.map((person) => [person.id, { ...describeNeeds(person, peopleWords), meal: person.meal }]),
+    people.map((person) => {
+      const diet = dietBeyondDish(person.diet, person.meal)
+      return [person.id, { ...describeNeeds({ ...person, diet }, peopleWords), meal: person.meal }]
+    }),
   )
   const list = cateringList(paper, meeting, needs)
   if (!list) return refuse({ code: "nothing_to_print" })
-  const report = { ...list.report, mark: isFinal(paper) ? "" : t("draft") }
+  const blocks = format === "xlsx" ? list.detailed : list.report.blocks
+  const report = { ...list.report, blocks, mark: isFinal(paper) ? "" : t("draft") }
   const digest = cateringDigest(plan, meeting, people) ?? ""
+  const hasLateGuests = digest !== cateringDigest(found.value.plan, meeting, people)
+  // No version holds dishes or needs, so the list never claims to be just that version.
+  const source = version ? t(hasLateGuests ? "catering.versionChanged" : "catering.version", { number: version }) : ""
   const print: PrintToRecord = {
     eventId,
     kind: "catering",
@@ -51,7 +58,7 @@ export async function printCateringList(
   return handOutReport(
     actor,
     access.event,
-    { report, format, people: list.people, version: version ?? undefined, print },
+    { report, format, people: list.people, version: version ?? undefined, source, print },
     when,
   )
 }

@@ -16,7 +16,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { DocumentPart } from "@/lib/platform/typst"
 import { type Cards, cardsToPrint, loadChangedParts } from "../queries/changed-parts"
-import { loadMarkedDiners } from "../queries/diners"
+import { loadHonorifics, loadMarkedDiners } from "../queries/diners"
 import { forMeeting, type PlanRefusal, type PlanToPrint, planToPrint } from "../queries/plan"
 import { isRestrictedMeeting } from "../queries/schedule-pictures"
 import { buildDocument } from "../rules/build"
@@ -110,6 +110,7 @@ export async function prepare(
     ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when),
     barred: barred.filter(({ participationId }) => isOfAllMeetings || barredIds.includes(participationId)),
     diners: hasMarks ? await loadMarkedDiners(eventId, asked.meeting ?? "") : undefined,
+    honorifics: await loadHonorifics(eventId, asked),
     isRestricted: (isPosted || asked.kind === "room-signs") && (await isRestrictedMeeting(found.value.access.event)),
   }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }

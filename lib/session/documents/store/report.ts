@@ -32,6 +32,8 @@ type Given = {
   readonly people: readonly string[]
   /** The published version it rests on. */
   readonly version?: number
+  /** What the footer says instead of that version. */
+  readonly source?: string
   /** The name under which `madePapers` finds a paper that bears a signature, once it is printed without a draft mark. */
   readonly madeAs?: string
   /** Lists the paper among the prints of the event. */
@@ -62,7 +64,7 @@ const fileOf = async (report: PrintedReport, format: "pdf" | "docx"): Promise<Bu
 export async function handOutReport(
   actor: Actor,
   event: Pick<EventHead, "id" | "zone">,
-  { report, format = "pdf", people, version, madeAs, onceMade, print }: Given,
+  { report, format = "pdf", people, version, source, madeAs, onceMade, print }: Given,
   { now, locale, sameAs }: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
@@ -84,7 +86,7 @@ export async function handOutReport(
     subtitle,
     author: actor.name,
     draft: mark,
-    stamp: version ? `${t("version", { number: version })} · ${printed}` : printed,
+    stamp: version ? `${source || t("version", { number: version })} · ${printed}` : printed,
     page: t("page", { page: "{page}", pages: "{pages}" }),
   }
   const sheets = reportSheets(report)

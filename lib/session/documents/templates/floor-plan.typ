@@ -69,21 +69,34 @@
   outline(item, fill: if item.isSolid { edge } else { cloth }, stroke: thin + edge)
   if item.name != "" { caption(item, item.name) }
 }
+#for (from, to) in data.leaders {
+  place(top + left, line(start: (mm(from.x), mm(from.y)), end: (mm(to.x), mm(to.y)), stroke: 1.3 * thin + soft))
+}
 #for table in data.tables {
   outline(table, fill: cloth, stroke: if table.main { 2.5 * thin + gold } else { thin + rgb("#b9b2a4") }, radius: if table.round { 50% } else { 0.12 * unit })
   table-words(table)
 }
-#for (from, to) in data.leaders {
-  place(top + left, line(start: (mm(from.x), mm(from.y)), end: (mm(to.x), mm(to.y)), stroke: 1.3 * thin + soft))
+#for table in data.lists {
+  outline(table, fill: cloth, stroke: if table.main { 2.5 * thin + gold } else { thin + rgb("#b9b2a4") }, radius: if table.round { 50% } else { 0.12 * unit })
+  set text(size: table.size * 1pt)
+  let row(entry) = if entry.seat == "" { (grid.cell(colspan: 2, align: center, text(weight: "bold", of-name(entry.text))),) } else {
+    (text(fill: soft, entry.seat) + h(0.35em), of-name(entry.text) + if entry.mark != "" { text(size: 0.85em, weight: "bold", fill: soft, h(0.3em) + entry.mark) })
+  }
+  // NUMBERS and HEADING in rules/dinner/floor-names.ts
+  at(table, stack(
+    box(height: 1.6em, shrunk(text(size: 1.4em, weight: "bold", of-name(table.label)), mm(table.w) * 0.5)),
+    box(grid(columns: (1.5em, auto), align: (right + top, left + top), ..table.rows.map(row).flatten())),
+  ))
 }
 #for chair in data.chairs {
   if chair.wheelchair { outline(chair, ..wheelchair-style) } else if chair.taken {
     outline(chair, fill: rgb("#f1e3c0"), stroke: thin + edge, radius: 50%)
   } else { outline(chair, stroke: (paint: edge, thickness: thin, dash: (3 * thin, 3 * thin)), radius: 50%) }
+  if chair.number != "" { label(chair, text(size: calc.min(0.46 * unit, mm(chair.h) * 0.68), chair.number)) }
   if chair.mark != "" { label(chair, text(size: 0.46 * unit, chair.mark)) }
 }
 #for name in data.names {
-  let words = shrunk(text(size: data.size * 1pt, of-name(name.text)), mm(name.w) * 1.02)
+  let words = shrunk(text(size: name.size * 1pt, of-name(name.text)), mm(name.w) * 1.02)
   // White, so that neither a wall nor the edge of an area runs through a name.
   outline((..name, w: name.w - 0.15 * data.unit), fill: white)
   at((..name, w: name.w * 1.03), words, alignment: (start: left, middle: center, end: right).at(name.align))
@@ -103,7 +116,7 @@
       columns: (2em, 1fr),
       row-gutter: 0.3em,
       grid.cell(colspan: 2, text(weight: "bold", table.title)),
-      ..table.guests.map(guest => (text(fill: soft, guest.seat), person(guest.name))).flatten(),
+      ..table.guests.map(guest => (text(fill: soft, guest.seat), person(guest.name) + h(0.5em) + text(fill: soft, guest.mark))).flatten(),
     ))
   }
 }

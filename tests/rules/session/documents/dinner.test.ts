@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { toFloorPlan } from "@/lib/core/venues/rules/floor-plan/convert"
+import { layOutTables } from "@/lib/core/venues/rules/floor-plan/first-layout"
+import { CHAIR_RADIUS } from "@/lib/core/venues/rules/floor-plan/name-places"
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { cateringList } from "@/lib/session/documents/rules/catering"
+import { cateringList, dietBeyondDish } from "@/lib/session/documents/rules/catering"
 import { chartWays } from "@/lib/session/documents/rules/chart/advice"
 import { looksFor } from "@/lib/session/documents/rules/chart/looks"
 import { findDinner } from "@/lib/session/documents/rules/dinner/dinner"
@@ -72,12 +75,49 @@ describe("the floor plan", () => {
     ])
   })
 
-  it("lists the guests of tables that stand on each other", async () => {
-    const hall = dinnerHall(4)
+  /** Sixteen round tables in a grid, with this much space between their chairs. */
+  const tightHall = (gap: number) => {
+    const hall = layOutTables("Ballroom", Array(16).fill({ chairs: 10 }))
+    const { seats, tables } = hallGeometry(hall)
+    const pitch = 2 * (Math.hypot(seats[0].x - tables[0].x, seats[0].y - tables[0].y) + CHAIR_RADIUS) + gap
+    for (const [at, { table }] of hall.sections[0].rows.entries())
+      Object.assign(table, { x: ((at % 4) + 0.5) * pitch, y: (Math.floor(at / 4) + 0.5) * pitch })
+    return { ...hall, floorPlan: { width: 4 * pitch, height: 4 * pitch, items: [] } }
+  }
+
+  it.each([0.1, 0.7, 1.4, 3])("is readable on A2 with %d seat units between the chairs", async (gap) => {
+    const names = guestNames(160)
+    const paper = dinnerPaper(names, tightHall(gap))
+    const fit = floorPlanFits(findDinner(paper, "opening")).find(({ size }) => size === "a2")
+    expect(fit).toMatchObject({ readable: true, ...(gap > 1 && { sheets: 1 }) })
+    const built = build(paper, "floor-plan", { size: "a2" })
+    const sizes = [...built.data.names, ...built.data.lists].map(({ size }) => size)
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(7)
+    const text = textIn(await pagesOf(built))
+    expect(names.filter((name) => !text.includes(bare(name)))).toEqual([])
+    expect(built.data.chairs.filter(({ number }) => number)).toHaveLength(160 - built.data.names.length)
+  })
+
+  it("does not shrink the names of the whole room for two close tables", () => {
+    const hall = dinnerHall(16)
+    const sizesIn = () =>
+      build(dinnerPaper(guestNames(160), hall), "floor-plan", { size: "a1" }).data.names.map(({ size }) => size)
+    const usual = Math.max(...sizesIn())
+    const [first, second] = hall.sections[0].rows.slice(4)
+    second.table = { ...first.table, x: first.table.x + 6.6 }
+    const sizes = sizesIn()
+    expect(sizes.filter((size) => size >= usual * 0.85).length).toBeGreaterThan(100)
+    expect(new Set(sizes).size).toBeLessThanOrEqual(3)
+  })
+
+  it.each([
+    ["near them", dinnerHall(4), 1],
+    ["on a second sheet if no floor is free", tightHall(0.1), 2],
+  ])("lists the guests of tables that stand on each other %s", async (_, hall, sheets) => {
     const [first, second] = hall.sections[0].rows
     second.table = { ...first.table, x: first.table.x + 2 }
     const pages = await pagesOf(build(dinnerPaper(NAMES.slice(0, 40), hall), "floor-plan"))
-    expect(pages).toHaveLength(2)
+    expect(pages).toHaveLength(sheets)
     expect(NAMES.slice(0, 40).filter((name) => !textIn(pages).includes(bare(name)))).toEqual([])
   })
 })
@@ -109,12 +149,67 @@ describe("the poster", () => {
     ])
   })
 
+  it("files a guest under the spelling that is stored for sorting, and other scripts last", () => {
+    const paper = dinnerPaper(["王伟", "José García Álvarez", "Ann Young"], dinnerHall(3))
+    const { event } = paper.plan
+    const settings = { ...event.settings, sortAs: { p1: "García Álvarez, José" } }
+    const { pages } = build({ ...paper, plan: { ...paper.plan, event: { ...event, settings } } }, "poster").data
+    expect(pages.flat(2).flatMap(({ head }) => head ?? [])).toEqual(["G", "Y", "Other names"])
+  })
+
+  it.each(["a3", "a2", "a1"])("never leaves a table's number alone on a line on %s", (size) => {
+    const lines = build(gala, "poster", { size }).data.pages.flat(2)
+    expect(lines.filter((line) => line.lines?.at(-1) === "")).toEqual([])
+  })
+
   it("takes more sheets instead of type that cannot be read", async () => {
     const fits = posterFits(gala, findDinner(gala, "opening"))
     expect(fits.map(({ sheets }) => sheets)).toEqual([2, 1, 1, 1])
     expect(Math.min(...fits.map(({ points }) => points))).toBeGreaterThanOrEqual(10)
     expect((await pagesOf(build(gala, "poster", { size: "a4" }))).flatMap(collisions)).toEqual([])
   })
+})
+
+it.each([
+  ["poster", {}],
+  ["table-cards", {}],
+  ["name-cards", { cards: "tent" }],
+])("%s has honorifics, each once", async (kind, choices) => {
+  const honorifics = new Map(Object.entries({ p0: "Lady", p1: "Dr", p2: "女士" }))
+  const paper = { ...dinnerPaper(["Ann Young", "Dr Mia Brennan", "王芳"], dinnerHall(3)), honorifics }
+  const text = textIn(await pagesOf(build(paper, kind, choices)))
+  for (const name of ["LadyAnnYoung", "DrMiaBrennan", "王芳女士"]) expect(text).toContain(name)
+  expect(text).not.toContain("DrDr")
+})
+
+it.each([
+  ["vegetarian", "Vegetarian", ""],
+  ["vegetarian", "素食", ""],
+  ["Coeliac; vegetarian", "Vegetarian", "Coeliac"],
+  ["Vegan tart, with salad", "Vegan tart, with salad", ""],
+  ["vegetarian", "Beef", "vegetarian"],
+  ["vegetarian", "Vegetarian soup · Beef", "vegetarian"],
+  ["Vegetarian, no eggs", "Vegetarian", "Vegetarian, no eggs"],
+  ["vegetarian", undefined, "vegetarian"],
+])("the diet %s with the dish %s leaves the need “%s”", (diet, meal, need) => {
+  expect(dietBeyondDish(diet, meal)).toBe(need)
+})
+
+it("gives the caterer totals, then needs, then the guests by table and dish", () => {
+  const needs = new Map(
+    NAMES.map((_, at) => [
+      `p${at}`,
+      { diet: at === 11 ? "Nut allergy" : "", access: "", meal: at % 2 ? "Fish" : "Beef" },
+    ]),
+  )
+  const { blocks } = cateringList(dinner, "opening", needs).report
+  expect(blocks.map(({ title, rows }) => [title, rows.length])).toEqual([
+    ["Meals by table", 9],
+    ["Dietary and access needs", 1],
+    ["Meals by seat", 16],
+  ])
+  expect(blocks[1].rows).toEqual([["Table 2", "2", NAMES[11], "Fish", "Nut allergy", ""]])
+  expect(blocks[2].rows[2][2]).toContain(`1\u00a0${NAMES[10]}`)
 })
 
 it("orders place cards by table number and seat, wherever the tables stand", () => {

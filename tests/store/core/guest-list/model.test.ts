@@ -183,11 +183,11 @@ test.each([1, 3, 8])(
       const needs = new Map(
         (await loadDiners(eventId, dinner.id)).map(({ id, meal }) => [id, { diet: "", access: "", meal }]),
       )
-      const { blocks } = cateringList(
+      const blocks = cateringList(
         { plan, version: 1, now: NOW, locale: "en", t: wordsFor("en", "documents") },
         dinner.id,
         needs,
-      ).report
+      ).detailed
       const served =
         blocks.find(({ title }) => title === "Meals by seat")?.rows.map((row) => `${row[2]} ${row[3]}`) ?? []
       expect(served.sort(), `${about}: caterer`).toEqual(

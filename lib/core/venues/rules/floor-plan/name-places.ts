@@ -83,7 +83,8 @@ function* placesOn({ x, y }: Seat, name: string, type: NameType): Generator<Name
     }
 }
 
-const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+export const meet = (a: Box, b: Box): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
 /** Boxes that are taken, by the cells of a grid. */
 class TakenBoxes {
@@ -96,6 +97,11 @@ class TakenBoxes {
 
   add(box: Box): void {
     for (const cell of this.cellsOf(box)) this.cells.set(cell, [...(this.cells.get(cell) ?? []), box])
+  }
+
+  remove(box: Box): void {
+    for (const cell of this.cellsOf(box))
+      this.cells.set(cell, this.cells.get(cell)?.filter((other) => other !== box) ?? [])
   }
 
   isFree(box: Box): boolean {
@@ -120,46 +126,56 @@ function takenByFurniture({ seats, tables, fixtures }: HallGeometry): TakenBoxes
   return taken
 }
 
-/** Places table after table. A name wider than `widest` goes on two lines if it can. */
+/** A name with the space that it keeps free on both sides. */
+const padded = (box: Box, { lineHeight }: NameType): Box => ({
+  ...box,
+  left: box.left - lineHeight / 4,
+  right: box.right + lineHeight / 4,
+})
+
+type Room = { geometry: HallGeometry; names: ReadonlyMap<string, string>; taken: TakenBoxes; margin: number }
+
+/** The names of one table's seats, or null if one has no room. A name wider than `widest` goes on two lines if it can. */
+function placeTable(
+  { geometry, names, taken, margin }: Room,
+  seats: readonly Seat[],
+  type: NameType,
+  widest: number,
+): Map<string, NamePlace> | null {
+  const isInside = ({ left, right, top, bottom }: Box): boolean =>
+    left >= -margin && top >= -margin && right <= geometry.width + margin && bottom <= geometry.height + margin
+  const isWide = (box: Box): number => Number(box.right - box.left > widest)
+  const placeAll = (isVertical: boolean): Map<string, NamePlace> | null => {
+    const own = new Map<string, NamePlace>()
+    const isFree = (box: Box): boolean =>
+      isInside(box) && taken.isFree(box) && ![...own.values()].some((other) => meet(padded(other, type), box))
+    for (const seat of seats) {
+      const all = [...placesBeside(seat, names.get(seat.id) ?? "", type, isVertical)]
+      const place = all.sort((a, b) => isWide(a) - isWide(b)).find(isFree)
+      if (!place) return null
+      own.set(seat.id, place)
+    }
+    return own
+  }
+  const isLong = geometry.tables.find(({ id }) => id === seats[0]?.table)?.shape === "long"
+  return placeAll(false) ?? (isLong ? placeAll(true) : null)
+}
+
+/** Places table after table. */
 function placeInTurn(
   geometry: HallGeometry,
   names: ReadonlyMap<string, string>,
   type: NameType,
   { margin, widest }: { margin: number; widest: number },
 ): Map<string, NamePlace> {
-  const taken = takenByFurniture(geometry)
-  const long = new Set(geometry.tables.filter(({ shape }) => shape === "long").map(({ id }) => id))
-  const isInside = ({ left, right, top, bottom }: Box): boolean =>
-    left >= -margin && top >= -margin && right <= geometry.width + margin && bottom <= geometry.height + margin
-  const padded = (box: Box): Box => ({
-    ...box,
-    left: box.left - type.lineHeight / 4,
-    right: box.right + type.lineHeight / 4,
-  })
-  const placeTable = (seats: readonly Seat[], isVertical: boolean): Map<string, NamePlace> | null => {
-    const own = new Map<string, NamePlace>()
-    for (const seat of seats) {
-      const all = [...placesBeside(seat, names.get(seat.id) ?? "", type, isVertical)]
-      const isWide = (box: Box): number => Number(box.right - box.left > widest)
-      const place = all
-        .sort((a, b) => isWide(a) - isWide(b))
-        .find(
-          (box) => isInside(box) && taken.isFree(box) && ![...own.values()].some((other) => meet(padded(other), box)),
-        )
-      if (!place) return null
-      own.set(seat.id, place)
-    }
-    return own
-  }
+  const room = { geometry, names, margin, taken: takenByFurniture(geometry) }
   const places = new Map<string, NamePlace>()
   const named = geometry.seats.filter(({ id }) => names.has(id))
-  for (const [table = "", seats] of groupedBy(named.filter(atRoundTable), (seat) => seat.table)) {
-    const own = placeTable(seats, false) ?? (long.has(table) ? placeTable(seats, true) : null) ?? []
-    for (const [seatId, place] of own) {
+  for (const seats of groupedBy(named.filter(atRoundTable), (seat) => seat.table).values())
+    for (const [seatId, place] of placeTable(room, seats, type, widest) ?? []) {
       places.set(seatId, place)
-      taken.add(padded(place))
+      room.taken.add(padded(place, type))
     }
-  }
   for (const seat of named.filter((candidate) => !atRoundTable(candidate))) {
     const [place] = placesOn(seat, names.get(seat.id) ?? "", type)
     if (place) places.set(seat.id, place)
@@ -188,4 +204,41 @@ export function placeNames(
       if (best.size >= names.size || (best.size === 0 && widest < 4)) return best
     }
   return best
+}
+
+/** `step` is the index of its type. */
+export type GrownPlace = NamePlace & { readonly step: number }
+
+/**
+ * Enlarges the names that `placeNames` has placed at the first of `types`. All tables take a step before any takes the
+ * next, so that none takes its neighbour's room. A table stays at the last type that fits and that `accepts` allows.
+ */
+export function growNames(
+  geometry: HallGeometry,
+  names: ReadonlyMap<string, string>,
+  smallest: ReadonlyMap<string, NamePlace>,
+  types: readonly NameType[],
+  accepts: (seats: readonly Seat[], places: ReadonlyMap<string, NamePlace>) => boolean = () => true,
+): Map<string, GrownPlace> {
+  const room = { geometry, names, margin: 0, taken: takenByFurniture(geometry) }
+  const grown = new Map<string, GrownPlace>()
+  const boxes = new Map<string, Box>()
+  const boxesOf = (seats: readonly Seat[]): Box[] => seats.flatMap(({ id }) => boxes.get(id) ?? [])
+  const placed = geometry.seats.filter(({ id }) => smallest.has(id))
+  let growing = [...groupedBy(placed, (seat) => seat.table).values()]
+  for (const [step, type] of types.entries())
+    growing = growing.filter((seats) => {
+      for (const box of boxesOf(seats)) room.taken.remove(box)
+      const own = step === 0 ? smallest : placeTable(room, seats, type, Number.POSITIVE_INFINITY)
+      const hasGrown = own !== null && (step === 0 || accepts(seats, own))
+      for (const { id } of seats) {
+        const place = hasGrown && own.get(id)
+        if (!place) continue
+        grown.set(id, { ...place, step })
+        boxes.set(id, padded(place, type))
+      }
+      for (const box of boxesOf(seats)) room.taken.add(box)
+      return hasGrown
+    })
+  return grown
 }

@@ -1,5 +1,6 @@
 import { traitsOf } from "@/lib/core/events/rules/assembly"
 import { mealMarks } from "@/lib/core/guest-list/rules/meal-marks"
+import { isHan } from "@/lib/core/names/rules/han"
 import { toFloorPlan } from "@/lib/core/venues/rules/floor-plan/convert"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
@@ -58,6 +59,15 @@ export const isChartAsFloorPlan = (paper: Paper, { kind, meeting = "", section, 
   tiles === "1x1" &&
   !traitsOf(paper.assembly).followsCongressRules &&
   findDinner(paper, meeting) !== null
+
+/** A guest's name with the honorific that the paper has for them. A Chinese one follows the name. */
+export function withHonorific({ honorifics }: Paper, id: string | null, name: string): string {
+  const honorific = honorifics?.get(id ?? "") ?? ""
+  if (honorific === "") return name
+  if (isHan(honorific.charAt(0))) return name.includes(honorific) ? name : name + honorific
+  const wordsOf = (text: string): string => `${text.replaceAll(".", "").toLowerCase()} `
+  return wordsOf(name).startsWith(wordsOf(honorific)) ? name : `${honorific} ${name}`
+}
 
 /** True for a label such as 3 or B2, which needs the word "Table". "Top table" and 1号桌 do not. */
 export const isBareNumber = (label: string): boolean => /^[\dA-Z-]{1,4}[a-z]?$/.test(label)

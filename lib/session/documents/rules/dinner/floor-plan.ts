@@ -1,5 +1,5 @@
 import { DOOR_SIZE } from "@/lib/core/venues/rules/floor-plan/convert"
-import { CHAIR_RADIUS, type NamePlace, placeNames } from "@/lib/core/venues/rules/floor-plan/name-places"
+import { CHAIR_RADIUS, type NamePlace } from "@/lib/core/venues/rules/floor-plan/name-places"
 import { type Box, boxAround, cornersOf, type Rectangle } from "@/lib/core/venues/rules/floor-plan/turn"
 import { inView } from "@/lib/core/venues/rules/view"
 import type { HallDoor, HallGeometry } from "@/lib/core/venues/schema"
@@ -8,25 +8,29 @@ import type { FloorPlanDocument, Shape, SheetFit } from "../../schema/dinner"
 import { ems, nameLines, POINTS_PER_MM } from "../fit"
 import type { Paper } from "../paper"
 import { type Dinner, findDinner, guestHead, markMeals, sheetOf, tableTitle } from "./dinner"
+import {
+  arrangeNames,
+  BEYOND_WALLS,
+  type FloorNames,
+  findLeaders,
+  LINE,
+  nearestIn,
+  type TableList,
+} from "./floor-names"
 
-/** The sizes of type that are tried, in seat units. */
-const TYPE_SIZES = [0.58, 0.54, 0.5, 0.46, 0.43, 0.4, 0.37, 0.34, 0.31, 0.28, 0.25, 0.22]
-/** From this size down, a name may cross the wall, by at most `BEYOND_WALLS` seat units. */
-const SMALL_TYPE = 0.4
-const BEYOND_WALLS = 4
-/** The share to which the type may shrink so that no name needs a line to its chair. */
-const SHRINK = 0.85
-/** The farthest that a name is from the centre of its chair without a line between them. */
-const BESIDE = 0.75
-const LINE = 1.15
+/** Seat units. A sheet on which readable type would be larger than `ROOMY` is too small, and gets type from `SMALLEST` up. */
+const ROOMY = 0.46
+const SMALLEST = 0.25
+/** On a large sheet no name is smaller than this, unless that would take a second sheet. */
+const GENEROUS = 0.31
+/** In ems: a meal mark behind a listed name. */
+const MARK_WIDTH = 1.6
 /** Points. */
 const READABLE = 7
 /** Shares of the sheet's shorter side. */
 const TITLE_PART = 0.1
 const KEY_PART = 0.04
 const DOOR_TYPE = 0.5
-
-type Placed = { readonly em: number; readonly places: ReadonlyMap<string, NamePlace>; readonly bounds: Box }
 
 /** A door's gap in its wall, and its name outside the room, where it is in nobody's way. */
 function drawDoor({ x, y, side, name }: HallDoor, room: HallGeometry): Record<"gap" | "label", Rectangle> {
@@ -42,52 +46,33 @@ function drawDoor({ x, y, side, name }: HallDoor, room: HallGeometry): Record<"g
 
 type Point = { x: number; y: number }
 
-/** For each name that had to move away from its chair, the line from the chair to the nearest point of the name. */
-const findLeaders = ({ seats }: HallGeometry, places: Placed["places"]): { from: Point; to: Point }[] =>
-  seats.flatMap(({ id, x, y }) => {
-    const box = places.get(id)
-    if (!box) return []
-    const to = { x: Math.min(box.right, Math.max(box.left, x)), y: Math.min(box.bottom, Math.max(box.top, y)) }
-    return Math.hypot(to.x - x, to.y - y) > BESIDE ? [{ from: { x, y }, to }] : []
-  })
-
-/**
- * The largest type at which the most names are whole. It is a little smaller if every name is then right
- * beside its chair. It does not depend on the paper.
- */
-function placeLargest({ tables }: Dinner, geometry: HallGeometry): Placed {
-  const names = new Map(tables.flatMap(({ guests }) => guests.map(({ seat, name }) => [seat.id, name] as const)))
+/** The room with its labels as objects that names keep clear of, and the box around all of it. */
+function withLabels(geometry: HallGeometry): { room: HallGeometry; bounds: Box } {
   const doorLabels = geometry.doors.map((door) => drawDoor(door, geometry).label)
   const zoneLabels = (geometry.zones ?? []).map(({ x, y, name }) => ({ x, y, width: ems(name) * 0.6, height: 0.8 }))
   const labels = [...doorLabels, ...zoneLabels].map((box) => ({ ...box, kind: "pillar" as const, name: "", area: "" }))
-  const withLabels = { ...geometry, fixtures: [...geometry.fixtures, ...labels] }
-  const tries = TYPE_SIZES.flatMap((em) =>
-    (em > SMALL_TYPE ? [0] : [0, BEYOND_WALLS]).map((margin) => ({ em, margin })),
-  )
-  let best: Omit<Placed, "bounds"> | undefined
-  for (const { em, margin } of tries) {
-    if (best?.places.size === names.size && em < best.em * SHRINK) break
-    const places = placeNames(withLabels, names, { widthOf: (text) => ems(text) * em, lineHeight: em * LINE }, margin)
-    const isClear = places.size === names.size && findLeaders(geometry, places).length === 0
-    if (!best || isClear || places.size > best.places.size) best = { em, places }
-    if (isClear) break
-  }
-  const { em = SMALL_TYPE, places = new Map<string, NamePlace>() } = best ?? {}
+  const room = { ...geometry, fixtures: [...geometry.fixtures, ...labels] }
   const chairs = geometry.seats.map(({ x, y }) => ({ x, y, width: 1, height: 1 }))
   const bounds = boxAround([
     { x: 0, y: 0 },
     { x: geometry.width, y: geometry.height },
-    ...[...labels, ...chairs, ...geometry.fixtures, ...(geometry.zones ?? [])].flatMap(cornersOf),
-    ...[...places.values()].flatMap(({ left, top, right, bottom }) => [
+    ...[...chairs, ...room.fixtures, ...(geometry.zones ?? [])].flatMap(cornersOf),
+  ])
+  return { room, bounds }
+}
+
+const boxAroundBoxes = (boxes: readonly Box[]): Box =>
+  boxAround(
+    boxes.flatMap(({ left, top, right, bottom }) => [
       { x: left, y: top },
       { x: right, y: bottom },
     ]),
-  ])
-  return { em, places, bounds }
-}
+  )
+
+const pointsOf = (em: number, unit: number): number => Math.floor(em * unit * POINTS_PER_MM * 10) / 10
 
 /** The way of the sheet on which the room is larger, the millimetres of a seat unit, and where the room's corner lies. */
-function fitSheet({ bounds, em }: Placed, size: PaperSize) {
+function fitSheet(bounds: Box, size: PaperSize) {
   const width = bounds.right - bounds.left
   const height = bounds.bottom - bounds.top
   const lay = (isLandscape: boolean) => {
@@ -98,27 +83,54 @@ function fitSheet({ bounds, em }: Placed, size: PaperSize) {
     const unit = Math.min((sheet.width - 2 * sheet.margin) / width, free / height)
     const left = (sheet.width - width * unit) / 2 - bounds.left * unit
     const top = sheet.margin + titleHeight + (free - height * unit) / 2 - bounds.top * unit
-    return { sheet, titleHeight, keyHeight, unit, left, top, size: Math.floor(em * unit * POINTS_PER_MM * 10) / 10 }
+    return { sheet, titleHeight, keyHeight, unit, left, top }
   }
   const landscape = lay(true)
   const portrait = lay(false)
   return landscape.unit >= portrait.unit ? landscape : portrait
 }
 
-const crowdedTables = ({ tables }: Dinner, { places }: Placed): Dinner["tables"] =>
-  tables.filter(({ guests }) => guests.some(({ seat }) => !places.has(seat.id)))
+type SheetLayout = { placed: FloorNames; fit: ReturnType<typeof fitSheet>; points: number }
+
+/** Lays out the names for any size of paper. `points` is the size of the smallest name. */
+function layOutSheets(dinner: Dinner, geometry: HallGeometry, markWidth = 0): (size: PaperSize) => SheetLayout {
+  const { room, bounds } = withLabels(geometry)
+  const arranged = new Map<number, FloorNames>()
+  const arrange = (least: number): FloorNames => {
+    const placed = arranged.get(least) ?? arrangeNames(dinner, room, least, markWidth)
+    arranged.set(least, placed)
+    return placed
+  }
+  const layOut = (size: PaperSize, expected: Box): SheetLayout => {
+    const readable = (READABLE + 0.01) / (fitSheet(expected, size).unit * POINTS_PER_MM)
+    const isGenerous = readable < GENEROUS && arrange(GENEROUS).crowded.length === 0
+    const placed = arrange(isGenerous ? GENEROUS : readable > ROOMY ? SMALLEST : readable)
+    const fit = fitSheet(boxAroundBoxes([bounds, ...placed.places.values()]), size)
+    const sizes = [...placed.places.values(), ...placed.lists, ...placed.listsBeside].map(({ em }) => em)
+    return { placed, fit, points: pointsOf(sizes.length > 0 ? Math.min(...sizes) : readable, fit.unit) }
+  }
+  const widest = boxAroundBoxes([
+    bounds,
+    { left: -BEYOND_WALLS, top: -BEYOND_WALLS, right: room.width + BEYOND_WALLS, bottom: room.height + BEYOND_WALLS },
+  ])
+  return (size) => {
+    // Names beyond the walls make the drawing smaller, and so they need larger type.
+    let layout = layOut(size, bounds)
+    if (layout.points < READABLE) layout = layOut(size, boxAroundBoxes([bounds, ...layout.placed.places.values()]))
+    return layout.points < READABLE ? layOut(size, widest) : layout
+  }
+}
 
 /** How the floor plan comes out on each size of paper, the smallest first. */
 export function floorPlanFits(dinner: Dinner): SheetFit[] {
-  const placed = placeLargest(dinner, dinner.geometry)
-  const sheets = crowdedTables(dinner, placed).length > 0 ? 2 : 1
+  const layOut = layOutSheets(dinner, dinner.geometry)
   return PAPER_SIZES.map((size) => {
-    const points = fitSheet(placed, size).size
-    return { size, points, sheets, readable: points >= READABLE }
+    const { placed, points } = layOut(size)
+    return { size, points, sheets: placed.crowded.length > 0 ? 2 : 1, readable: points >= READABLE }
   })
 }
 
-/** The room of a dinner with every guest's whole name beside their chair. Null for any other meeting. */
+/** The room of a dinner with every guest's whole name beside their chair or on their table. Null for any other meeting. */
 export function floorPlanDocument(
   paper: Paper,
   meetingId: string,
@@ -130,8 +142,8 @@ export function floorPlanDocument(
   // Names are placed on the side to which a chair's back is turned.
   const seats = view === "hall" ? seen.seats : seen.seats.map((seat) => ({ ...seat, angle: (seat.angle ?? 0) + 180 }))
   const geometry = { ...seen, seats }
-  const placed = placeLargest(dinner, geometry)
-  const { left, top, ...fit } = fitSheet(placed, size)
+  const { placed, fit: onSheet } = layOutSheets(dinner, geometry, paper.diners ? MARK_WIDTH : 0)(size)
+  const { left, top, ...fit } = onSheet
   const mm = (length: number, from = 0): number => Math.round((from + length * fit.unit) * 100) / 100
   const point = ({ x, y }: Point): Point => ({ x: mm(x, left), y: mm(y, top) })
   const shape = ({ x, y, width, height, angle = 0 }: Rectangle): Shape => ({
@@ -145,15 +157,36 @@ export function floorPlanDocument(
     paper,
     [...guests.values()].filter((id) => id !== null),
   )
-  const chairs = seats.map(({ id: seatId, x, y }) => {
-    const id = guests.get(seatId)
+  const markAt = (seatId: string): string => marks.get(guests.get(seatId) ?? "") ?? ""
+  const smallChairs = new Map(placed.lists.flatMap((list) => [...list.chairs]))
+  const chairs = seats.map((seat) => {
+    const id = guests.get(seat.id)
+    const { x, y, radius } = smallChairs.get(seat.id) ?? { ...seat, radius: CHAIR_RADIUS }
+    const isNumbered = id !== undefined && !placed.places.has(seat.id)
     return {
-      ...shape({ x, y, width: 2 * CHAIR_RADIUS, height: 2 * CHAIR_RADIUS }),
+      ...shape({ x, y, width: 2 * radius, height: 2 * radius }),
       taken: id !== undefined,
-      mark: (id && marks.get(id)) || "",
+      number: isNumbered ? seat.label : "",
+      mark: isNumbered ? "" : markAt(seat.id),
       wheelchair: Boolean(id && paper.diners?.get(id)?.usesWheelchair),
     }
   })
+  const drawList = ({ table, em, rows }: Pick<TableList, "table" | "em" | "rows">, at: Rectangle, round: boolean) => ({
+    ...shape({ ...at, angle: 0 }),
+    round,
+    main: table.main,
+    label: table.label,
+    size: pointsOf(em, fit.unit),
+    rows: rows.map(({ seat, lines }) => ({
+      seat: seat?.label ?? "",
+      text: lines.join("\n"),
+      mark: seat ? markAt(seat.id) : "",
+    })),
+  })
+  const leaders = [
+    ...findLeaders(seats, placed.places),
+    ...placed.listsBeside.map(({ table, box }) => ({ from: table, to: nearestIn(box, table) })),
+  ]
   const { width, height } = geometry
   return {
     head: guestHead(paper, dinner.meeting, "floor-plan"),
@@ -168,30 +201,39 @@ export function floorPlanDocument(
       const isSolid = item.kind === "pillar"
       return { ...shape(item), isSolid, name: isSolid ? "" : item.name }
     }),
-    tables: geometry.tables.map((table) => ({
-      ...shape(table),
-      round: table.shape === "round",
-      main: table.main,
-      label: table.label,
-      names: table.name ? nameLines(table.name).map(({ lines }) => lines.join("\n")) : [],
-    })),
+    lists: [
+      ...placed.lists.map((list) =>
+        drawList(list, { ...list.table, width: 2 * list.radius, height: 2 * list.radius }, true),
+      ),
+      ...placed.listsBeside.map((list) => drawList(list, rectangleOf({ ...list.box, isVertical: false }), false)),
+    ],
+    tables: geometry.tables
+      .filter(({ id }) => !placed.lists.some(({ table }) => table.id === id))
+      .map((table) => ({
+        ...shape(table),
+        round: table.shape === "round",
+        main: table.main,
+        label: table.label,
+        names: table.name ? nameLines(table.name).map(({ lines }) => lines.join("\n")) : [],
+      })),
     chairs,
     names: [...placed.places.values()].map((place) => ({
       ...shape(rectangleOf(place)),
       text: place.lines.join("\n"),
       align: place.align,
+      size: pointsOf(place.em, fit.unit),
     })),
-    leaders: findLeaders(geometry, placed.places).map(({ from, to }) => ({ from: point(from), to: point(to) })),
+    leaders: leaders.map(({ from, to }) => ({ from: point(from), to: point(to) })),
     key,
     wheelchair: chairs.some(({ wheelchair }) => wheelchair) ? paper.t("dinner.wheelchair") : "",
-    crowded: crowdedTables(dinner, placed).map((table) => ({
+    crowded: placed.crowded.map((table) => ({
       title: tableTitle(paper, table),
-      guests: table.guests.map(({ seat, name }) => ({ seat: seat.label, name })),
+      guests: table.guests.map(({ seat, name }) => ({ seat: seat.label, name, mark: markAt(seat.id) })),
     })),
   }
 }
 
-function rectangleOf({ left, right, top, bottom, isVertical }: NamePlace): Rectangle {
+function rectangleOf({ left, right, top, bottom, isVertical }: Box & Pick<NamePlace, "isVertical">): Rectangle {
   const centre = { x: (left + right) / 2, y: (top + bottom) / 2 }
   return isVertical
     ? { ...centre, width: bottom - top, height: right - left, angle: -90 }

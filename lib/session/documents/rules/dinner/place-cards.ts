@@ -4,8 +4,8 @@ import type { CardFact } from "../../schema/cards"
 import type { PlaceCardsDocument } from "../../schema/dinner"
 import { cardFacts } from "../cards/facts"
 import { ems, nameLines, POINTS_PER_MM } from "../fit"
-import { meetingOf, type Paper, shortAddition } from "../paper"
-import { findDinner, guestHead, markMeals, sheetOf } from "./dinner"
+import { meetingOf, type Paper, peopleById, shortAddition } from "../paper"
+import { findDinner, guestHead, markMeals, sheetOf, withHonorific } from "./dinner"
 
 /** Both leave room for crop marks on A4 and on Letter. */
 const CARDS: Record<SmallCardFormat, PlaceCardsDocument["card"]> = {
@@ -40,6 +40,7 @@ export function placeCardsDocument(
 ): PlaceCardsDocument | null {
   const meeting = meetingOf(paper, meetingId)
   if (!meeting || !facts || facts.length + input.spares === 0) return null
+  const people = peopleById(paper)
   const card = CARDS[input.cards]
   const guests = findDinner(paper, meetingId)?.tables.flatMap((table) => table.guests) ?? []
   const places = new Map(guests.map(({ seat }, at) => [seat.id, at]))
@@ -54,7 +55,10 @@ export function placeCardsDocument(
     card,
     cards: [
       ...ordered.map(({ id, name, post, seat }) => ({
-        ...setName(spacedName(name), card.width - 2 * PADDING),
+        ...setName(
+          spacedName(name === people.get(id)?.name ? withHonorific(paper, id, name) : name),
+          card.width - 2 * PADDING,
+        ),
         post,
         mark: marks.get(id) ?? "",
         seat: [seat, shortAddition(paper, id)].filter(Boolean).join(" · "),

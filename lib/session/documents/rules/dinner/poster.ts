@@ -1,3 +1,4 @@
+import { spellingOf } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type DocumentInput, PAPER_SIZES, type PaperSize } from "../../schema"
@@ -6,7 +7,7 @@ import { ems, isSetAsLatin, type NameLines, nameLines, POINTS_PER_MM } from "../
 import { areMostlyLatin } from "../latin-names"
 import { orderForIndex } from "../name-index"
 import { type Paper, peopleById } from "../paper"
-import { type Dinner, findDinner, guestHead, isBareNumber, sheetOf } from "./dinner"
+import { type Dinner, findDinner, guestHead, isBareNumber, sheetOf, withHonorific } from "./dinner"
 
 /** Points. Guests read a poster standing, so a list that would be smaller takes more sheets. */
 const READABLE = 10
@@ -25,8 +26,13 @@ const WRAPPED = 0.1
 /** The title's height as a share of the sheet's width. */
 const TITLE_PART = 0.15
 
-/** `tableWidth` is in ems. */
-type Listed = Omit<PosterEntry, "lines"> & { head: string; ways: readonly NameLines[]; tableWidth: number }
+/** In ems: `tableWidth` is with the table's name, and `numberWidth` without. */
+type Listed = Omit<PosterEntry, "lines"> & {
+  head: string
+  ways: readonly NameLines[]
+  tableWidth: number
+  numberWidth: number
+}
 type Column = PosterDocument["pages"][number][number][number][]
 
 function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["order"]): Listed[] {
@@ -34,27 +40,37 @@ function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["orde
   const seated = [...peopleById(paper).values()].filter(({ id }) => guests.has(id))
   const { sorted, titleOf } = orderForIndex(paper, seated, order)
   const isAlphabetical = areMostlyLatin(paper.plan.people, paper.assembly)
-  const headOf = (person: Participant): string =>
-    isAlphabetical && !isSetAsLatin(person.name, paper.assembly) ? paper.t("dinner.otherNames") : titleOf(person)
-  const listed = sorted.flatMap((person) => {
-    const guest = guests.get(person.id)
-    if (!guest) return []
-    const { label, name: tableName = "" } = guest.table
-    const table = isBareNumber(label) ? paper.t("dinner.number", { label }) : label
-    const tableWidth = LEADER + ems(table, "serif") + (tableName ? ems(tableName, "serif") * TABLE_NAME + 0.5 : 0)
-    return [{ head: headOf(person), ways: nameLines(guest.name, "serif", "ordinary"), table, tableName, tableWidth }]
-  })
+  const isOther = (person: Participant): boolean =>
+    isAlphabetical && !isSetAsLatin(spellingOf(person, paper.plan.event.settings), paper.assembly)
+  const headOf = (person: Participant): string => (isOther(person) ? paper.t("dinner.otherNames") : titleOf(person))
+  const listed = sorted
+    .toSorted((a, b) => Number(isOther(a)) - Number(isOther(b)))
+    .flatMap((person) => {
+      const guest = guests.get(person.id)
+      if (!guest) return []
+      const { label, name: tableName = "" } = guest.table
+      const table = isBareNumber(label) ? paper.t("dinner.number", { label }) : label
+      const numberWidth = LEADER + ems(table, "serif")
+      const ways = nameLines(withHonorific(paper, person.id, guest.name), "serif", "ordinary")
+      const tableWidth = numberWidth + (tableName ? ems(tableName, "serif") * TABLE_NAME + 0.5 : 0)
+      return [{ head: headOf(person), ways, table, tableName, tableWidth, numberWidth }]
+    })
   return [...groupedBy(listed, ({ head }) => head).values()].flat()
 }
 
-/** The fewest lines in a column of this many ems. The template makes a word smaller that is wider than the column. */
-function wrap({ ways, tableWidth }: Listed, width: number): readonly string[] {
+/**
+ * The fewest lines in a column of this many ems. The table's name is left out where it would cost a line. The template makes a
+ * word smaller that is wider than the column.
+ */
+function wrap({ ways, table, tableName, tableWidth, numberWidth }: Listed, width: number): PosterEntry {
   const fitting = ways.filter((way) => way.width <= width)
-  const choices = (fitting.length > 0 ? fitting : ways.slice(-1)).map(({ lines, width: widest }) => {
-    const last = lines.length === 1 ? widest : ems(lines.at(-1) ?? "", "serif")
-    return last + tableWidth <= width ? lines : [...lines, ""]
+  const choices = (fitting.length > 0 ? fitting : ways.slice(-1)).map(({ lines, width: widest }): PosterEntry => {
+    const free = width - (lines.length === 1 ? widest : ems(lines.at(-1) ?? "", "serif"))
+    if (numberWidth > free) return { lines: [...lines, ""], table, tableName }
+    return { lines, table, tableName: tableWidth <= free ? tableName : "" }
   })
-  return choices.reduce((best, lines) => (lines.length < best.length ? lines : best))
+  const costOf = ({ lines }: PosterEntry): number => lines.length + (lines.at(-1) === "" ? 0.5 : 0)
+  return choices.reduce((best, entry) => (costOf(entry) < costOf(best) ? entry : best))
 }
 
 /** Fills columns of this height in ems. A letter is never the last line of a column. */
@@ -62,14 +78,14 @@ function fillColumns(listed: readonly Listed[], width: number, height: number): 
   const columns: Column[] = [[]]
   let used = 0
   listed.forEach((guest, at) => {
-    const lines = wrap(guest, width)
+    const entry = wrap(guest, width)
     const heads = guest.head === listed[at - 1]?.head ? [] : [{ head: guest.head }]
-    const needed = heads.length * HEADING + lines.length * LINE
+    const needed = heads.length * HEADING + entry.lines.length * LINE
     if (used > 0 && used + needed > height) {
       columns.push([])
       used = 0
     }
-    columns.at(-1)?.push(...heads, { lines, table: guest.table, tableName: guest.tableName })
+    columns.at(-1)?.push(...heads, entry)
     used += needed
   })
   return columns

@@ -1,7 +1,7 @@
 import type { DocumentInput } from "../../schema"
 import type { TableCardsDocument } from "../../schema/dinner"
 import type { Paper } from "../paper"
-import { findDinner, guestHead, isBareNumber, sheetOf } from "./dinner"
+import { findDinner, guestHead, isBareNumber, sheetOf, withHonorific } from "./dinner"
 
 /** A folded card for each table of a dinner, or for the tables in `only`. Null when there is none. */
 export function tableCardsDocument(
@@ -20,7 +20,7 @@ export function tableCardsDocument(
       word: isBareNumber(table.label) ? paper.t("dinner.table") : "",
       label: table.label,
       name: table.name ?? "",
-      guests: guests === "listed" ? table.guests.map(({ name }) => name) : [],
+      guests: guests === "listed" ? table.guests.map(({ id, name }) => withHonorific(paper, id, name)) : [],
     })),
   }
 }

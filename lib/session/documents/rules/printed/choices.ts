@@ -15,6 +15,7 @@ const KEPT = [
   "reading",
   "marks",
   "guests",
+  "titles",
 ] as const
 
 /** The choices that differ from the defaults, as used in URLs and stored with a print. */
