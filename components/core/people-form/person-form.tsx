@@ -2,14 +2,16 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { type ReactNode, useState } from "react"
+import { type ReactNode, useId, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
+import { TextField } from "@/components/ui/field"
 import { MoreFields } from "@/components/ui/more-fields"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { traitsOf } from "@/lib/core/events/rules/assembly"
+import { GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { type Draft, draftOf, sentOf, type Typed, withTyped } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
@@ -17,13 +19,17 @@ import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { formParts, PersonFields } from "./person-fields"
 
+type Sent = ParticipantInput & { comesWith?: string }
+
 type Props = {
   eventId: string
   person: RosterRow | null
   groups: readonly GroupRow[]
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
-  save: (id: string | null, input: ParticipantInput, editing?: Editing) => Promise<Outcome<object>>
+  /** For a new person of a guest list: those with whom they may come. */
+  listedNames?: readonly string[] | undefined
+  save: (id: string | null, input: Sent, editing?: Editing) => Promise<Outcome<object>>
   /** Once the event is published: saves the person as a late change, and opens its review. */
   onPreview?: ((input: ParticipantInput) => void) | undefined
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
@@ -31,15 +37,19 @@ type Props = {
 }
 
 /** The form to add, change or delete a person of the event. */
-export function PersonForm({ eventId, person, groups, inUse, save, onPreview, remove, children }: Props) {
+export function PersonForm({ eventId, person, groups, inUse, listedNames, save, remove, children, ...late }: Props) {
   const t = useTranslations("people")
   const assembly = useAssembly()
   const router = useRouter()
   const [draft, setDraft] = useState(() => draftOf(person))
   const [wrong, setWrong] = useState<readonly string[]>([])
   const [asking, setAsking] = useState(false)
+  const [comesWith, setComesWith] = useState("")
+  const namesId = useId()
+  // A late change adds one person, so a party is saved to the draft.
+  const onPreview = comesWith.trim() === "" ? late.onPreview : undefined
   const list = `/events/${eventId}/people`
-  const saving = useAction((input: ParticipantInput, editing) => save(person?.id ?? null, input, editing), {
+  const saving = useAction((input: Sent, editing) => save(person?.id ?? null, input, editing), {
     done: (saved) => t("kept" in saved && saved.kept ? "form.savedKept" : "form.saved", { name: String(draft.name) }),
   })
   const removing = useAction(remove ?? (async () => ({ ok: true as const, value: { removed: 0 } })), {
@@ -52,11 +62,12 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
     setWrong(parsed.success ? [] : parsed.error.issues.map(({ path }) => path.join(".")))
     if (!parsed.success) return
     if (next === "preview") return onPreview?.(parsed.data)
-    const outcome = await saving.run(parsed.data)
+    const outcome = await saving.run({ ...parsed.data, ...(comesWith && { comesWith }) })
     if (!outcome?.ok) return
     if (next === "another") {
       const { category, groupId } = draft
       setDraft({ ...draftOf(null), category, groupId })
+      setComesWith("")
     } else router.push(list)
   }
   const parts = formParts(traitsOf(assembly).hasPresidium)
@@ -74,6 +85,24 @@ export function PersonForm({ eventId, person, groups, inUse, save, onPreview, re
       <Panel title={t("form.person")} aside={t("form.personLead")} padded>
         <div className="grid gap-3">
           <PersonFields fields={parts.main} {...part} />
+          {listedNames ? (
+            <div className="grid gap-3 sm:grid-cols-2">
+              <TextField
+                label={t("form.comesWith")}
+                hint={t("form.comesWithHint")}
+                value={comesWith}
+                onChange={({ target }) => setComesWith(target.value)}
+                maxLength={GUEST_LIST_LIMITS.text}
+                list={namesId}
+                autoComplete="off"
+              />
+              <datalist id={namesId}>
+                {listedNames.map((name) => (
+                  <option key={name} value={name} />
+                ))}
+              </datalist>
+            </div>
+          ) : null}
           <MoreFields
             label={t("form.more")}
             defaultOpen={person !== null && parts.needs.some((field) => person[field])}

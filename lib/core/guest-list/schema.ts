@@ -12,7 +12,7 @@ export const YES = "yes"
 export const NO = "no"
 
 /** `questions`: of one event. `options`: of one question. `guests`: of one host. `label` and `text`: characters. */
-export const GUEST_LIST_LIMITS = { questions: 40, options: 60, guests: 9, label: 200, text: 1000 } as const
+export const GUEST_LIST_LIMITS = { questions: 40, options: 60, guests: 9, party: 12, label: 200, text: 1000 } as const
 
 export const REPLIES = ["COMING", "DECLINED", "NONE"] as const
 export type Reply = (typeof REPLIES)[number]

@@ -29,6 +29,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { EventAsks } from "../rules/import/columns"
 import { AnswerImport, type AnswerWrites } from "../rules/import/plan"
+import { spellingKey } from "../rules/partners"
 import { loadAttendees } from "./attendees"
 import { loadQuestions } from "./questions"
 
@@ -92,25 +93,29 @@ async function workedOutHeadings(tx: Tx, eventId: string): Promise<string[]> {
     select: { title: true },
   })
   return [
-    ...inEveryLanguage((t) => t("columns.host")),
     ...inEveryLanguage((t) => t("columns.came")),
     ...seated.flatMap(({ title }) => inEveryLanguage((t) => t("columns.seat", { title }))),
   ]
 }
 
-async function loadAsks(tx: Tx, event: EventHead, replyHeadings: ReadonlySet<string>): Promise<EventAsks> {
+async function loadAsks(
+  tx: Tx,
+  event: EventHead,
+  known: Pick<EventAsks, "replyHeadings" | "groupNames" | "names">,
+): Promise<EventAsks> {
   const meetings = await tx.meeting.findMany({ where: { eventId: event.id }, select: { title: true, scopeText: true } })
-  const tickets = await tx.$queryRaw<{ heading: string }[]>`
-    SELECT DISTINCT imported->>'daysHeading' AS heading FROM "Participation" WHERE "eventId" = ${event.id} AND imported ? 'daysHeading'`
-  const own = (column: "reply" | "days" | "guests"): string[] => inEveryLanguage((t) => t(`columns.${column}`))
+  const earlier = await tx.$queryRaw<{ days: string | null; party: string | null }[]>`
+    SELECT DISTINCT imported->>'daysHeading' AS days, imported->>'partyHeading' AS party FROM "Participation" WHERE "eventId" = ${event.id}`
+  const own = (column: "reply" | "days" | "guests" | "host"): string[] => inEveryLanguage((t) => t(`columns.${column}`))
   return {
     eventId: event.id,
     days: eventDays(event),
     questions: await loadQuestions(tx, event.id),
     sessions: meetings.flatMap(({ title, scopeText }) => [title, scopeText]).filter(Boolean),
-    replyHeadings,
-    ticketHeadings: tickets.map(({ heading }) => heading),
-    ownHeadings: { reply: own("reply"), days: own("days"), guests: own("guests") },
+    ...known,
+    ticketHeadings: earlier.flatMap(({ days }) => days ?? []),
+    partyHeadings: earlier.flatMap(({ party }) => party ?? []),
+    ownHeadings: { reply: own("reply"), days: own("days"), guests: own("guests"), host: own("host") },
   }
 }
 
@@ -130,10 +135,10 @@ export async function plannedImport(
   async function judge(rows: readonly PersonRow[], ask: Ask, gone: readonly PersonRow[]): Promise<Judged<ListWrites>> {
     const all = readEntries(rows, await loadUnitNames(tx, actor))
     const entries = hasGuestList(event) ? withoutCancelled(all, gone) : all
-    const answers = hasGuestList(event)
-      ? new AnswerImport(entries, await loadAsks(tx, event, replyHeadings), ask)
-      : null
-    const attendees = answers ? await loadAttendees(tx, event.id) : []
+    const attendees = hasGuestList(event) ? await loadAttendees(tx, event.id) : []
+    const names = new Set([...attendees, ...entries.map(({ values }) => values)].map(({ name }) => spellingKey(name)))
+    const known = { replyHeadings, names, groupNames: groups.map(({ name }) => name) }
+    const answers = hasGuestList(event) ? new AnswerImport(entries, await loadAsks(tx, event, known), ask) : null
     const situation = await situationOf(
       tx,
       actor,
@@ -142,7 +147,7 @@ export async function plannedImport(
     )
     const judged = planEventPeople(
       entries,
-      { ...situation, groups, words: list.words, joinsDoubles: true },
+      { ...situation, groups, words: list.words, joinsDoubles: true, trustsNames: hasGuestList(event) },
       gone,
       (people) => answers?.compare(people, { attendees, imported: situation.imported }),
     )

@@ -136,7 +136,7 @@ export function questionColumn(
   }
 }
 
-/** Whom somebody brings, whose guest they are, and their partner. */
+/** Whom somebody brings, whose guest they are, and their partners. */
 export function partyColumns(people: readonly Attendee[], { t }: Words): ColumnWithCells[] {
   const parties = groupedBy(people, ({ guestOfId }) => guestOfId)
   const names = new Map(people.map(({ id, name }) => [id, name]))
@@ -169,7 +169,12 @@ export function partyColumns(people: readonly Attendee[], { t }: Words): ColumnW
       isInUse: people.some(({ partnerId }) => names.has(partnerId ?? "")),
       editor: "text",
       hint: t("partnerHint"),
-      cell: ({ id }) => cellOf(partnersOf(id)[0]?.name),
+      cell: ({ id }) =>
+        cellOf(
+          partnersOf(id)
+            .map(({ name }) => name)
+            .join("; "),
+        ),
     },
   ]
 }

@@ -12,9 +12,11 @@ import { newId } from "@/lib/platform/new-id"
 import { loadAttendees } from "../queries/attendees"
 import { loadQuestions } from "../queries/questions"
 import { matchGuests, nameGiven } from "../rules/guests"
+import { idOfRow } from "../rules/import/parties"
 import type { AnswerWrites } from "../rules/import/plan"
+import type { PartnerChange } from "../rules/partners"
 import type { Answers, Wanted } from "../schema"
-import { type PartnerChange, writePartners } from "./partners"
+import { writePartners } from "./partners"
 import { writeAnswers } from "./write"
 
 /** Adds the file's new questions and options, and gives each option the session that it names. They stay if the import is undone. */
@@ -68,7 +70,7 @@ export async function writeImportedQuestions(
 /** `places`: the people of the import, in its order. */
 export async function writeImportedAnswers(
   writing: Writing,
-  { questions: columns, people, read }: AnswerWrites,
+  { questions: columns, people, read, links }: AnswerWrites,
   places: readonly { id: string; isNew: boolean }[],
 ): Promise<Outcome<unknown>> {
   const { tx, event } = writing
@@ -124,10 +126,14 @@ export async function writeImportedAnswers(
         where: { id: { in: joiningAt.flatMap((other) => ids[other] ?? []) } },
         data: { guestOfId: ids[at] },
       })
-  const partners = places.flatMap((place, at): PartnerChange[] => {
+  const partners = ids.flatMap((id, at): PartnerChange[] => {
     const { partner } = people[at] ?? {}
-    return partner ? [{ ...place, partnerId: ids[partner.at ?? -1] ?? partner.id, formerIds: partner.formerIds }] : []
+    return partner ? [{ id, partnerId: ids[partner.at ?? -1] ?? partner.id, formerIds: partner.formerIds }] : []
   })
-  if (partners.length > 0) await writePartners(writing, await loadAttendees(tx, event.id), partners)
+  const ofRows = new Map(ids.map((id, at) => [idOfRow(at), id]))
+  for (const { id, partnerId = "", formerIds } of links)
+    partners.push({ id: ofRows.get(id) ?? id, partnerId: ofRows.get(partnerId) ?? partnerId, formerIds })
+  const added = new Set(places.filter(({ isNew }) => isNew).map(({ id }) => id))
+  if (partners.length > 0) await writePartners(writing, await loadAttendees(tx, event.id), partners, added)
   return written
 }

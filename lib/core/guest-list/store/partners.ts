@@ -5,31 +5,17 @@ import { officeLocale } from "@/lib/kernel/office-profile"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { loadAttendees } from "../queries/attendees"
-import { findPartners, spellingKey } from "../rules/partners"
+import { findPartners, type PartnerChange, relink, spellingKey } from "../rules/partners"
 import type { Attendee } from "../schema"
 
-/** `id` names `partnerId`, if given, and is no longer the partner of `formerIds`. `isNew`: they were added in this transaction. */
-export type PartnerChange = {
-  readonly id: string
-  readonly partnerId?: string | undefined
-  readonly formerIds: readonly string[]
-  readonly isNew?: boolean
-}
-
-/** The one writer of partners. `people`: everybody on the list. Returns how many people's partners differ. The caller has locked the event. */
+/** The one writer of partners. `people`: everybody on the list. `added`: the ids of those who are new in this transaction. Returns how many people's partners differ. The caller has locked the event. */
 export async function writePartners(
   { tx, actor, event }: Writing,
   people: readonly Attendee[],
   changes: readonly PartnerChange[],
+  added: ReadonlySet<string> = new Set(),
 ): Promise<number> {
-  const links = new Map(people.map(({ id, partnerId }) => [id, partnerId]))
-  for (const { id, formerIds } of changes)
-    for (const formerId of formerIds) {
-      if (links.get(id) === formerId) links.set(id, null)
-      if (links.get(formerId) === id) links.set(formerId, null)
-    }
-  for (const { id, partnerId } of changes) if (partnerId && links.has(partnerId)) links.set(id, partnerId)
-  const after = people.map((person) => ({ ...person, partnerId: links.get(person.id) ?? null }))
+  const after = relink(people, changes)
   const written = after.filter(({ partnerId }, at) => partnerId !== people[at]?.partnerId)
   await tx.$executeRaw`
     UPDATE "Participation" place SET "partnerId" = nullif(link.partner, '')
@@ -43,7 +29,6 @@ export async function writePartners(
     answers: { [label]: partners.map(({ name }) => name).join("; ") },
   })
   // An import has its own entry, which counts the people whom it adds.
-  const added = new Set(changes.filter(({ isNew }) => isNew).map(({ id }) => id))
   const records = people
     .filter(({ id }) => !added.has(id) && idsOf(partnersBefore(id)) !== idsOf(partnersAfter(id)))
     .map(
@@ -61,7 +46,15 @@ export async function writePartners(
 
 export type PartnerRefusal = { readonly code: "no_such_person" | "partner_unclear" }
 
-/** Makes two people each other's only partner. `given`: the other's id or name; "" = nobody. */
+/** The others on the list whom an id or a name may mean. Of namesakes, a present partner is meant. */
+export function findMeant(people: readonly Attendee[], ownId: string, given: string): Attendee[] {
+  const key = spellingKey(given)
+  const named = people.filter(({ id, name }) => id !== ownId && (id === given || (key && spellingKey(name) === key)))
+  const partners = named.length > 1 ? findPartners(people)(ownId).filter((other) => named.includes(other)) : []
+  return partners.length > 0 ? partners : named
+}
+
+/** Makes these people somebody's only partners. `given`: an id, or names parted by semicolons; "" = nobody. */
 export async function setPartner(
   writing: Writing,
   ids: readonly string[],
@@ -79,11 +72,15 @@ export async function setPartner(
   const save = async (changes: readonly PartnerChange[]) =>
     accept({ changed: await writePartners(writing, people, changes) })
   if (given === "") return save(ids.map((id) => change(id)))
-  const key = spellingKey(given)
-  const [own, ...others] = ids
-  const [partner, ...namesakes] = people.filter(
-    ({ id, name }) => id !== own && (id === given || spellingKey(name) === key),
-  )
-  if (!own || !partner || others.length + namesakes.length > 0) return refuse({ code: "partner_unclear" })
-  return save([change(own, partner.id), change(partner.id, own)])
+  const [own = "", ...others] = ids
+  // A picker shows one partner, and saving that one again keeps the others.
+  if (others.length === 0 && partnersOf(own).some(({ id }) => id === given)) return accept({ changed: 0 })
+  const meant = given
+    .split(/[;；、]/)
+    .filter((name) => name.trim() !== "")
+    .map((name) => findMeant(people, own, name.trim()))
+  const isClear = (found: readonly Attendee[]): boolean =>
+    found.length === 1 || (found.length > 1 && found.every((other) => partnersOf(own).includes(other)))
+  if (others.length > 0 || !meant.every(isClear)) return refuse({ code: "partner_unclear" })
+  return save(meant.flat().flatMap(({ id }) => [change(own, id), change(id, own)]))
 }

@@ -28,6 +28,14 @@ export const deleteParticipants = (actor: Actor, input: { eventId: string; ids: 
     return removeParticipants(tx, actor, { ...input, ids: [...input.ids, ...guests.map(({ id }) => id)] })
   })
 
+/** Those who name one of these people as their partner name another of their party instead. That one keeps the link, which undo restores. */
+const keepPartiesTogether = (tx: Tx, ids: readonly string[]): Promise<number> => tx.$executeRaw`
+  UPDATE "Participation" member SET "partnerId" = heir.id
+  FROM (SELECT gone.id AS "goneId", CASE WHEN gone."partnerId" <> ALL(${ids}::text[]) THEN gone."partnerId" ELSE min(rest.id) END AS id
+    FROM "Participation" gone JOIN "Participation" rest ON rest."partnerId" = gone.id
+    WHERE gone.id = ANY(${ids}::text[]) AND rest.id <> ALL(${ids}::text[]) GROUP BY gone.id) heir
+  WHERE member."partnerId" = heir."goneId" AND member.id <> heir.id AND member.id <> ALL(${ids}::text[])`
+
 /** deleteParticipants as part of a larger change, in the caller's transaction. `isUndo`: whoever joined during the event never did. */
 export async function removeParticipants(
   tx: Tx,
@@ -47,6 +55,7 @@ export async function removeParticipants(
     return refuse({ code: "person_in_register" })
   await noteLastAddresses(tx, input.ids, now)
   await endListing(tx, input.eventId, leaving, now)
+  await keepPartiesTogether(tx, deleted)
   await removeRows(tx, "Participation", deleted)
   const personIds = people.map(({ personId }) => personId)
   const unused = (await unusedPersons(tx, personIds)).map(({ id }) => id)

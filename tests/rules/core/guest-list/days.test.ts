@@ -20,7 +20,7 @@ function missedBy(rows) {
       kept: Object.entries(cells).map(([heading, text]) => ({ heading, text })),
     },
   }))
-  const ownHeadings = { reply: [], days: [], guests: [] }
+  const ownHeadings = { reply: [], days: [], guests: [], host: [] }
   const answers = new AnswerImport(
     entries,
     {
@@ -30,6 +30,9 @@ function missedBy(rows) {
       sessions: [],
       replyHeadings: new Set(),
       ticketHeadings: [],
+      partyHeadings: [],
+      groupNames: [],
+      names: new Set(),
       ownHeadings,
     },
     ask,

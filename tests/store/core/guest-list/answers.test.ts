@@ -199,6 +199,7 @@ test("door staff see days, sessions and seats, but no replies and no meals", asy
     "Dinner",
     "Guests",
     "Guest of",
+    "Partner",
     "Seat · Dinner",
   ])
   expect(JSON.stringify(seen)).not.toMatch(/Beef|Salmon|example.org/)

@@ -4,12 +4,12 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { encodedPreview } from "@/lib/core/guest-list/queries/import-preview"
-import { answerCellsInput } from "@/lib/core/guest-list/schema"
-import { setAnswerCells } from "@/lib/core/guest-list/store/edit"
+import { answerCellsInput, GUEST_LIST_LIMITS } from "@/lib/core/guest-list/schema"
+import { createWithParty, setAnswerCells } from "@/lib/core/guest-list/store/edit"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/core/people/schema"
 import { copyParticipants } from "@/lib/core/people/store/copy"
-import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
+import { bulkUpdate, updateParticipant } from "@/lib/core/people/store/edit"
 import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/people/store/groups"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
@@ -40,8 +40,8 @@ export const confirmImportAction = formAction(
 
 export const createParticipantAction = formAction(
   "people.create",
-  participantInput.extend({ eventId: idInput }),
-  editPlan(createParticipant),
+  participantInput.extend({ eventId: idInput, comesWith: z.string().trim().max(GUEST_LIST_LIMITS.text).optional() }),
+  (actor, input) => editPlan(createWithParty)(actor, input, clock.now()),
   () => refresh(),
 )
 const keptCell = z.object({ heading: z.string().min(1).max(1000), text: z.string().trim().max(10_000) })

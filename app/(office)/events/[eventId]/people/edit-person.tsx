@@ -15,12 +15,13 @@ type Props = {
   inUse: readonly string[]
   keptFields?: readonly KeptField[]
   offersPreview?: boolean
+  listedNames?: readonly string[] | undefined
 }
 
 /**
  * The person's form with this event's actions. Everybody who may edit people sees all fields (lib/core/events/policy.ts).
  */
-export function EditPerson({ eventId, person, groups, inUse, keptFields = [], offersPreview }: Props) {
+export function EditPerson({ eventId, person, groups, inUse, keptFields = [], offersPreview, listedNames }: Props) {
   const report = useReport()
   const [edited, setEdited] = useState<ReadonlyMap<string, string>>(new Map())
   const keptColumns = Array.from(edited, ([heading, text]) => ({ heading, text }))
@@ -46,6 +47,7 @@ export function EditPerson({ eventId, person, groups, inUse, keptFields = [], of
       person={person}
       groups={groups}
       inUse={inUse}
+      listedNames={listedNames}
       save={(id, input, editing) =>
         id === null
           ? createParticipantAction({ eventId, ...input }, editing)

@@ -1,16 +1,32 @@
 import type { EventDay } from "@/lib/core/events/rules/event-days"
 import type { Ask } from "@/lib/core/imports/rules/judge"
-import { KEEP } from "@/lib/core/imports/schema/preview"
+import { type Doubt, KEEP } from "@/lib/core/imports/schema/preview"
 import { DECLINES, lettersOf, PERSONAL_DETAIL } from "@/lib/core/meetings/rules/sign-ups"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import { SENT_AT } from "@/lib/core/people/rules/import/latest"
 import { GUEST_HEADING } from "@/lib/core/people/rules/import/party"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { GUEST_LIST_LIMITS, type Question } from "../../schema"
+import { namesSessions } from "../answers"
+import { spellingKey } from "../partners"
 import { daysAskedIn, holdsTickets } from "./days"
+import { hasLargeSet, hasSmallSet, holdsParties, proposeGroupUse } from "./party-column"
 
-/** What a column that is no field of a person is read as. `day`: yes or no for the days in its heading. `text`: kept as written. */
-const USES = ["reply", "days", "day", "CHOICE", "YES_NO", "MEAL", "guests", "guestMeal", "text"] as const
+/** What a column that is no field of a person is read as. `day`: yes or no for the days in its heading. `party`: rows with one value sit together.
+ * `host`: whose guest they are. `text`: kept as written. */
+const USES = [
+  "reply",
+  "days",
+  "day",
+  "CHOICE",
+  "YES_NO",
+  "MEAL",
+  "guests",
+  "guestMeal",
+  "party",
+  "host",
+  "text",
+] as const
 type Use = (typeof USES)[number] | "TEXT"
 
 /** `texts`: its different values. `question`: the one that it answers, if the event has that already. `mealHeading`: of the hosts' column, for a `guestMeal`. */
@@ -20,6 +36,8 @@ export type AnswerColumn = {
   readonly texts: readonly string[]
   readonly question?: Question
   readonly mealHeading?: string
+  /** Some of its values make no party, so it is also kept as text. */
+  readonly isKept?: boolean
 }
 
 export type EventAsks = {
@@ -32,12 +50,18 @@ export type EventAsks = {
   readonly replyHeadings: ReadonlySet<string>
   /** The headings under which earlier files gave days. */
   readonly ticketHeadings: readonly string[]
+  /** The headings under which earlier files gave parties. */
+  readonly partyHeadings: readonly string[]
+  readonly groupNames: readonly string[]
+  /** The `spellingKey` of everybody on the list or in the file. */
+  readonly names: ReadonlySet<string>
   /** The headings of an export's own columns, in every language. */
-  readonly ownHeadings: Readonly<Record<"reply" | "days" | "guests", readonly string[]>>
+  readonly ownHeadings: Readonly<Record<"reply" | "days" | "guests" | "host", readonly string[]>>
 }
 
 export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
 const MEAL = /\b(?:main(?: course)?|entr[eé]e|starter|dessert|dish|menu|meal)\b|主菜|主食|套餐|餐品/i
+const HOST_HEADING = /^(?:guest|plus[ -]?one) of$/i
 const OF_GUEST = /plus[ -]?one|\+ ?1\b|\b(?:guest|partner|spouse|companion)|同伴|随行|家属/i
 const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|论坛|工作坊|分会场|场次|线路|课程/i
 /** Such a column may name a session, but not its audience. */
@@ -82,6 +106,27 @@ function proposeUse(heading: string, counts: ReadonlyMap<string, number>, event:
   return all >= 4 && texts.length * 2 <= all && texts.length <= 12 && !PERSONAL_DETAIL.test(heading) ? "CHOICE" : "text"
 }
 
+const doubtAboutUse = ({ eventId }: EventAsks, heading: string, uses: readonly string[]): Doubt => ({
+  key: `use:${eventId}:${fingerprint(heading)}`,
+  code: "column_use",
+  data: { heading },
+  options: uses.map((id) => ({ id, label: { word: `guestList.uses.${id}` } })),
+})
+
+/** The heading of the column of groups, if it holds parties. That is asked if its groups are as small as families. */
+export function askGroupsAreParties(entries: readonly Entry[], event: EventAsks, ask: Ask): string | undefined {
+  const columns = [...new Set(entries.map(({ row }) => row.source))].flatMap((source) => source.columns)
+  const heading = columns.find(({ use }) => use === "groupName")?.heading
+  if (!heading) return undefined
+  const cells = entries.flatMap(({ values }) => values.groupName || [])
+  const wasParty = event.partyHeadings.includes(heading)
+  const proposed = wasParty ? "party" : proposeGroupUse(cells)
+  if (!proposed) return undefined
+  const areGroups = !wasParty && cells.some((name) => event.groupNames.includes(name))
+  const doubt = { ...doubtAboutUse(event, heading, ["group", "party"]), assumed: areGroups ? "group" : proposed }
+  return ask(doubt) === "party" ? heading : undefined
+}
+
 /** The use of each further column. One that answers a question of the event keeps that use, and the others are proposed. */
 export function readColumns(entries: readonly Entry[], event: EventAsks, ask: Ask): AnswerColumn[] {
   let room = GUEST_LIST_LIMITS.questions - event.questions.length
@@ -92,9 +137,17 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
     const question =
       event.questions.find((known) => known.heading === heading) ??
       event.questions.find(({ label }) => label === heading)
+    const cells = entries.flatMap(({ row }) => row.kept.find((cell) => cell.heading === heading)?.text ?? [])
+    // An earlier import may have taken parties for a choice.
+    if (question?.kind === "CHOICE" && !question.isAsked && !namesSessions(question) && hasSmallSet(cells)) {
+      const doubt = { ...doubtAboutUse(event, heading, ["CHOICE", "party"]), assumed: "CHOICE" }
+      if (ask(doubt) === "party") return { heading, texts, use: "party", isKept: hasLargeSet(cells) }
+    }
     if (question) return { heading, texts, question, use: question.kind === "MULTIPLE" ? "CHOICE" : question.kind }
-    const own = (["reply", "days", "guests"] as const).find((use) => event.ownHeadings[use].includes(heading))
-    const found = own ?? proposeUse(heading, counts, event)
+    const own = (["reply", "days", "guests", "host"] as const).find((use) => event.ownHeadings[use].includes(heading))
+    const isParty =
+      event.partyHeadings.includes(heading) || (!event.replyHeadings.has(heading) && holdsParties(heading, cells))
+    const found = own ?? (isParty ? "party" : HOST_HEADING.test(heading) ? "host" : proposeUse(heading, counts, event))
     // In a list with no other meal, "Guest meal" is everybody's own.
     const proposed = found === "guestMeal" && !hasMeal ? "MEAL" : found
     const fitsQuestion = room > 0 && [heading, ...texts].every(({ length }) => length <= GUEST_LIST_LIMITS.label)
@@ -106,19 +159,15 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
     const assumed = offered.includes(proposed) ? proposed : "text"
     const repeats =
       [...counts.values()].some((count) => count > 1) &&
-      texts.length <= GUEST_LIST_LIMITS.options &&
+      (texts.length <= GUEST_LIST_LIMITS.options || hasSmallSet(cells)) &&
       !SENT_AT.test(heading)
     if (texts.length === 0 || (assumed === "text" && !repeats)) return { heading, texts, use: assumed }
-    const answer = ask({
-      key: `use:${event.eventId}:${fingerprint(heading)}`,
-      code: "column_use",
-      data: { heading },
-      options: offered.map((id) => ({ id, label: { word: `guestList.uses.${id}` } })),
-      assumed,
-    })
+    const answer = ask({ ...doubtAboutUse(event, heading, offered), assumed })
     const use = offered.find((id) => id === answer) ?? assumed
     if (isQuestion(use)) room -= 1
-    return { heading, texts, use }
+    const isKept =
+      use === "party" ? hasLargeSet(cells) : use === "host" && texts.some((text) => !event.names.has(spellingKey(text)))
+    return { heading, texts, use, isKept }
   })
   return columns.map((column) => (column.use === "guestMeal" ? withMeal(column, columns) : column))
 }

@@ -3,7 +3,7 @@ import type { Imported } from "@/lib/core/people/rules/import/changes"
 import { hostInGuestName } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Attendee, Question, Reply } from "../../schema"
+import { type Attendee, GUEST_LIST_LIMITS, type Question, type Reply } from "../../schema"
 import { areSame, valuesOf } from "../answers"
 import { nameGiven } from "../guests"
 import { findPartners, partnerMark } from "../partners"
@@ -57,6 +57,7 @@ export function compareAnswers(
   const rowsNamed = groupedBy([...people.keys()], (at) => people[at]?.write.values.name)
   const rowOf = (name: string): number[] => (rowsNamed.get(name)?.length === 1 ? (rowsNamed.get(name) ?? []) : [])
   const brought = groupedBy(people.keys(), (at) => rowOf(hostNamedIn(people[at] as PlannedPerson, rows[at]))[0])
+  const invited = groupedBy(people.keys(), (at) => rowOf(rows[at]?.host ?? "")[0])
   const listedNames = new Set(attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name))
   const tickets = columns.find(({ use }) => use === "days")
   const partnersOf = findPartners(attendees)
@@ -99,10 +100,10 @@ export function compareAnswers(
         found.answers[heading] = labels
     }
     // Somebody who has a row of their own is no further person. Without an address of their own, they join the party.
-    const partners = [
-      ...new Set([...(row.guests ?? []).flatMap(rowOf), ...(write.values.email ? (brought.get(at) ?? []) : [])]),
-    ]
-    const joining = partners.filter((other) => {
+    const mayHost = !row.host && !before?.guestOfId
+    const ownGuests = (mayHost ? (invited.get(at) ?? []) : []).slice(0, GUEST_LIST_LIMITS.guests)
+    const named = [...(row.guests ?? []).flatMap(rowOf), ...(write.values.email ? (brought.get(at) ?? []) : [])]
+    const joining = [...new Set([...(row.host ? [] : named), ...ownGuests])].filter((other) => {
       const { listed, values } = (people[other] as PlannedPerson).write
       return (
         !inParty.has(at) &&
@@ -110,7 +111,7 @@ export function compareAnswers(
         !inParty.has(other) &&
         !listed &&
         (values.email === ""
-          ? write.values.email !== "" || other > at
+          ? write.values.email !== "" || other > at || ownGuests.includes(other)
           : other > at && values.email === write.values.email)
       )
     })

@@ -8,13 +8,13 @@ import type { RowAnswers } from "./values"
 /** Somebody whom a cell can name. `at`: their position in the file. `id`: they are on the list. `names`: whom their row names. */
 type Nameable = { readonly name: string; readonly at?: number; readonly id?: string; readonly names: readonly string[] }
 
-/** Writes the names in the columns of guests as their own rows or the list have them, so that another spelling adds nobody. */
+/** Writes the names in the columns of guests and hosts as their own rows or the list have them, so that another spelling adds nobody. */
 export function withListedSpellings(
   rows: readonly RowAnswers[],
   people: readonly PlannedPerson[],
   attendees: readonly Attendee[],
 ): readonly RowAnswers[] {
-  if (!rows.some(({ guests }) => guests?.length)) return rows
+  if (!rows.some(({ guests, host }) => guests?.length || host)) return rows
   const names = new Set([
     ...attendees.filter(({ guestOfId }) => !guestOfId).map(({ name }) => name),
     ...people.map(({ write }) => write.values.name),
@@ -22,7 +22,7 @@ export function withListedSpellings(
   const spellings = new Map(Array.from(names, (name) => [spellingKey(name), name]))
   const respell = (name: string): string =>
     name === "" || names.has(name) ? name : (spellings.get(spellingKey(name)) ?? name)
-  return rows.map((row) => (row.guests?.length ? { ...row, guests: row.guests.map(respell) } : row))
+  return rows.map((row) => ({ ...row, guests: row.guests?.map(respell), host: row.host && respell(row.host) }))
 }
 
 /** For each row, the people who may be its partner. Hosts and their guests are not partners, and namesakes are told apart by whom they name. */
@@ -82,9 +82,10 @@ export function comparePartners(
   const namedBy = new Map(people.map(({ write }, at) => [write.listed?.id, named[at]]))
   for (const [at, { write, shown }] of people.entries()) {
     const [partner, ...further] = named[at] ?? []
+    const isMutual = named[at]?.every((other) => named[other.at ?? -1]?.some((back) => back.at === at))
     const names = rows[at]?.guests
     const own = found[at]
-    if (!own || !names || further.length > 0) continue
+    if (!own || !names || (further.length > 0 && !isMutual)) continue
     const id = write.listed?.id ?? ""
     const earlier = imported.get(id)?.partner ?? ""
     const mark = partner ? partnerMark(partner.name) : ""
@@ -94,16 +95,14 @@ export function comparePartners(
     const before = partnersOf(id)
     if (partner && before.some((other) => other.id === partner.id)) continue
     // An empty cell takes back only what a file has set, and no link ends that the other's row asks for.
-    const former = before.filter(
-      (other) =>
-        (partner || partnerMark(other.name) === earlier) && !namedBy.get(other.id)?.some((back) => back.id === id),
-    )
+    const leaves = partner || before.some((other) => partnerMark(other.name) === earlier)
+    const former = before.filter((other) => leaves && !namedBy.get(other.id)?.some((back) => back.id === id))
     if (!partner && former.length === 0) continue
     own.partner = { at: partner?.at, id: partner?.id, formerIds: former.map((other) => other.id) }
     shown.push({
       label: { word: "guestList.columns.partner" },
       from: former.map(({ name }) => name).join("; "),
-      to: partner?.name ?? "",
+      to: (named[at] ?? []).map(({ name }) => name).join("; "),
     })
   }
 }

@@ -6,8 +6,10 @@ import { byTimeSent, SENT_AT } from "@/lib/core/people/rules/import/latest"
 import { splitParty } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import { NO, type QuestionKind, YES } from "../../schema"
-import { type AnswerColumn, type EventAsks, readColumns } from "./columns"
+import type { PartnerChange } from "../partners"
+import { type AnswerColumn, askGroupsAreParties, type EventAsks, readColumns } from "./columns"
 import { compareAnswers, type PersonAnswers, type Stored } from "./compare"
+import { compareParties } from "./parties"
 import { comparePartners, withListedSpellings } from "./partners"
 import { type RowAnswers, ValueReader } from "./values"
 
@@ -23,6 +25,8 @@ type QuestionWrite = {
 export type AnswerWrites = {
   readonly questions: readonly QuestionWrite[]
   readonly people: readonly PersonAnswers[]
+  /** From a column of parties or hosts. New people have the id that `idOfRow` gives. */
+  readonly links: readonly PartnerChange[]
   readonly guestsAt: string | null
   readonly read: readonly string[]
   readonly hasDays: boolean
@@ -42,7 +46,9 @@ export class AnswerImport {
   readonly #columns: AnswerColumn[]
   readonly #rows: Map<Entry, RowAnswers>
   readonly #read: string[]
+  readonly #partyHeading: string | undefined
   #people: PersonAnswers[] = []
+  #links: PartnerChange[] = []
 
   constructor(
     entries: readonly Entry[],
@@ -51,6 +57,9 @@ export class AnswerImport {
   ) {
     const named = entries.filter(({ placeholder, row }) => !placeholder && !row.isStopped)
     this.#columns = readColumns(named, event, ask)
+    const partyColumn = this.#columns.find(({ use }) => use === "party")
+    const groupHeading = partyColumn ? undefined : askGroupsAreParties(named, event, ask)
+    this.#partyHeading = partyColumn?.heading ?? groupHeading
     const reader = new ValueReader(this.#columns, event)
     const uses = this.#columns.map(({ use }) => use)
     const isForm = this.#columns.some(
@@ -61,6 +70,11 @@ export class AnswerImport {
     this.#rows = new Map(
       named.map((entry) => {
         const read = reader.read(entry)
+        if (groupHeading && entry.row.hasColumn("groupName")) {
+          read.party = entry.values.groupName
+          entry.values.groupName = ""
+          entry.given.delete("groupName")
+        }
         const party = splitParty(entry)
         if (party)
           read.guests =
@@ -73,7 +87,7 @@ export class AnswerImport {
     const isTicket = ({ use, heading }: AnswerColumn): boolean =>
       use === "days" && !event.ownHeadings.days.includes(heading)
     this.#read = this.#columns
-      .filter((column) => column.use !== "text" && column.use !== "guestMeal" && !isTicket(column))
+      .filter((column) => column.use !== "text" && column.use !== "guestMeal" && !isTicket(column) && !column.isKept)
       .map(({ heading }) => heading)
     // A guest's dish in a row without a guest stays as text.
     const ofGuests = this.#columns.flatMap(({ heading, mealHeading }) => (mealHeading ? heading : []))
@@ -92,7 +106,7 @@ export class AnswerImport {
       const rows = [entry, ...(entry.doubles ?? [])]
         .sort((a, b) => compare(b.row, a.row))
         .flatMap((own) => this.#rows.get(own) ?? [])
-      const latest = <Key extends "reply" | "absentDays" | "guests" | "guestMeals">(
+      const latest = <Key extends "reply" | "absentDays" | "guests" | "guestMeals" | "party" | "host">(
         key: Key,
       ): RowAnswers[Key] | undefined => rows.find((row) => row[key] !== undefined)?.[key]
       const answers = Object.fromEntries(rows.toReversed().flatMap((row) => Object.entries(row.answers)))
@@ -101,6 +115,8 @@ export class AnswerImport {
         reply: latest("reply"),
         absentDays: latest("absentDays"),
         guests: latest("guests"),
+        party: latest("party"),
+        host: latest("host"),
         guestMeals: latest("guestMeals"),
       }
     })
@@ -115,6 +131,7 @@ export class AnswerImport {
       ({ use, heading }) => use === "guests" && !this.event.ownHeadings.guests.includes(heading),
     )
     comparePartners({ rows, people, mayClear }, stored, this.#people)
+    this.#links = compareParties({ rows, people, found: this.#people, heading: this.#partyHeading }, stored)
   }
 
   writes(): AnswerWrites {
@@ -136,6 +153,7 @@ export class AnswerImport {
     return {
       questions,
       people: this.#people,
+      links: this.#links,
       read: this.#read,
       guestsAt: named?.heading ?? rows.find(({ guestAt }) => guestAt)?.guestAt ?? null,
       hasDays: rows.some(({ absentDays }) => absentDays),

@@ -7,6 +7,7 @@ import { fingerprint } from "@/lib/kernel/fingerprint"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { GUEST_LIST_LIMITS, NO, REPLIES, type Reply, YES } from "../../schema"
+import { spellingKey } from "../partners"
 import { ACCEPTS, type AnswerColumn, type EventAsks } from "./columns"
 import { daysAskedIn, daysOfTicket } from "./days"
 
@@ -15,6 +16,10 @@ export type RowAnswers = {
   reply?: Reply
   absentDays?: string[]
   guests?: string[]
+  /** The value that they share with those who sit with them. */
+  party?: string
+  /** The name of the person whose guest they are. */
+  host?: string
   /** The heading of the question whose yes has brought a guest. */
   guestAt?: string
   readonly answers: Record<string, string[]>
@@ -175,6 +180,10 @@ export class ValueReader {
     for (const [column, text] of cells) {
       const { heading, use } = column
       if (use === "guests") read.guests = [...(read.guests ?? []), ...readGuests(text)]
+      if (use === "party") read.party = text
+      // Guests of somebody who does not come, such as a sponsor, are a party.
+      if (use === "host") read.host = this.event.names.has(spellingKey(text)) ? text : ""
+      if (use === "host" && read.host !== text) read.party ||= text
       if (use === "TEXT") read.answers[heading] = text === "" ? [] : [text.slice(0, GUEST_LIST_LIMITS.text)]
       if (use === "CHOICE" || use === "MEAL")
         read.answers[heading] =

@@ -69,7 +69,8 @@ function standsAlike({ row, values, given }: Entry, { item, groupName, unit }: M
 /**
  * Matches rows to people on the list. Beside those who are certainly the same, a row means the only person in its place on the list, as
  * that is or as the last import had it. A new name at a known address is stated, and so is the sole member of a name in a body. If
- * somebody else may match, the row asks.
+ * somebody else may match, the row asks. With `trustsNames`, a name that the file and the list each have once needs only not to
+ * contradict an address, a number or the sex.
  */
 export function matchListed(
   sound: readonly Entry[],
@@ -77,6 +78,7 @@ export function matchListed(
   imported: ReadonlyMap<string, Imported>,
   isBody: boolean,
   isNewTerm = false,
+  trustsNames = false,
 ): Map<Entry, ListedPerson> {
   const matched = new Map<Entry, ListedPerson>()
   if (existing.length === 0) return matched
@@ -135,6 +137,9 @@ export function matchListed(
     )(row),
   )
   assume(renamed.filter(isOpen), "same_contact", "same_contacts")
+  const isUncontradicted = ([row, person]: [Compared, ListedPerson]): boolean =>
+    row.matches.some(({ item, email, phone, sex }) => item === person && ![email, phone, sex].includes("differs"))
+  if (trustsNames) solePairs(rows, namesakes).filter(isPlain).filter(isUncontradicted).forEach(settle)
   const members = isBody ? solePairs(rows, namesakes).filter(isPlain) : []
   assume(
     members.filter(([row, member]) => !contradicted(row).includes(member)),

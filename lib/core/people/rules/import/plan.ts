@@ -30,6 +30,8 @@ export type ImportSituation = {
   readonly isNewTerm?: boolean
   /** A row that is proven to repeat a person adds to their first row, instead of being an error. */
   readonly joinsDoubles?: boolean
+  /** A guest list, whose rows often have nothing but a name. */
+  readonly trustsNames?: boolean
   /** As the list declares them. */
   readonly words: string
   readonly existing: readonly ListedPerson[]
@@ -185,7 +187,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   checkWithinFile(entries, situation.joinsDoubles)
   partKnownUnits(entries, [...existing, ...officePeople])
   const matched = new Map([
-    ...matchListed(named(), existing, imported, of === "body", situation.isNewTerm),
+    ...matchListed(named(), existing, imported, of === "body", situation.isNewTerm, situation.trustsNames),
     ...matchPlaceholders(sound(), existing, imported),
   ])
   const names = entries.map(({ values }) => values.name)
@@ -201,6 +203,12 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   for (const { entry, listed, known } of found) {
     keepUnit(entry, (listed ?? known)?.unit ?? "", units)
     if (of !== "directory") keepPost(entry, postToKeep(situation, listed, known), of === "body")
+    // A list of names changes neither the category nor the number of a guest.
+    if (situation.trustsNames && listed && situation.substitutes?.has(listed.id) && !entry.row.values.category) {
+      entry.values.category = listed.category
+      entry.given.delete("category")
+      if (!entry.row.hasColumn("listNumber")) entry.given.delete("listNumber")
+    }
     if (listed && replacesUnit(entry, listed)) entry.given.add("unit")
   }
   const people = found.map((each) => planPerson(each, situation))

@@ -1,6 +1,7 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { rosterFor } from "@/lib/core/people/queries/roster"
 import { columnsInUse } from "@/lib/core/people/rules/roster-view"
 import { requireActor } from "@/lib/platform/auth"
@@ -25,6 +26,7 @@ export default async function NewPersonPage({ params }: { params: Promise<{ even
         person={null}
         groups={roster.groups}
         inUse={columnsInUse(roster.rows)}
+        listedNames={hasGuestList(roster.event) ? [...new Set(roster.rows.map(({ name }) => name))] : undefined}
         offersPreview={await offersChangePreview(actor, eventId)}
       />
     </>
