@@ -95,6 +95,36 @@ export function FillDialog({ floor, commands, id }: Props): ReactElement {
   )
 }
 
+/** Sets or clears the partner of the guest `id` in the guest list. Nobody is moved. */
+export function PartnerDialog({ floor, id }: Omit<Props, "commands">): ReactElement {
+  const { t } = useFloorWords()
+  const close = (): void => floor.open(null)
+  const save = useAction(floor.actions.setAnswers, { done: t("partner.done"), onDone: close })
+  const own = floor.guests.get(id)
+  const others = [...floor.guests.values()].filter((guest) => guest.id !== id)
+  const stored = own?.partnerId ?? others.find(({ partnerId }) => partnerId === id)?.id ?? ""
+  const [chosen, setChosen] = useState(stored)
+  const absent = stored === "" || floor.guests.has(stored) ? [] : [{ id: stored, name: t("partner.absent") }]
+  return (
+    <FieldsDialog
+      title={t("partner.title", { name: own?.shownName ?? "" })}
+      lead={t("partner.lead")}
+      confirm={t("save")}
+      busy={save.busy}
+      onClose={close}
+      onSubmit={() => save.run({ eventId: floor.eventId, ids: [id], column: "partner", values: [chosen] })}
+    >
+      <Picker
+        label={t("partner.who")}
+        empty={t("partner.nobody")}
+        from={[...others.map(personCandidate), ...absent]}
+        value={[chosen]}
+        onChange={([person]) => setChosen(person?.id ?? "")}
+      />
+    </FieldsDialog>
+  )
+}
+
 /** Reserves the table `id` for a group or an organisation of the guests. */
 export function ReserveDialog({ floor, id, whole }: Omit<Props, "commands"> & { whole: WholeChange }): ReactElement {
   const { t, ...words } = useFloorWords()

@@ -9,6 +9,7 @@ import { More } from "@/components/ui/more"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -16,6 +17,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
+import type { SeatingState } from "@/lib/seating/rules/states"
 import { UnmatchedWarning } from "../schedule/unmatched-warning"
 import { seatEverybodyAction } from "./actions"
 import { AddDinner } from "./add-dinner"
@@ -35,13 +37,50 @@ async function AssignButton(input: { eventId: string; meetingId: string }): Prom
   )
 }
 
+async function DinnerButton({ event, tone }: { event: EventHead; tone?: ButtonTone }): Promise<ReactElement> {
+  const rooms = (await roomsFor(await requireActor())).map((room) => ({ id: room.id, title: roomTitle(room) }))
+  return <AddDinner eventId={event.id} days={{ first: event.startsOn, last: event.endsOn }} {...{ rooms, tone }} />
+}
+
+async function PlanBadges({
+  plan,
+  hasAlarm,
+}: {
+  plan: NonNullable<SeatingState["plan"]>
+  hasAlarm: boolean
+}): Promise<ReactElement> {
+  const t = await getTranslations("seating")
+  const releases = await getTranslations("releases")
+  return (
+    <>
+      <Badge tone="pine" mark>
+        {t("state.seated", { count: plan.seated })}
+      </Badge>
+      {plan.unseated > 0 ? (
+        <Badge tone="amber" mark>
+          {t("state.unseated", { count: plan.unseated })}
+        </Badge>
+      ) : null}
+      {hasAlarm ? (
+        <Badge tone="seal" mark>
+          {releases("alarm.title")}
+        </Badge>
+      ) : null}
+      {plan.findings.length > 0 ? (
+        <Badge tone="seal" mark>
+          {t("state.problems", { count: plan.findings.length })}
+        </Badge>
+      ) : null}
+    </>
+  )
+}
+
 export default async function SeatingPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
   const { eventId } = await params
   const found = await seatingOverviewFor(actor, eventId)
   if (!found) notFound()
   const t = await getTranslations("seating")
-  const releases = await getTranslations("releases")
   const orders = await getTranslations("orders")
   const locale = (await getLocale()) as Locale
   const { zone } = found.event
@@ -66,10 +105,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
     (a, b) => (a.from ?? Number.MAX_VALUE) - (b.from ?? Number.MAX_VALUE),
   )
   const isCongress = eventTraits(found.event).followsCongressRules
-  const rooms = (await roomsFor(actor)).map((room) => ({ id: room.id, title: roomTitle(room) }))
-  const days = { first: found.event.startsOn, last: found.event.endsOn }
-  const addDinner = (tone?: ButtonTone): ReactElement | null =>
-    found.mayEdit && !isCongress ? <AddDinner {...{ eventId, days, rooms, tone }} /> : null
+  const mayAddDinner = found.mayEdit && !isCongress
   return (
     <>
       <PageHead
@@ -83,7 +119,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
             </>
           ) : (
             <>
-              {states.length > 0 ? addDinner() : null}
+              {mayAddDinner && states.length > 0 ? <DinnerButton event={found.event} /> : null}
               {found.mayEdit && count > 0 ? (
                 <ActionButton
                   label={t("seatEverybody", { count })}
@@ -101,7 +137,13 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
         {states.length === 0 ? (
           <EmptyState
             title={t("empty.title")}
-            action={addDinner("primary") ?? <LinkButton href="/venues">{t("empty.action")}</LinkButton>}
+            action={
+              mayAddDinner ? (
+                <DinnerButton event={found.event} tone="primary" />
+              ) : (
+                <LinkButton href="/venues">{t("empty.action")}</LinkButton>
+              )
+            }
           >
             {t(isCongress ? "empty.text" : "empty.dinner")}
           </EmptyState>
@@ -128,26 +170,7 @@ export default async function SeatingPage({ params }: { params: Promise<{ eventI
                     ) : state.plan === null ? (
                       <Badge>{t("state.none")}</Badge>
                     ) : (
-                      <>
-                        <Badge tone="pine" mark>
-                          {t("state.seated", { count: state.plan.seated })}
-                        </Badge>
-                        {state.plan.unseated > 0 ? (
-                          <Badge tone="amber" mark>
-                            {t("state.unseated", { count: state.plan.unseated })}
-                          </Badge>
-                        ) : null}
-                        {found.alarms.has(state.meetingId) ? (
-                          <Badge tone="seal" mark>
-                            {releases("alarm.title")}
-                          </Badge>
-                        ) : null}
-                        {state.plan.findings.length > 0 ? (
-                          <Badge tone="seal" mark>
-                            {t("state.problems", { count: state.plan.findings.length })}
-                          </Badge>
-                        ) : null}
-                      </>
+                      <PlanBadges plan={state.plan} hasAlarm={found.alarms.has(state.meetingId)} />
                     )}
                   </span>
                 </Link>
