@@ -15,7 +15,13 @@ type Props = { floor: Floor; commands: Commands; id: string; whole: WholeChange 
 export function AbsentDialog({ floor, commands, id, whole }: Props): ReactElement {
   const { t } = useFloorWords()
   const close = (): void => floor.open(null)
-  const finish = { done: t("absent.done"), onDone: close }
+  const finish = {
+    done: t("absent.done"),
+    onDone: (): void => {
+      close()
+      floor.select(null)
+    },
+  }
   const excuse = useAction(floor.actions.apply, finish)
   const decline = useAction(floor.actions.setAnswers, finish)
   const [chosen, setChosen] = useState([id])
