@@ -68,3 +68,14 @@ export const NumberField = ({ value, isWhole, ...field }: NumberProps): ReactEle
 )
 
 export const numberIn = (fields: FormData, name: string): number => Number(fields.get(name))
+
+/** A seat unit is the width of a chair. */
+const METRES_PER_UNIT = 0.5
+
+/** A length in metres. Its value and limits are given in seat units. */
+export const LengthField = ({ value, min, max, ...field }: Omit<NumberProps, "isWhole">): ReactElement => (
+  <NumberField {...field} value={value * METRES_PER_UNIT} min={min * METRES_PER_UNIT} max={max * METRES_PER_UNIT} />
+)
+
+/** What a `LengthField` holds, in seat units. */
+export const lengthIn = (fields: FormData, name: string): number => numberIn(fields, name) / METRES_PER_UNIT

@@ -15,6 +15,7 @@ import { DetailsDialog, RoomDialog, SaveDialog, StartDialog } from "./layout-dia
 import { RuleDialog } from "./rules-panel"
 import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
+import { useSeatRest } from "./use-seat-rest"
 import { useFloorWords } from "./use-words"
 import { wholeChange } from "./whole-change"
 
@@ -45,10 +46,7 @@ function PlanDialogs({ floor }: { floor: Floor }): ReactElement | null {
   const { actions, target, seats, plan } = floor
   const onClose = (): void => floor.open(null)
   const whole = wholeChange(floor)
-  const anew = useAction(actions.seatRest, {
-    done: ({ unseated }) => t("seatRest.done", { unseated }),
-    onDone: onClose,
-  })
+  const anew = useSeatRest(floor, true)
   const clear = useAction(actions.clear, { done: (value) => seating("clear.done", value), onDone: onClose })
   const copy = useAction(actions.copy, { done: (value) => seating("copy.done", value), onDone: onClose })
   const remove = useAction(actions.remove, { done: seating("remove.done"), onDone: onClose })
@@ -63,7 +61,7 @@ function PlanDialogs({ floor }: { floor: Floor }): ReactElement | null {
           title={t("anew.title")}
           confirm={t("anew.confirm")}
           busy={anew.busy}
-          onConfirm={() => whole(() => anew.run({ ...target, anew: true }))}
+          onConfirm={anew.start}
         >
           {t("anew.text", { count, locked })}
         </ConfirmDialog>

@@ -8,13 +8,12 @@ import { Button } from "@/components/ui/button"
 import { Menu, type MenuEntry } from "@/components/ui/menu"
 import { PageHead } from "@/components/ui/page-head"
 import { Segmented } from "@/components/ui/segmented"
-import { useAction } from "@/components/ui/use-action"
 import { ADDABLE } from "@/lib/core/venues/schema/floor-plan"
 import type { FloorDialog } from "./types"
 import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
+import { useSeatRest } from "./use-seat-rest"
 import { useFloorWords } from "./use-words"
-import { wholeChange } from "./whole-change"
 
 export type FloorView = "map" | "list"
 type Props = { floor: Floor; commands: Commands; view: FloorView; onView: (view: FloorView) => void }
@@ -27,7 +26,7 @@ export function FloorHead({ floor, commands, view, onView }: Props): ReactElemen
   const tables = useTranslations("tables")
   const router = useRouter()
   const { plan, waiting, data, mayDraw, steps } = floor
-  const seatRest = useAction(floor.actions.seatRest, { done: ({ unseated }) => t("seatRest.done", { unseated }) })
+  const seatRest = useSeatRest(floor, false)
   const coming = [...floor.guests.values()].filter(({ attends }) => attends)
   const seated = coming.length - waiting.length
   const isChecked = steps.known === plan.revision && !steps.busy
@@ -92,11 +91,7 @@ export function FloorHead({ floor, commands, view, onView }: Props): ReactElemen
           {floor.mayEdit ? <Menu label={`${t("more")} ▾`} entries={moreEntries} /> : null}
           {floor.print}
           {floor.mayEdit && waiting.length > 0 ? (
-            <Button
-              tone="primary"
-              busy={seatRest.busy}
-              onClick={() => wholeChange(floor)(() => seatRest.run({ ...floor.target, anew: false }))}
-            >
+            <Button tone="primary" busy={seatRest.busy} onClick={seatRest.start}>
               {t(seated > 0 ? "seatRest.others" : "seatRest.all", { count: waiting.length })}
             </Button>
           ) : null}

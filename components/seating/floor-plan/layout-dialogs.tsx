@@ -11,7 +11,7 @@ import { hasSeats } from "@/lib/core/venues/rules/floor-plan/objects"
 import { type FloorObject, MAX_CHAIRS, MAX_FLOOR_SIDE, MAX_TABLES } from "@/lib/core/venues/schema/floor-plan"
 import { MAX_OBJECT_NAME } from "@/lib/core/venues/schema/hall-parts"
 import { type LayoutSource, MAX_PICTURE_MB } from "@/lib/seating/schema/layout"
-import { FieldsDialog, NumberField, numberIn } from "./fields-dialog"
+import { FieldsDialog, LengthField, lengthIn, NumberField, numberIn } from "./fields-dialog"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
 import type { WholeChange } from "./whole-change"
@@ -110,10 +110,10 @@ export function RoomDialog({ floor, whole }: Props): ReactElement {
   const upload = useAction(floor.actions.uploadPicture, { onDone: close })
   const { width, height, picture } = floor.description.floorPlan
   const submit = (fields: FormData): void => {
-    const size = { width: numberIn(fields, "width"), height: numberIn(fields, "height") }
-    const isNew = (value: number, old: number): boolean => Math.abs(value - old) > 0.01
+    const size = { width: lengthIn(fields, "width"), height: lengthIn(fields, "height") }
+    const isNew = (value: number, old: number): boolean => Math.abs(value - old) > 0.02
     if (isNew(size.width, width) || isNew(size.height, height)) floor.edit({ op: "room", ...size })
-    const placed = { x: numberIn(fields, "x"), y: numberIn(fields, "y"), width: numberIn(fields, "pictureWidth") }
+    const placed = { x: lengthIn(fields, "x"), y: lengthIn(fields, "y"), width: lengthIn(fields, "pictureWidth") }
     if (picture && (isNew(placed.x, picture.x) || isNew(placed.y, picture.y) || isNew(placed.width, picture.width)))
       floor.edit({
         op: "picture",
@@ -131,8 +131,8 @@ export function RoomDialog({ floor, whole }: Props): ReactElement {
       onSubmit={submit}
     >
       <div className={PAIR}>
-        <NumberField label={t("room.width")} name="width" value={width} {...LENGTH} min={5} />
-        <NumberField label={t("room.height")} name="height" value={height} {...LENGTH} min={5} />
+        <LengthField label={t("room.width")} name="width" value={width} {...LENGTH} min={5} />
+        <LengthField label={t("room.height")} name="height" value={height} {...LENGTH} min={5} />
       </div>
       <TextField
         type="file"
@@ -147,9 +147,9 @@ export function RoomDialog({ floor, whole }: Props): ReactElement {
       {picture ? (
         <>
           <div className="grid grid-cols-3 gap-3">
-            <NumberField label={t("room.pictureWidth")} name="pictureWidth" value={picture.width} {...LENGTH} />
-            <NumberField label={t("details.x")} name="x" value={picture.x} {...POSITION} />
-            <NumberField label={t("details.y")} name="y" value={picture.y} {...POSITION} />
+            <LengthField label={t("room.pictureWidth")} name="pictureWidth" value={picture.width} {...LENGTH} />
+            <LengthField label={t("details.x")} name="x" value={picture.x} {...POSITION} />
+            <LengthField label={t("details.y")} name="y" value={picture.y} {...POSITION} />
           </div>
           <Button
             className="justify-self-start"
@@ -171,7 +171,7 @@ export function DetailsDialog({ floor, object }: { floor: Floor; object: FloorOb
   const block = found && isPlainBlock(found) ? { rows: found.rows.length, seats: found.rows[0]?.blocks[0] ?? 1 } : null
   const submit = (fields: FormData): void => {
     const read = (name: "x" | "y" | "angle" | "width" | "height"): number =>
-      fields.has(name) ? numberIn(fields, name) : object[name]
+      fields.has(name) ? (name === "angle" ? numberIn : lengthIn)(fields, name) : object[name]
     const place = { x: read("x"), y: read("y"), angle: read("angle"), width: read("width"), height: read("height") }
     const size = { rows: numberIn(fields, "rows"), seats: numberIn(fields, "seats") }
     const isResized = block !== null && (size.rows !== block.rows || size.seats !== block.seats)
@@ -196,12 +196,12 @@ export function DetailsDialog({ floor, object }: { floor: Floor; object: FloorOb
         ) : null}
         {hasSeats(object) ? null : (
           <>
-            <NumberField label={t("details.width")} name="width" value={object.width} {...LENGTH} />
-            <NumberField label={t("details.height")} name="height" value={object.height} {...LENGTH} />
+            <LengthField label={t("details.width")} name="width" value={object.width} {...LENGTH} />
+            <LengthField label={t("details.height")} name="height" value={object.height} {...LENGTH} />
           </>
         )}
-        <NumberField label={t("details.x")} name="x" value={object.x} {...POSITION} />
-        <NumberField label={t("details.y")} name="y" value={object.y} {...POSITION} />
+        <LengthField label={t("details.x")} name="x" value={object.x} {...POSITION} />
+        <LengthField label={t("details.y")} name="y" value={object.y} {...POSITION} />
         {object.kind === "door" ? null : (
           <NumberField label={t("details.angle")} name="angle" value={object.angle} min={0} max={360} />
         )}

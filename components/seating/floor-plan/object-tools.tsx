@@ -3,6 +3,7 @@
 import { type ReactElement, useEffect, useRef } from "react"
 import { Button } from "@/components/ui/button"
 import { Menu, type MenuEntry } from "@/components/ui/menu"
+import { useToast } from "@/components/ui/toasts"
 import { blockId, isTable } from "@/lib/core/venues/rules/floor-plan/objects"
 import type { FloorObject } from "@/lib/core/venues/schema/floor-plan"
 import { MAX_OBJECT_NAME, TABLE_SHAPES } from "@/lib/core/venues/schema/hall-parts"
@@ -14,15 +15,18 @@ type FieldProps = { label: string; value: string; maxLength: number; width: numb
 
 /** A text that is saved by Enter and when it is left, also when its bar closes. Escape takes it back. */
 function InstantField({ label, value, maxLength, width, onSave }: FieldProps): ReactElement {
+  const field = useRef<HTMLInputElement>(null)
   const typed = useRef<string | null>(null)
   const save = useRef(() => {})
   save.current = () => {
     const text = typed.current?.trim()
     typed.current = null
-    if (text !== undefined && text !== value) onSave(text)
+    if (text === undefined || text === value) return
+    // If it is accepted, the new value comes back at once.
+    if (field.current) field.current.value = value
+    onSave(text)
   }
   useEffect(() => () => save.current(), [])
-  const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     if (field.current && typed.current === null) field.current.value = value
   }, [value])
@@ -61,6 +65,7 @@ export function ObjectTools({
   object: FloorObject
 }): ReactElement {
   const { t } = useFloorWords()
+  const tell = useToast()
   const { edit, open } = floor
   const { id, kind } = object
   const isMain = floor.geometry.tables.some((table) => table.id === id && table.main)
@@ -98,7 +103,9 @@ export function ObjectTools({
             value={object.label}
             maxLength={12}
             width={48}
-            onSave={(label) => label !== "" && edit({ op: "number", id, label })}
+            onSave={(label) =>
+              label === "" ? tell(t("tools.needsNumber"), "refused") : edit({ op: "number", id, label })
+            }
           />
           <span className="flex items-center gap-1 text-sm">
             <Button size="sm" aria-label={t("chairs.fewer")} onClick={() => commands.removeChair(object)}>

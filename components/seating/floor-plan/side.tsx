@@ -142,7 +142,10 @@ function Problems({ floor }: { floor: Floor }): ReactElement | null {
       .filter(({ code }) => code !== "without_seat" && code !== "other_hall")
       .map((finding) => ({
         finding,
-        text: say(finding),
+        text:
+          finding.code === "constraint_broken" && finding.name
+            ? t("problems.rule", { name: finding.name })
+            : say(finding),
         shows: finding.participationIds[0] ? { kind: "person" as const, id: finding.participationIds[0] } : null,
       })),
     ...(floor.data.banquet?.findings ?? []).map((finding) => ({

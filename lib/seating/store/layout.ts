@@ -19,6 +19,7 @@ import { seatsKept, seatsLost, withoutLostPlaces } from "../rules/new-layout"
 import type { SeatMove, StepDone } from "../schema"
 import type { EditLayoutInput, LayoutSource, SaveLayoutInput, StartLayoutInput } from "../schema/layout"
 import type { SeatingRefusal } from "../schema/refusals"
+import { followTables } from "./follow-tables"
 import { keepWhole } from "./keep"
 import { type OpenPlan, openPlan } from "./open"
 import { auditMoves, planData } from "./write"
@@ -47,6 +48,7 @@ async function changeLayout(tx: Tx, actor: Actor, opened: OpenPlan, layout: Hall
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id, seatId: { in: lost.map(({ seatId }) => seatId) } } })
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
   await writeLayout(tx, plan, layout)
+  await followTables(tx, actor, { eventId: opened.event.id, planId: plan.id }, hall.geometry, geometry)
   await auditMoves(tx, actor, opened, "seating.layout", moves, { hall: hall.name })
   const made = await keepWhole(tx, actor, opened, "seating.layout", moves, { ...data, layout })
   return accept({ revision: plan.revision + 1, made, unseated: lost.length })

@@ -3,6 +3,7 @@ import type { Turn } from "@/lib/core/undo-steps/store/turn"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { storedHall } from "@/lib/core/venues/rules/stored"
 import type { HallDescription } from "@/lib/core/venues/schema"
+import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
@@ -11,6 +12,7 @@ import { seatsKept } from "../rules/new-layout"
 import { type PlanInput, planState } from "../schema"
 import { type SeatStep, seatStep } from "../schema/step"
 import { turnAbsences } from "./absences"
+import { followTables } from "./follow-tables"
 import { lockSeats } from "./lock"
 import { moveSeats } from "./move"
 import { loadLayout, writeLayout } from "./write-layout"
@@ -30,7 +32,7 @@ export const turn: Turn = async (tx, actor, stored, redo, zone) => {
     const turned = await turnAbsences(tx, actor, eventId, kept.leaves, redo)
     if (!turned.ok) return turned
   }
-  if (kept.kind === "move" && !(await turnLayout(tx, input, kept, redo)))
+  if (kept.kind === "move" && !(await turnLayout(tx, actor, input, kept, redo)))
     return refuse((await laterStep({ ...stored, touched: [planId] }, zone, tx)) ?? { code: "layout_changed_meanwhile" })
   if (kept.kind === "move") await turnSettings(tx, input, kept, redo)
   const done =
@@ -67,6 +69,7 @@ async function turnSettings(
 /** False when the layout has been changed since, or somebody else now sits on a seat that would go. */
 async function turnLayout(
   tx: Tx,
+  actor: Actor,
   { eventId, planId: id }: PlanInput,
   { layout, moves }: Extract<SeatStep, { kind: "move" }>,
   redo: boolean,
@@ -77,13 +80,13 @@ async function turnLayout(
   const from = read(layout[redo ? 0 : 1])
   const to = read(layout[redo ? 1 : 0])
   if (!row || row.hallFromId !== null || !isSame(read(row.layout), from)) return false
-  const kept = seatsKept(
-    hallGeometry(await loadLayout(tx, row.hallId, from)),
-    hallGeometry(await loadLayout(tx, row.hallId, to)),
-  )
+  const before = hallGeometry(await loadLayout(tx, row.hallId, from))
+  const after = hallGeometry(await loadLayout(tx, row.hallId, to))
+  const kept = seatsKept(before, after)
   const moving = new Set(moves.map(([participationId]) => participationId))
   if (row.assignments.some(({ seatId, participationId }) => !kept.has(seatId) && !moving.has(participationId)))
     return false
   await writeLayout(tx, row, to)
+  await followTables(tx, actor, { eventId, planId: id }, before, after)
   return true
 }

@@ -5,6 +5,7 @@ import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { db } from "@/lib/platform/db"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
 import { tableSettings } from "@/lib/seating/schema/table"
+import { editLayout } from "@/lib/seating/store/layout"
 import { applyMoves } from "@/lib/seating/store/move"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { seatRest } from "@/lib/seating/store/seat-rest"
@@ -137,4 +138,21 @@ test("a substitute has the table of the person whom they replace", async () => {
   const id = await idOf("Omar Aziz")
   await db().participation.update({ where: { id }, data: { standsForId: await idOf("Ann Moss") } })
   expect(await participantsOf(eventId, db(), [id])).toMatchObject([{ tableName: "Kestrel Law" }])
+})
+
+test("the list follows a table that gets another name or number while its guests sit there", async () => {
+  const { actor, eventId, own, read, seats } = await dinner()
+  const listed = async () => (await participantsOf(eventId)).find(({ name }) => name === "Ann Moss").tableName
+  const { id } = (await read()).geometry.tables.find(({ name }) => name === "Kestrel Law")
+  const edit = async (change) => accepted(await editLayout(actor, { ...own, edit: { id, ...change } }))
+  const before = await seats()
+  await edit({ op: "rename", name: "Kestrel" })
+  expect(await listed()).toBe("Kestrel")
+  await edit({ op: "rename", name: "" })
+  expect(await listed()).toBe("2")
+  await edit({ op: "number", label: "3" })
+  expect([await listed(), (await read()).findings, await seats()]).toEqual(["3", [], before])
+  const { undo } = await undoableFor(actor, { ...own, area: "seating" })
+  accepted(await undoOrRedo(actor, { eventId, stepId: undo[0].id, redo: false }))
+  expect([await listed(), (await read()).findings]).toEqual(["2", []])
 })

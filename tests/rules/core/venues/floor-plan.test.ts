@@ -141,6 +141,12 @@ describe("editing", () => {
     expect(after.floorPlan.height).toBeGreaterThan(before.floorPlan.height)
   })
 
+  it("moves a table that grows through a wall, and leaves the room as it is", () => {
+    const plan = edited(tables(4, 12), { op: "shape", id: "0/1", shape: "oneSided" })
+    expect(plan.floorPlan.width).toBe(tables(4, 12).floorPlan.width)
+    expect(seatsOf(plan).every(({ x }) => x < plan.floorPlan.width)).toBe(true)
+  })
+
   it("snaps to the grid, keeps objects in the room and puts a door into the nearest wall", () => {
     const plan = edited(
       tables(4),

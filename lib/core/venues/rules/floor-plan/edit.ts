@@ -8,7 +8,7 @@ import { tableSize } from "../layout/placed-tables"
 import { addBlock, changeBlock, findBlock, resizeBlock } from "./blocks"
 import { DOOR_SIZE, type FloorDescription, toFloorPlan } from "./convert"
 import { blockId, CHAIR_REACH, floorObjects, hasSeats, isTable, itemId } from "./objects"
-import { findFreePlace, landingPlace, resizeRoom } from "./space"
+import { findFreePlace, GRID, landingPlace, resizeRoom } from "./space"
 import { addChair, addTable, changeTable, mapTables, markSeat, numberTable, renumberTables } from "./tables"
 
 /** `floor_limit`: too many tables, chairs, blocks or items, or a room that is too large. */
@@ -135,6 +135,14 @@ function editObject(
   }
 }
 
+/** Moves an object that has grown through a wall back in, so that the room need not grow. */
+function keptInside(description: FloorDescription, id: string): FloorDescription {
+  const object = floorObjects(description).find((candidate) => candidate.id === id)
+  if (!object) return description
+  const at = landingPlace(object, object, description.floorPlan)
+  return Math.hypot(at.x - object.x, at.y - object.y) > GRID ? change(description, object, { at }) : description
+}
+
 function edited(description: FloorDescription, edit: FloorEdit): Outcome<FloorDescription, FloorRefusal> {
   const room = description.floorPlan
   const objects = floorObjects(description)
@@ -142,7 +150,9 @@ function edited(description: FloorDescription, edit: FloorEdit): Outcome<FloorDe
     return refuse({ code: "name_taken" })
   if ("id" in edit) {
     const object = objects.find(({ id }) => id === edit.id)
-    return object ? accept(editObject(description, object, edit)) : refuse({ code: "no_such_object" })
+    return object
+      ? accept(keptInside(editObject(description, object, edit), object.id))
+      : refuse({ code: "no_such_object" })
   }
   if ("seatId" in edit) {
     const table = hallGeometry(description).seats.find(({ id }) => id === edit.seatId)?.table
