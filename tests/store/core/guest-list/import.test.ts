@@ -178,3 +178,17 @@ Tom Reed,tom@example.org,Salmon,,`
   accepted(await addPeople(file("Salmon")))
   expect(await dishes()).toMatchObject({ "Ann Young": "Beef", "Sam Young": "Salmon" })
 })
+
+test.each([
+  ["Main course", "Vegetarian", ""],
+  ["Main course,Diet", "Vegetarian,No nuts", "No nuts"],
+  ["Main course,Notes", "Vegetarian,Nut allergy", "Nut allergy"],
+  ["Main course,Plus-one,Plus-one's main course", "Beef,Sam Young,Vegetarian", ""],
+])("a dish is no diet: %s", async (headings, cells, diet) => {
+  const { addPeople, table } = await conference()
+  accepted(await addPeople(`Name,Email,${headings}\nAnn Young,ann@example.org,${cells}`))
+  expect((await table())["Ann Young"]["Main course"]).toBe(cells.split(",")[0])
+  expect(await db().participation.findFirstOrThrow({ where: { person: { name: "Ann Young" } } })).toMatchObject({
+    diet,
+  })
+})

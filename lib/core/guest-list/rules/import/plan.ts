@@ -1,7 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Ask } from "@/lib/core/imports/rules/judge"
 import { lettersOf } from "@/lib/core/meetings/rules/sign-ups"
-import type { Entry } from "@/lib/core/people/rules/import/entry"
+import { type Entry, leaveDishesOutOfDiet } from "@/lib/core/people/rules/import/entry"
 import { byTimeSent, SENT_AT } from "@/lib/core/people/rules/import/latest"
 import { splitParty } from "@/lib/core/people/rules/import/party"
 import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
@@ -57,6 +57,8 @@ export class AnswerImport {
   ) {
     const named = entries.filter(({ placeholder, row }) => !placeholder && !row.isStopped)
     this.#columns = readColumns(named, event, ask)
+    const dishes = this.#columns.flatMap(({ use, heading }) => (use === "MEAL" || use === "guestMeal" ? heading : []))
+    for (const entry of named) leaveDishesOutOfDiet(entry, dishes)
     const partyColumn = this.#columns.find(({ use }) => use === "party")
     const groupHeading = partyColumn ? undefined : askGroupsAreParties(named, event, ask)
     this.#partyHeading = partyColumn?.heading ?? groupHeading

@@ -118,18 +118,28 @@ function dutiesOf(row: PersonRow, at: number, named: ReadName, category: Categor
   return { post, duty, marked, presidiumDuty: presidiumDuty ?? readPresidiumDuty(inPresidium.join(), complain) }
 }
 
-/** The needs that stand outside their own columns. Null under a congress's rules, where only codes are read from the remark. */
+/** The needs that stand outside their own columns, and not under one of the headings in `except`. */
 function furtherNeeds(
   { source: { columns }, line, values }: PersonRow,
-  { assembly = "congress" }: Usual,
-): ReturnType<typeof needsWrittenIn> | null {
-  if (ASSEMBLIES[assembly].followsCongressRules) return null
+  except: readonly string[] = [],
+): ReturnType<typeof needsWrittenIn> {
   const cells = columns.flatMap(({ use, heading }, at) =>
-    use === KEEP || (use === "remark" && values.remark)
+    (use === KEEP && !except.includes(heading)) || (use === "remark" && values.remark)
       ? [{ heading, text: textOf(line.cells[at]), follows: columns[at - 1]?.use }]
       : [],
   )
   return needsWrittenIn(cells)
+}
+
+/** Reads the diet again without the columns that turn out to hold a choice of dish. */
+export function leaveDishesOutOfDiet(entry: Entry, headings: readonly string[]): void {
+  if (!entry.namesDiet || headings.length === 0) return
+  const { row, values, given } = entry
+  const { diet } = furtherNeeds(row, headings)
+  const own = row.values.diet ?? ""
+  values.diet = (diet ? readNeed(joinNeeds(own, diet), () => {}) : own) || dietInRemark(values.remark)
+  entry.namesDiet = diet !== ""
+  if (diet === "" && !givenBy(row).has("diet")) given.delete("diet")
 }
 
 /** `position`: among the people of its sheet. `awayAbove`: the word of a line above it, such as 请假. */
@@ -148,7 +158,8 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const numbers = cells.phone?.[at] ?? []
   const phone = mainPhone(numbers) ?? ""
   const remark = cells.remark ?? ""
-  const further = furtherNeeds(row, usual)
+  // Under a congress's rules only codes are read from the remark.
+  const further = ASSEMBLIES[usual.assembly ?? "congress"].followsCongressRules ? null : furtherNeeds(row)
   const allOf = (field: "diet" | "accessNeeds"): string =>
     further?.[field] ? readNeed(joinNeeds(cells[field] ?? "", further[field]), complain) : (cells[field] ?? "")
   const accessNeeds = allOf("accessNeeds")
