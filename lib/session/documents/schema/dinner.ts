@@ -31,7 +31,7 @@ export type FloorPlanDocument = {
   fixtures: readonly (Shape & { isSolid: boolean; name: string })[]
   /** `names`: the table's name on one line, on two and on three, from which the template takes the largest. */
   tables: readonly (Shape & { round: boolean; main: boolean; label: string; names: readonly string[] })[]
-  /** The guests of a table, on its `round` top or near it. `size` is in points. The row without a seat is the table's name. */
+  /** The guests of a table, on its `round` top or in the panel. `size` is in points. The row without a seat is the table's name. */
   lists: readonly (Shape & {
     round: boolean
     main: boolean
@@ -43,12 +43,12 @@ export type FloorPlanDocument = {
   chairs: readonly (Shape & { taken: boolean; number: string; mark: string; wheelchair: boolean })[]
   /** Lines are separated by "\n". `size` is in points. */
   names: readonly (Shape & { text: string; size: number; align: "start" | "middle" | "end" })[]
-  /** Lines from a chair to its name, where that had to move away, and from a table to its list. */
+  /** Lines from a chair to its name, where that had to move away. */
   leaders: readonly { from: Pick<Shape, "x" | "y">; to: Pick<Shape, "x" | "y"> }[]
   key: MarkKey
   /** The key's text for a wheelchair's place; "" if none is marked. */
   wheelchair: string
-  /** Tables without room for readable names on the drawing. They are listed on a second sheet. */
+  /** Tables without room for readable names on the drawing or in a panel. They are listed on a second sheet. */
   crowded: readonly { title: string; guests: readonly { seat: string; name: string; mark: string }[] }[]
 }
 

@@ -77,16 +77,17 @@
   table-words(table)
 }
 #for table in data.lists {
-  outline(table, fill: cloth, stroke: if table.main { 2.5 * thin + gold } else { thin + rgb("#b9b2a4") }, radius: if table.round { 50% } else { 0.12 * unit })
+  if table.round { outline(table, fill: cloth, stroke: if table.main { 2.5 * thin + gold } else { thin + rgb("#b9b2a4") }, radius: 50%) }
   set text(size: table.size * 1pt)
-  let row(entry) = if entry.seat == "" { (grid.cell(colspan: 2, align: center, text(weight: "bold", of-name(entry.text))),) } else {
+  let row(entry) = if entry.seat == "" { (grid.cell(colspan: 2, align: if table.round { center } else { left }, text(weight: "bold", of-name(entry.text))),) } else {
     (text(fill: soft, entry.seat) + h(0.35em), of-name(entry.text) + if entry.mark != "" { text(size: 0.85em, weight: "bold", fill: soft, h(0.3em) + entry.mark) })
   }
   // NUMBERS and HEADING in rules/dinner/floor-names.ts
-  at(table, stack(
-    box(height: 1.6em, shrunk(text(size: 1.4em, weight: "bold", of-name(table.label)), mm(table.w) * 0.5)),
-    box(grid(columns: (1.5em, auto), align: (right + top, left + top), ..table.rows.map(row).flatten())),
-  ))
+  let number = shrunk(text(size: 1.4em, weight: "bold", of-name(table.label)), mm(table.w) * if table.round { 0.5 } else { 0.9 })
+  let guests = box(grid(columns: (1.5em, auto), align: (right + top, left + top), ..table.rows.map(row).flatten()))
+  at(table, if table.round { stack(box(height: 1.6em, number), guests) } else {
+    box(width: 100%, height: 100%, align(left + top, stack(spacing: 0.3em, box(width: 100% - 1em, height: 1.6em, stroke: (bottom: 0.4pt + edge), number), guests)))
+  })
 }
 #for chair in data.chairs {
   if chair.wheelchair { outline(chair, ..wheelchair-style) } else if chair.taken {

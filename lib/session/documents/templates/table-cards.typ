@@ -28,7 +28,11 @@
       if is-listed { shrunk(guest-list(card.guests), inner) },
     ).filter(part => part != none),
   ))), inner + 1mm, height: height - 38mm))
-  area(20mm, height - 21mm, inner, 7mm, center + horizon, shrunk(text(size: 10pt, fill: soft, data.head.heading), inner))
+  area(20mm, height - 23mm, inner, 11mm, center + horizon, stack(
+    spacing: 0.6mm,
+    shrunk(text(size: 11pt, data.head.heading), inner),
+    shrunk(text(size: 9pt, fill: soft, data.head.subtitle), inner),
+  ))
 })
 
 #for (number, card) in data.cards.enumerate() {

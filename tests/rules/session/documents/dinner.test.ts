@@ -110,16 +110,57 @@ describe("the floor plan", () => {
     expect(new Set(sizes).size).toBeLessThanOrEqual(3)
   })
 
-  it.each([
-    ["near them", dinnerHall(4), 1],
-    ["on a second sheet if no floor is free", tightHall(0.1), 2],
-  ])("lists the guests of tables that stand on each other %s", async (_, hall, sheets) => {
+  const withCloseTables = (hall, apart: number) => {
     const [first, second] = hall.sections[0].rows
-    second.table = { ...first.table, x: first.table.x + 2 }
-    const pages = await pagesOf(build(dinnerPaper(NAMES.slice(0, 40), hall), "floor-plan"))
-    expect(pages).toHaveLength(sheets)
-    expect(NAMES.slice(0, 40).filter((name) => !textIn(pages).includes(bare(name)))).toEqual([])
+    second.table = { ...first.table, x: first.table.x + apart }
+    return hall
+  }
+
+  it.each([
+    ["beside the chairs", tightHall(5), "a2", [160, 0, 0]],
+    ["on the tables", tightHall(0.7), "a2", [0, 16, 0]],
+    ["in a panel", withCloseTables(tightHall(3), 2), "a3", [0, 0, 16]],
+  ])("has the names of all round tables %s", async (_, hall, size, counts) => {
+    const guests = guestNames(166).slice(6)
+    const built = build(dinnerPaper(guests, hall), "floor-plan", { size })
+    const { names, lists, walls, sheet } = built.data
+    const panel = lists.filter(({ round }) => !round)
+    expect([names.length, lists.length - panel.length, panel.length]).toEqual(counts)
+    const overlap = (a, b): boolean =>
+      Math.abs(a.x - b.x) < (a.w + b.w) / 2 - 0.1 && Math.abs(a.y - b.y) < (a.h + b.h) / 2 - 0.1
+    expect(panel.filter((list) => [walls, ...panel].some((other) => other !== list && overlap(list, other)))).toEqual(
+      [],
+    )
+    expect(panel.filter(({ x, y, w, h }) => x + w / 2 > sheet.width || y + h / 2 > sheet.height)).toEqual([])
+    const pages = await pagesOf(built)
+    expect(pages).toHaveLength(1)
+    expect(guests.filter((name) => !textIn(pages).includes(bare(name)))).toEqual([])
   })
+
+  it("lists the guests on a second sheet if a panel would leave too little for the room", async () => {
+    const names = guestNames(160).map((name) => `${name} of Northumberland and Westmorland`)
+    const paper = dinnerPaper(names, withCloseTables(tightHall(0.1), 2))
+    const pages = await pagesOf(build(paper, "floor-plan", { size: "a4" }))
+    expect(pages.length).toBeGreaterThan(1)
+    expect(names.filter((name) => !textIn(pages.slice(1)).includes(bare(name)))).toEqual([])
+  })
+})
+
+it.each(DINNER_KINDS)("%s is headed by the event, and names the session if there are others", async (kind) => {
+  const paper = dinnerPaper(NAMES.slice(0, 4), dinnerHall(3))
+  const [meeting] = paper.plan.meetings
+  const among = (title: string) => {
+    const meetings = [
+      { ...meeting, title },
+      { ...meeting, id: "other" },
+    ]
+    return build({ ...paper, plan: { ...paper.plan, meetings } }, kind)
+  }
+  const { head } = build(paper, kind).data
+  expect(head.heading).toBe("Harlow Trust")
+  expect(head.subtitle).not.toContain(meeting.title)
+  expect(among("Harlow Trust").data.head.subtitle).toBe(head.subtitle)
+  expect(textIn(await pagesOf(among("Supper")))).toContain("HarlowTrustSupper")
 })
 
 it("marks meals, diets and wheelchairs only when it is given them, and explains each mark", () => {
@@ -160,6 +201,15 @@ describe("the poster", () => {
   it.each(["a3", "a2", "a1"])("never leaves a table's number alone on a line on %s", (size) => {
     const lines = build(gala, "poster", { size }).data.pages.flat(2)
     expect(lines.filter((line) => line.lines?.at(-1) === "")).toEqual([])
+  })
+
+  it.each(["a4", "a3", "a2"])("shows all guests of a table alike on %s, and always names the main table", (size) => {
+    const entries = build(gala, "poster", { size })
+      .data.pages.flat(2)
+      .filter(({ table }) => table)
+    const shown = [...new Set(entries.map(({ table, tableName }) => `${table} ${tableName}`))]
+    expect(shown).toHaveLength(15)
+    expect(shown).toContain("1 Top table")
   })
 
   it("takes more sheets instead of type that cannot be read", async () => {

@@ -76,17 +76,18 @@ export const isBareNumber = (label: string): boolean => /^[\dA-Z-]{1,4}[a-z]?$/.
 export const tableTitle = ({ t }: Paper, { label, name }: Pick<HallTable, "label" | "name">): string =>
   [isBareNumber(label) ? t("catering.place", { row: label, at: "table" }) : label, name].filter(Boolean).join(" · ")
 
-/** `kind` names the file. The sheet is headed by the session's title, above its event and day. */
+/** `kind` names the file. The sheet is headed by the event's title, above the day and, if the event has others, the session. */
 export function guestHead(
   paper: Paper,
   meeting: SnapshotMeeting,
   kind: "floor-plan" | "poster" | "table-cards" | "place-cards",
 ): GuestHead {
-  const { event } = paper.plan
+  const { event, meetings } = paper.plan
   const day = meeting.startsAt && officialDate(new Date(meeting.startsAt), event.zone, paper.locale)
-  const subtitle = [event.title === meeting.title ? "" : event.title, day].filter(Boolean).join(" · ")
+  const isWholeEvent = meetings.length === 1 || event.title.toLowerCase() === meeting.title.toLowerCase()
+  const subtitle = [isWholeEvent ? "" : meeting.title, day].filter(Boolean).join(" · ")
   const { stamp: _, page: __, ...head } = headOf(paper, paper.t(`dinner.title.${kind}`, { meeting: meeting.title }), "")
-  return { ...head, subtitle, heading: meeting.title }
+  return { ...head, subtitle, heading: event.title }
 }
 
 const MARGIN_PART = 0.05

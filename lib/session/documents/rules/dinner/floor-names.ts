@@ -1,7 +1,6 @@
 import {
   CHAIR_RADIUS,
   growNames,
-  meet,
   type NamePlace,
   type NameType,
   placeNames,
@@ -14,8 +13,6 @@ import type { Dinner } from "./dinner"
 
 /** All lengths here are in seat units, and so is `em`, a size of type. */
 const LARGEST = 0.58
-/** Names that have this size beside their chairs stay there, even if a list would be larger. */
-const LARGEST_LISTED = 0.33
 const GROWTH = 1.1
 /** The share of the names that may be smaller than the others. */
 const SMALLER = 0.25
@@ -30,9 +27,6 @@ const SWELL = 0.6
 /** In ems, as in templates/floor-plan.typ: the column of numbers, and the table's number above the list. */
 const NUMBERS = 1.5
 const HEADING = 1.6
-/** How far from its table's centre a list may stand, and in how many directions a place for it is sought. */
-const FARTHEST = 10
-const DIRECTIONS = 24
 /** In ems: the widths beyond which a listed name may take two lines. */
 const WRAPS = [Number.POSITIVE_INFINITY, 11, 8]
 
@@ -47,17 +41,14 @@ export type TableList = {
   readonly chairs: ReadonlyMap<string, Point & { radius: number }>
   readonly rows: readonly { seat?: Seat; lines: readonly string[] }[]
 }
-/** A table's list on the free floor near it. */
-type ListBeside = Pick<TableList, "table" | "em" | "rows"> & { readonly box: Box }
 export type FloorNames = {
   readonly places: ReadonlyMap<string, NamePlace & { em: number }>
   readonly lists: readonly TableList[]
-  readonly listsBeside: readonly ListBeside[]
   /** The tables whose names have no room on the drawing. */
   readonly crowded: Dinner["tables"]
 }
 
-export const nearestIn = (box: Box, { x, y }: Point): Point => ({
+const nearestIn = (box: Box, { x, y }: Point): Point => ({
   x: Math.min(box.right, Math.max(box.left, x)),
   y: Math.min(box.bottom, Math.max(box.top, y)),
 })
@@ -75,7 +66,11 @@ export const findLeaders = (
   })
 
 /** The rows of a table's list and its size in ems. A name wider than `widest` takes two lines. */
-function measureList({ name: tableName, guests }: DinnerTable, widest: number, markWidth: number) {
+export function measureList(
+  { name: tableName, guests }: DinnerTable,
+  widest: number,
+  markWidth: number,
+): Pick<TableList, "rows"> & { width: number; height: number } {
   const rows = [...(tableName ? [{ name: tableName, seat: undefined }] : []), ...guests].map(({ name, seat }) => ({
     seat,
     lines: (ems(name) > widest && nameLines(name, "sans", "ordinary")[1]?.lines) || [name],
@@ -83,48 +78,6 @@ function measureList({ name: tableName, guests }: DinnerTable, widest: number, m
   const lines = rows.flatMap((row) => row.lines)
   const width = NUMBERS + Math.max(...lines.map((line) => ems(line))) + markWidth
   return { rows, width, height: HEADING + lines.length * LINE }
-}
-
-const boxAt = ({ x, y }: Point, width: number, height = width): Box => ({
-  left: x - width / 2,
-  right: x + width / 2,
-  top: y - height / 2,
-  bottom: y + height / 2,
-})
-
-/** Puts the lists of these tables on the nearest free floor. A table gets none if there is none within `FARTHEST`. */
-function listBeside(
-  tables: Dinner["tables"],
-  geometry: HallGeometry,
-  { places, lists }: Pick<FloorNames, "places" | "lists">,
-  { em, markWidth }: { em: number; markWidth: number },
-): ListBeside[] {
-  const taken: Box[] = [
-    ...places.values(),
-    ...lists.map(({ table, radius }) => boxAt(table, 2 * radius + 4 * SMALL_CHAIR)),
-    ...geometry.seats.map((seat) => boxAt(seat, 2 * CHAIR_RADIUS)),
-    ...[...geometry.tables, ...geometry.fixtures, ...(geometry.zones ?? [])].map((item) => boxAround(cornersOf(item))),
-  ]
-  return tables.flatMap((own) => {
-    const table = geometry.tables.find(({ id }) => id === own.id) ?? own
-    const { rows, ...size } = measureList(own, 11, markWidth)
-    const width = (size.width + 1) * em
-    const height = (size.height + 1) * em
-    const around = boxAt(table, 2 * FARTHEST + width + 1, 2 * FARTHEST + height + 1)
-    const near = taken.filter((other) => meet(around, other))
-    for (let away = 3; away <= FARTHEST; away += 0.5)
-      for (let step = 0; step < DIRECTIONS; step++) {
-        const turn = (2 * Math.PI * step) / DIRECTIONS
-        const centre = { x: table.x + away * Math.cos(turn), y: table.y + away * Math.sin(turn) }
-        const wide = boxAt(centre, width + 0.5, height + 0.5)
-        const isInside = wide.left > 0 && wide.top > 0 && wide.right < geometry.width && wide.bottom < geometry.height
-        if (!isInside || near.some((other) => meet(wide, other))) continue
-        const box = boxAt(centre, width, height)
-        taken.push(box)
-        return [{ table, em, rows, box }]
-      }
-    return []
-  })
 }
 
 /** The list on a table, in the largest type that the space around it allows. `markWidth` is in ems. Null for a long table. */
@@ -164,20 +117,17 @@ function listOn(
 
 const measuredWidths = oncePer((_: Dinner) => new Map<string, number>())
 
-type Arranged = Omit<FloorNames, "listsBeside">
-
 /**
- * The names of the tables in `outside` beside their chairs, and all that are left listed on their tables. Names beside chairs have
- * at most three sizes. The largest is the one that most tables have room for.
+ * The names of these tables beside their chairs, in at most three sizes. The largest is the one that most tables have room for.
+ * A table without room for all of its names gets none.
  */
-function arrangeAtTables(
+function placeBesideChairs(
   dinner: Dinner,
-  outside: Dinner["tables"],
+  tables: Dinner["tables"],
   geometry: HallGeometry,
   least: number,
-  markWidth: number,
-): Arranged {
-  const names = new Map(outside.flatMap(({ guests }) => guests.map(({ seat, name }) => [seat.id, name] as const)))
+): FloorNames["places"] {
+  const names = new Map(tables.flatMap(({ guests }) => guests.map(({ seat, name }) => [seat.id, name] as const)))
   const widths = measuredWidths(dinner)
   const widthOf = (text: string): number => {
     const width = widths.get(text) ?? ems(text)
@@ -185,14 +135,8 @@ function arrangeAtTables(
     return width
   }
   const typeOf = (em: number): NameType => ({ widthOf: (text) => widthOf(text) * em, lineHeight: em * LINE })
-  const listRest = (places: ReadonlyMap<string, NamePlace>): Omit<Arranged, "places"> => {
-    const rest = dinner.tables.filter(({ guests }) => guests.some(({ seat }) => !places.has(seat.id)))
-    const lists = rest.flatMap((table) => listOn(table, geometry, places, markWidth) ?? [])
-    const readable = lists.filter(({ em }) => em >= least)
-    return { lists: readable, crowded: rest.filter(({ id }) => !readable.some(({ table }) => table.id === id)) }
-  }
   const withinWalls = placeNames(geometry, names, typeOf(least))
-  const mustCross = listRest(withinWalls).crowded.length > 0
+  const mustCross = withinWalls.size < names.size
   const smallest = mustCross ? placeNames(geometry, names, typeOf(least), BEYOND_WALLS) : withinWalls
   const sizes = [least]
   for (let em = least * GROWTH; em <= LARGEST; em *= GROWTH) sizes.push(em)
@@ -202,28 +146,25 @@ function arrangeAtTables(
   const usual = steps.sort((a, b) => a - b)[Math.floor(steps.length * SMALLER)] ?? 0
   const chosen = sizes.filter((_, step) => [0, Math.ceil(usual / 2), usual].includes(step))
   const grown = growNames(geometry, names, smallest, chosen.map(typeOf))
-  const places = new Map(Array.from(grown, ([id, place]) => [id, { ...place, em: chosen[place.step] ?? least }]))
-  const { lists, crowded } = listRest(places)
-  // Larger names must not take the room of a neighbour's list.
-  const before = listRest(smallest)
-  if (crowded.length <= before.crowded.length) return { places, lists, crowded }
-  return { ...before, places: new Map(Array.from(smallest, ([id, place]) => [id, { ...place, em: least }])) }
+  return new Map(Array.from(grown, ([id, place]) => [id, { ...place, em: chosen[place.step] ?? least }]))
 }
 
-/** Every guest's name in type of at least `least`: beside the chair or listed on the table, whichever is larger, or else listed near it. */
+/**
+ * Every guest's name in type of at least `least`. All round tables are shown alike: with names beside the chairs, or else with
+ * lists on the tables, or else as `crowded`.
+ */
 export function arrangeNames(dinner: Dinner, geometry: HallGeometry, least: number, markWidth: number): FloorNames {
-  const first = arrangeAtTables(dinner, dinner.tables, geometry, least, markWidth)
-  const outside = dinner.tables.filter((table) => {
-    const em = first.places.get(table.guests[0]?.seat.id ?? "")?.em ?? Number.POSITIVE_INFINITY
-    return em > LARGEST_LISTED || em >= (listOn(table, geometry, new Map(), markWidth)?.em ?? 0)
-  })
-  const listed = new Set(first.lists.map(({ table }) => table.id))
-  const rest = outside.filter(({ id }) => !listed.has(id))
-  const second =
-    outside.length < dinner.tables.length ? arrangeAtTables(dinner, rest, geometry, least, markWidth) : first
-  const best = second.crowded.length <= first.crowded.length ? second : first
-  const em = Math.max(least, Math.min(...Array.from(best.places.values(), (place) => place.em), LARGEST_LISTED))
-  const listsBeside = listBeside(best.crowded, geometry, best, { em, markWidth })
-  const crowded = best.crowded.filter(({ id }) => !listsBeside.some(({ table }) => table.id === id))
-  return { ...best, listsBeside, crowded }
+  const occupied = dinner.tables.filter(({ guests }) => guests.length > 0)
+  const isRound = ({ shape }: DinnerTable): boolean => shape === "round"
+  const leftOutOf = (places: FloorNames["places"]): DinnerTable[] =>
+    occupied.filter(({ guests }) => guests.some(({ seat }) => !places.has(seat.id)))
+  const all = placeBesideChairs(dinner, occupied, geometry, least)
+  if (!leftOutOf(all).some(isRound)) return { places: all, lists: [], crowded: leftOutOf(all) }
+  const long = occupied.filter((table) => !isRound(table))
+  const places = placeBesideChairs(dinner, long, geometry, least)
+  const round = occupied.filter(isRound)
+  const lists = round.flatMap((table) => listOn(table, geometry, places, markWidth) ?? [])
+  return lists.length === round.length && lists.every(({ em }) => em >= least)
+    ? { places, lists, crowded: leftOutOf(places).filter((table) => !isRound(table)) }
+    : { places, lists: [], crowded: leftOutOf(places) }
 }

@@ -8,20 +8,13 @@ import type { FloorPlanDocument, Shape, SheetFit } from "../../schema/dinner"
 import { ems, nameLines, POINTS_PER_MM } from "../fit"
 import type { Paper } from "../paper"
 import { type Dinner, findDinner, guestHead, markMeals, sheetOf, tableTitle } from "./dinner"
-import {
-  arrangeNames,
-  BEYOND_WALLS,
-  type FloorNames,
-  findLeaders,
-  LINE,
-  nearestIn,
-  type TableList,
-} from "./floor-names"
+import { arrangeNames, BEYOND_WALLS, type FloorNames, findLeaders, LINE, type TableList } from "./floor-names"
+import { type Panel, panelsOf } from "./floor-panel"
 
 /** Seat units. A sheet on which readable type would be larger than `ROOMY` is too small, and gets type from `SMALLEST` up. */
 const ROOMY = 0.46
 const SMALLEST = 0.25
-/** On a large sheet no name is smaller than this, unless that would take a second sheet. */
+/** On a large sheet no name is smaller than this, unless names would have to leave their chairs. */
 const GENEROUS = 0.31
 /** In ems: a meal mark behind a listed name. */
 const MARK_WIDTH = 1.6
@@ -30,6 +23,10 @@ const READABLE = 7
 /** Shares of the sheet's shorter side. */
 const TITLE_PART = 0.1
 const KEY_PART = 0.04
+/** The type of a panel, in points for each millimetre of the sheet's shorter side. */
+const PANEL_TYPE = 0.028
+/** A panel leaves the room at least this share of its scale. Otherwise its lists go on a second sheet. */
+const BESIDE_PANEL = 0.6
 const DOOR_TYPE = 0.5
 
 /** A door's gap in its wall, and its name outside the room, where it is in nobody's way. */
@@ -71,23 +68,55 @@ const boxAroundBoxes = (boxes: readonly Box[]): Box =>
 
 const pointsOf = (em: number, unit: number): number => Math.floor(em * unit * POINTS_PER_MM * 10) / 10
 
-/** The way of the sheet on which the room is larger, the millimetres of a seat unit, and where the room's corner lies. */
-function fitSheet(bounds: Box, size: PaperSize) {
+/**
+ * The way of the sheet on which the room is largest, the millimetres of a seat unit, and where the room's corner lies. One of
+ * `panels`, if there are any, stands beside or under the room.
+ */
+function fitSheet(bounds: Box, size: PaperSize, panels: readonly Panel[] = []) {
   const width = bounds.right - bounds.left
   const height = bounds.bottom - bounds.top
-  const lay = (isLandscape: boolean) => {
+  const lay = (isLandscape: boolean, panel?: Panel, isUnder = false) => {
     const sheet = sheetOf(size, isLandscape)
     const titleHeight = Math.min(sheet.width, sheet.height) * TITLE_PART
     const keyHeight = Math.min(sheet.width, sheet.height) * KEY_PART
+    const across = sheet.width - 2 * sheet.margin
     const free = sheet.height - 2 * sheet.margin - titleHeight - keyHeight
-    const unit = Math.min((sheet.width - 2 * sheet.margin) / width, free / height)
-    const left = (sheet.width - width * unit) / 2 - bounds.left * unit
-    const top = sheet.margin + titleHeight + (free - height * unit) / 2 - bounds.top * unit
-    return { sheet, titleHeight, keyHeight, unit, left, top }
+    const beside = panel && !isUnder ? panel.width + sheet.margin / 2 : 0
+    const under = panel && isUnder ? panel.height + sheet.margin / 2 : 0
+    const fits = !panel || (panel.width <= across && panel.height <= free)
+    const unit = fits ? Math.min((across - beside) / width, (free - under) / height) : 0
+    const x = (sheet.width - beside - width * unit) / 2
+    const y = sheet.margin + titleHeight + (free - under - height * unit) / 2
+    const placed = panel && {
+      ...panel,
+      x: isUnder ? (sheet.width - panel.width) / 2 : x + width * unit + sheet.margin / 2,
+      y: y + (isUnder ? height * unit + sheet.margin / 2 : (height * unit - panel.height) / 2),
+    }
+    return {
+      sheet,
+      titleHeight,
+      keyHeight,
+      unit,
+      left: x - bounds.left * unit,
+      top: y - bounds.top * unit,
+      panel: placed,
+    }
   }
-  const landscape = lay(true)
-  const portrait = lay(false)
-  return landscape.unit >= portrait.unit ? landscape : portrait
+  return [true, false]
+    .flatMap((isLandscape) =>
+      panels.length > 0
+        ? panels.flatMap((panel) => [lay(isLandscape, panel), lay(isLandscape, panel, true)])
+        : [lay(isLandscape)],
+    )
+    .reduce((best, way) => (way.unit > best.unit ? way : best))
+}
+
+/** The sheet with a panel for the `crowded` tables, or without one if that would leave too little for the room. */
+function fitWithPanel(bounds: Box, size: PaperSize, crowded: Dinner["tables"], markWidth: number) {
+  const alone = fitSheet(bounds, size)
+  const usual = Math.max(READABLE, Math.round(sheetOf(size).width * PANEL_TYPE))
+  const ways = [usual, READABLE].map((points) => fitSheet(bounds, size, panelsOf(crowded, points, markWidth)))
+  return ways.find(({ unit }) => unit >= alone.unit * BESIDE_PANEL) ?? alone
 }
 
 type SheetLayout = { placed: FloorNames; fit: ReturnType<typeof fitSheet>; points: number }
@@ -101,23 +130,26 @@ function layOutSheets(dinner: Dinner, geometry: HallGeometry, markWidth = 0): (s
     arranged.set(least, placed)
     return placed
   }
-  const layOut = (size: PaperSize, expected: Box): SheetLayout => {
-    const readable = (READABLE + 0.01) / (fitSheet(expected, size).unit * POINTS_PER_MM)
-    const isGenerous = readable < GENEROUS && arrange(GENEROUS).crowded.length === 0
-    const placed = arrange(isGenerous ? GENEROUS : readable > ROOMY ? SMALLEST : readable)
-    const fit = fitSheet(boxAroundBoxes([bounds, ...placed.places.values()]), size)
-    const sizes = [...placed.places.values(), ...placed.lists, ...placed.listsBeside].map(({ em }) => em)
-    return { placed, fit, points: pointsOf(sizes.length > 0 ? Math.min(...sizes) : readable, fit.unit) }
+  const layOut = (size: PaperSize, expected: Box, crowded: Dinner["tables"] = []): SheetLayout => {
+    const { unit, panel } = fitWithPanel(expected, size, crowded, markWidth)
+    const readable = (READABLE + 0.01) / (unit * POINTS_PER_MM)
+    const isGenerous = readable < GENEROUS && arrange(GENEROUS).crowded.length + arrange(GENEROUS).lists.length === 0
+    const placed = arrange(isGenerous ? GENEROUS : readable > ROOMY && !panel ? SMALLEST : readable)
+    const fit = fitWithPanel(boxAroundBoxes([bounds, ...placed.places.values()]), size, placed.crowded, markWidth)
+    const sizes = [...placed.places.values(), ...placed.lists].map(({ em }) => pointsOf(em, fit.unit))
+    if (fit.panel) sizes.push(fit.panel.points)
+    return { placed, fit, points: sizes.length > 0 ? Math.min(...sizes) : pointsOf(readable, fit.unit) }
   }
   const widest = boxAroundBoxes([
     bounds,
     { left: -BEYOND_WALLS, top: -BEYOND_WALLS, right: room.width + BEYOND_WALLS, bottom: room.height + BEYOND_WALLS },
   ])
   return (size) => {
-    // Names beyond the walls make the drawing smaller, and so they need larger type.
+    // Names beyond the walls and a panel make the drawing smaller, and so it needs larger type.
     let layout = layOut(size, bounds)
-    if (layout.points < READABLE) layout = layOut(size, boxAroundBoxes([bounds, ...layout.placed.places.values()]))
-    return layout.points < READABLE ? layOut(size, widest) : layout
+    if (layout.points < READABLE)
+      layout = layOut(size, boxAroundBoxes([bounds, ...layout.placed.places.values()]), layout.placed.crowded)
+    return layout.points < READABLE ? layOut(size, widest, layout.placed.crowded) : layout
   }
 }
 
@@ -125,12 +157,12 @@ function layOutSheets(dinner: Dinner, geometry: HallGeometry, markWidth = 0): (s
 export function floorPlanFits(dinner: Dinner): SheetFit[] {
   const layOut = layOutSheets(dinner, dinner.geometry)
   return PAPER_SIZES.map((size) => {
-    const { placed, points } = layOut(size)
-    return { size, points, sheets: placed.crowded.length > 0 ? 2 : 1, readable: points >= READABLE }
+    const { placed, fit, points } = layOut(size)
+    return { size, points, sheets: placed.crowded.length > 0 && !fit.panel ? 2 : 1, readable: points >= READABLE }
   })
 }
 
-/** The room of a dinner with every guest's whole name beside their chair or on their table. Null for any other meeting. */
+/** The room of a dinner with every guest's whole name beside their chair or in their table's list. Null for any other meeting. */
 export function floorPlanDocument(
   paper: Paper,
   meetingId: string,
@@ -143,7 +175,7 @@ export function floorPlanDocument(
   const seats = view === "hall" ? seen.seats : seen.seats.map((seat) => ({ ...seat, angle: (seat.angle ?? 0) + 180 }))
   const geometry = { ...seen, seats }
   const { placed, fit: onSheet } = layOutSheets(dinner, geometry, paper.diners ? MARK_WIDTH : 0)(size)
-  const { left, top, ...fit } = onSheet
+  const { left, top, panel, ...fit } = onSheet
   const mm = (length: number, from = 0): number => Math.round((from + length * fit.unit) * 100) / 100
   const point = ({ x, y }: Point): Point => ({ x: mm(x, left), y: mm(y, top) })
   const shape = ({ x, y, width, height, angle = 0 }: Rectangle): Shape => ({
@@ -171,22 +203,18 @@ export function floorPlanDocument(
       wheelchair: Boolean(id && paper.diners?.get(id)?.usesWheelchair),
     }
   })
-  const drawList = ({ table, em, rows }: Pick<TableList, "table" | "em" | "rows">, at: Rectangle, round: boolean) => ({
-    ...shape({ ...at, angle: 0 }),
+  const drawList = ({ table, rows }: Pick<TableList, "table" | "rows">, at: Shape, points: number, round: boolean) => ({
+    ...at,
     round,
     main: table.main,
     label: table.label,
-    size: pointsOf(em, fit.unit),
+    size: points,
     rows: rows.map(({ seat, lines }) => ({
       seat: seat?.label ?? "",
       text: lines.join("\n"),
       mark: seat ? markAt(seat.id) : "",
     })),
   })
-  const leaders = [
-    ...findLeaders(seats, placed.places),
-    ...placed.listsBeside.map(({ table, box }) => ({ from: table, to: nearestIn(box, table) })),
-  ]
   const { width, height } = geometry
   return {
     head: guestHead(paper, dinner.meeting, "floor-plan"),
@@ -202,10 +230,13 @@ export function floorPlanDocument(
       return { ...shape(item), isSolid, name: isSolid ? "" : item.name }
     }),
     lists: [
-      ...placed.lists.map((list) =>
-        drawList(list, { ...list.table, width: 2 * list.radius, height: 2 * list.radius }, true),
-      ),
-      ...placed.listsBeside.map((list) => drawList(list, rectangleOf({ ...list.box, isVertical: false }), false)),
+      ...placed.lists.map((list) => {
+        const top = shape({ ...list.table, width: 2 * list.radius, height: 2 * list.radius, angle: 0 })
+        return drawList(list, top, pointsOf(list.em, fit.unit), true)
+      }),
+      ...(panel?.lists.map(({ shape: at, ...list }) =>
+        drawList(list, { ...at, x: panel.x + at.x, y: panel.y + at.y }, panel.points, false),
+      ) ?? []),
     ],
     tables: geometry.tables
       .filter(({ id }) => !placed.lists.some(({ table }) => table.id === id))
@@ -223,10 +254,10 @@ export function floorPlanDocument(
       align: place.align,
       size: pointsOf(place.em, fit.unit),
     })),
-    leaders: leaders.map(({ from, to }) => ({ from: point(from), to: point(to) })),
+    leaders: findLeaders(seats, placed.places).map(({ from, to }) => ({ from: point(from), to: point(to) })),
     key,
     wheelchair: chairs.some(({ wheelchair }) => wheelchair) ? paper.t("dinner.wheelchair") : "",
-    crowded: placed.crowded.map((table) => ({
+    crowded: (panel ? [] : placed.crowded).map((table) => ({
       title: tableTitle(paper, table),
       guests: table.guests.map(({ seat, name }) => ({ seat: seat.label, name, mark: markAt(seat.id) })),
     })),

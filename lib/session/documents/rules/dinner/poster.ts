@@ -26,12 +26,12 @@ const WRAPPED = 0.1
 /** The title's height as a share of the sheet's width. */
 const TITLE_PART = 0.15
 
-/** In ems: `tableWidth` is with the table's name, and `numberWidth` without. */
+/** In ems: `tableWidth` is with the table's name, and `leastWidth` without, unless it is the main table. */
 type Listed = Omit<PosterEntry, "lines"> & {
   head: string
   ways: readonly NameLines[]
   tableWidth: number
-  numberWidth: number
+  leastWidth: number
 }
 type Column = PosterDocument["pages"][number][number][number][]
 
@@ -48,25 +48,25 @@ function listGuests(paper: Paper, { tables }: Dinner, order: DocumentInput["orde
     .flatMap((person) => {
       const guest = guests.get(person.id)
       if (!guest) return []
-      const { label, name: tableName = "" } = guest.table
+      const { label, main, name: tableName = "" } = guest.table
       const table = isBareNumber(label) ? paper.t("dinner.number", { label }) : label
       const numberWidth = LEADER + ems(table, "serif")
       const ways = nameLines(withHonorific(paper, person.id, guest.name), "serif", "ordinary")
       const tableWidth = numberWidth + (tableName ? ems(tableName, "serif") * TABLE_NAME + 0.5 : 0)
-      return [{ head: headOf(person), ways, table, tableName, tableWidth, numberWidth }]
+      return [{ head: headOf(person), ways, table, tableName, tableWidth, leastWidth: main ? tableWidth : numberWidth }]
     })
   return [...groupedBy(listed, ({ head }) => head).values()].flat()
 }
 
 /**
- * The fewest lines in a column of this many ems. The table's name is left out where it would cost a line. The template makes a
- * word smaller that is wider than the column.
+ * The fewest lines in a column of this many ems. The name of any table but the main one is left out where it would cost a
+ * line. The template makes a word smaller that is wider than the column.
  */
-function wrap({ ways, table, tableName, tableWidth, numberWidth }: Listed, width: number): PosterEntry {
+function wrap({ ways, table, tableName, tableWidth, leastWidth }: Listed, width: number): PosterEntry {
   const fitting = ways.filter((way) => way.width <= width)
   const choices = (fitting.length > 0 ? fitting : ways.slice(-1)).map(({ lines, width: widest }): PosterEntry => {
     const free = width - (lines.length === 1 ? widest : ems(lines.at(-1) ?? "", "serif"))
-    if (numberWidth > free) return { lines: [...lines, ""], table, tableName }
+    if (leastWidth > free) return { lines: [...lines, ""], table, tableName }
     return { lines, table, tableName: tableWidth <= free ? tableName : "" }
   })
   const costOf = ({ lines }: PosterEntry): number => lines.length + (lines.at(-1) === "" ? 0.5 : 0)
@@ -77,8 +77,11 @@ function wrap({ ways, table, tableName, tableWidth, numberWidth }: Listed, width
 function fillColumns(listed: readonly Listed[], width: number, height: number): Column[] {
   const columns: Column[] = [[]]
   let used = 0
-  listed.forEach((guest, at) => {
-    const entry = wrap(guest, width)
+  const wrapped = listed.map((guest) => ({ guest, own: wrap(guest, width) }))
+  // All guests of a table are shown alike.
+  const unnamed = new Set(wrapped.flatMap(({ own }) => (own.tableName === "" ? own.table : [])))
+  wrapped.forEach(({ guest, own }, at) => {
+    const entry = unnamed.has(own.table) ? { ...own, tableName: "" } : own
     const heads = guest.head === listed[at - 1]?.head ? [] : [{ head: guest.head }]
     const needed = heads.length * HEADING + entry.lines.length * LINE
     if (used > 0 && used + needed > height) {
