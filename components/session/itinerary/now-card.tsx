@@ -25,6 +25,10 @@ function whenWords({ t, locale }: OwnWords, from: Date, now: Date, zone: string)
   return `${dayOf(from, zone) === dayAfter(today, 1) ? `${t("tomorrow")} ` : ""}${dayLabel(from, zone, locale)}`
 }
 
+/** A door whose name says that it is an entrance needs no label. */
+export const doorWords = (t: OwnWords["t"], door: string): string =>
+  /\bentrance\b/i.test(door) ? door : t("door", { door })
+
 function MeetingLines({ lines, entry }: OwnMeeting) {
   return lines.filter((line) => line.meetingId === entry.meetingId).map(({ text }) => <small key={text}>{text}</small>)
 }
@@ -48,7 +52,7 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
   const stage = isOn ? "now" : phase === "doorsOpen" ? "doorsOpen" : "next"
   const seated = timeOf(new Date(from.getTime() - arriveEarlyMinutes * 60_000), zone)
   const floor = isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor
-  const door = view?.way.door ? t("door", { door: view.way.door }) : ""
+  const door = view?.way.door ? doorWords(t, view.way.door) : ""
   const asksNoEntry = isOn || arriveEarlyMinutes === 0 || namesArrival(entry.note)
   const arrive = asksNoEntry ? "" : t("arrive", { time: seated })
   const notes = [eventTitle, arrive, entry.address, entry.dress, entry.note].filter(Boolean)
