@@ -20,8 +20,8 @@ const reads = {
   NoticeRecipient: ["noticeId", "participationId", "readAt"],
   PlanVersion: ["id", "number"],
   PersonalLink: ["participationId", "lastOpenedAt"],
-  Participation: ["id", "personId", "category"],
-  Person: ["id", "email"],
+  Participation: ["id", "personId", "category", "guestOfId"],
+  Person: ["id", "email", "phone"],
 } as const satisfies Reads<Source>
 type Read = RowsRead<Source, typeof reads>
 
@@ -101,6 +101,9 @@ function facts(
     answers.filter(is).map(({ participationId }) => participationId)
   const sentTo = new Set(rows.NoticeRecipient.map(({ participationId }) => participationId))
   const persons = byId(rows.Person)
+  // Sending asks the same in SQL (store/create.ts).
+  const isToldByHost = ({ guestOfId, personId }: Read["Participation"][number]): boolean =>
+    Boolean(guestOfId) && !rowAt(persons, personId).email && !rowAt(persons, personId).phone
   const [first] = sortedBy(rows.Notice, ({ createdAt }) => [millisecondsOf(createdAt)])
   // The absence of somebody without a mandate is approved in nobody's name, and the rules for leave do not hold for it.
   const leaves = answers
@@ -112,7 +115,7 @@ function facts(
     notices: {
       firstSentAt: first ? toMinutes(new Date(first.createdAt)) : null,
       never: rows.Participation.filter(
-        ({ id, category }) => receipts.length > 0 && category !== "STAFF" && !sentTo.has(id),
+        (place) => receipts.length > 0 && place.category !== "STAFF" && !sentTo.has(place.id) && !isToldByHost(place),
       ).map(({ id }) => id),
       unanswered: whose("unanswered"),
       unseen: whose("unseen"),
