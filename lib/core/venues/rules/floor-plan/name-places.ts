@@ -83,8 +83,7 @@ function* placesOn({ x, y }: Seat, name: string, type: NameType): Generator<Name
     }
 }
 
-export const meet = (a: Box, b: Box): boolean =>
-  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
 /** Boxes that are taken, by the cells of a grid. */
 class TakenBoxes {
