@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { loadMeals } from "@/lib/core/guest-list/queries/meals"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
@@ -155,4 +156,11 @@ test("the list follows a table that gets another name or number while its guests
   const { undo } = await undoableFor(actor, { ...own, area: "seating" })
   accepted(await undoOrRedo(actor, { eventId, stepId: undo[0].id, redo: false }))
   expect([await listed(), (await read()).findings]).toEqual(["2", []])
+})
+
+test.each(["Main course", "Meal choice", "Menu option"])("a column %j holds dishes, not diets", async (heading) => {
+  const { eventId, addPeople } = await conference()
+  accepted(await addPeople(`Name,${heading}\nAda Quill,Beef\nBen Rook,Vegetarian\nCara Lind,Beef`))
+  expect([...(await loadMeals(db(), eventId, "any")).values()].sort()).toEqual(["Beef", "Beef", "Vegetarian"])
+  expect(await db().participation.count({ where: { diet: { not: "" } } })).toBe(0)
 })

@@ -224,7 +224,7 @@ export const PEOPLE_COLUMNS = {
   honorific: { headings: "尊称|Honorific|Courtesy title", kind: honorific },
   diet: {
     headings:
-      "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Meal choice|Food requirements|Food allergies|Allergies|Allergens",
+      "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements|Dietary|Dietary requirement|Dietary needs|Dietary restrictions|Dietary preferences|Dietary notes|Special diet|Special dietary requirements|Meal preference|Food requirements|Food allergies|Allergies|Allergens",
     kind: needsColumn(readDiet),
     several: true,
   },

@@ -17,7 +17,7 @@ const needsHeading = ({ source }: RegExp): RegExp =>
   new RegExp(`^(?!${SIGN_UP.source}|(?!.*(?:\\byou|您)).*(?:${OTHER_SUBJECT.source})).*(?:${source})`, "i")
 
 export const DIET_HEADING: RegExp = needsHeading(
-  /\b(?:diet(?:s|ary)?\b|allerg|intoleran|vegetarian|vegan|halal|kosher|gluten|special meal|(?:meal|food|menu|catering)s? (?:req|restric|pref|need|choice|option))|饮食|膳食|忌口|过敏|清真|素食|特殊餐|(?:餐.?|食物)(?:特殊)?(?:要求|需求|禁忌|偏好|习惯|限制|备注)/,
+  /\b(?:diet(?:s|ary)?\b|allerg|intoleran|vegetarian|vegan|halal|kosher|gluten|special meal|(?:meal|food|menu|catering)s? (?:req|restric|pref|need)|(?:food|catering)s? (?:choice|option))|饮食|膳食|忌口|过敏|清真|素食|特殊餐|(?:餐.?|食物)(?:特殊)?(?:要求|需求|禁忌|偏好|习惯|限制|备注)/,
 )
 export const ACCESS_HEADING: RegExp = needsHeading(
   /\b(?:accessib|mobility|disabilit|wheelchair|access (?:need|req)|(?:any|special|need|require) (?:assistance|adjustments)|(?:ada|special|reasonable) accommodations)|无障碍|行动不便|轮椅/,
