@@ -42,6 +42,7 @@ const stage = (): Promise<Prepared<string>> =>
         eventId,
         roomId,
         title: "Dinner",
+        kind: "MEAL",
         scopes: { create: { role: "ATTEND", kind: "CATEGORY", ref: "DEPUTY" } },
       },
     })
@@ -77,7 +78,7 @@ export async function bench(): Promise<BenchLine[]> {
     const page = await context.newPage()
     await openHydrated(page, ready.made, TABLE.thing)
     const whole = await measureDrags(page, "whole room")
-    await page.getByRole("button", { name: /^(放大到显示全部姓名|Zoom in to all names)$/ }).click()
+    await page.getByRole("button", { name: /^(放大到显示全部姓名|Zoom in to all names)$/ }).press("Enter")
     await page.locator("[data-name]").first().waitFor()
     return [whole, await measureDrags(page, "with names")]
   } finally {
