@@ -126,3 +126,16 @@ test("partners outlast an event file, a removal that is undone and a merge; eras
   const read = accepted(await importEvent(actor, saved, nextTime.parse({}), NOW))
   expect(await links(read.eventId)).toEqual(["ab", "ba"])
 })
+
+test.each([
+  ["配偶", "Bo Orr", "", true],
+  ["Other half", "Bo Orr", "Al Orr", true],
+  ["Introduced by", "Bo Orr", "Cy Fox", false],
+])(
+  "a column %j in which Al names %j and Bo names %j makes them a couple: %s",
+  async (heading, first, second, isCouple) => {
+    const { eventId, addPeople } = await conference()
+    accepted(await addPeople(file(`Al Orr,a,${first}`, `Bo Orr,b,${second}`, "Cy Fox,c,").replace("Partner", heading)))
+    expect((await db().participation.count({ where: { eventId, partnerId: { not: null } } })) > 0).toBe(isCouple)
+  },
+)

@@ -61,7 +61,7 @@ export type EventAsks = {
 
 export const ACCEPTS = /^(?:yes\b.*|y|x|true|1|attending|will attend|going|[✓✔√☑✅]\ufe0f?|是|参加|出席|报名)$/iu
 const MEAL = /\b(?:main(?: course)?|entr[eé]e|starter|dessert|dish|menu|meal)\b|主菜|主食|套餐|餐品/i
-const HOST_HEADING = /^(?:guest|plus[ -]?one) of$/i
+const HOST_HEADING = /^(?:(?:guest|plus[ -]?one) of|随同何人)$/i
 const OF_GUEST = /plus[ -]?one|\+ ?1\b|\b(?:guest|partner|spouse|companion)|同伴|随行|家属/i
 const OF_SESSIONS = /workshop|session|track|stream|breakout|seminar|tour|class|论坛|工作坊|分会场|场次|线路|课程/i
 /** Such a column may name a session, but not its audience. */
@@ -127,6 +127,19 @@ export function askGroupsAreParties(entries: readonly Entry[], event: EventAsks,
   return ask(doubt) === "party" ? heading : undefined
 }
 
+/** Whether most cells of a column name somebody else of the file, and whether most of those are named back, as couples are. */
+function findNaming(entries: readonly Entry[], heading: string): "none" | "oneWay" | "mutual" {
+  const pairs = entries.flatMap(({ row, values }) => {
+    const text = row.kept.find((cell) => cell.heading === heading)?.text
+    return text ? [{ own: spellingKey(values.name), named: spellingKey(text) }] : []
+  })
+  const names = new Set(entries.map(({ values }) => spellingKey(values.name)))
+  const naming = pairs.filter(({ own, named }) => named !== own && names.has(named))
+  const links = new Set(naming.map(({ own, named }) => `${own} ${named}`))
+  if (naming.filter(({ own, named }) => links.has(`${named} ${own}`)).length * 2 > pairs.length) return "mutual"
+  return naming.length * 2 > pairs.length ? "oneWay" : "none"
+}
+
 /** The use of each further column. One that answers a question of the event keeps that use, and the others are proposed. */
 export function readColumns(entries: readonly Entry[], event: EventAsks, ask: Ask): AnswerColumn[] {
   let room = GUEST_LIST_LIMITS.questions - event.questions.length
@@ -147,7 +160,9 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
     const own = (["reply", "days", "guests", "host"] as const).find((use) => event.ownHeadings[use].includes(heading))
     const isParty =
       event.partyHeadings.includes(heading) || (!event.replyHeadings.has(heading) && holdsParties(heading, cells))
-    const found = own ?? (isParty ? "party" : HOST_HEADING.test(heading) ? "host" : proposeUse(heading, counts, event))
+    const naming = findNaming(entries, heading)
+    const ofParty = isParty ? "party" : HOST_HEADING.test(heading) ? "host" : naming === "mutual" ? "guests" : null
+    const found = own ?? ofParty ?? proposeUse(heading, counts, event)
     // In a list with no other meal, "Guest meal" is everybody's own.
     const proposed = found === "guestMeal" && !hasMeal ? "MEAL" : found
     const fitsQuestion = room > 0 && [heading, ...texts].every(({ length }) => length <= GUEST_LIST_LIMITS.label)
@@ -161,7 +176,8 @@ export function readColumns(entries: readonly Entry[], event: EventAsks, ask: As
       [...counts.values()].some((count) => count > 1) &&
       (texts.length <= GUEST_LIST_LIMITS.options || hasSmallSet(cells)) &&
       !SENT_AT.test(heading)
-    if (texts.length === 0 || (assumed === "text" && !repeats)) return { heading, texts, use: assumed }
+    if (texts.length === 0 || (assumed === "text" && !repeats && naming === "none"))
+      return { heading, texts, use: assumed }
     const answer = ask({ ...doubtAboutUse(event, heading, offered), assumed })
     const use = offered.find((id) => id === answer) ?? assumed
     if (isQuestion(use)) room -= 1

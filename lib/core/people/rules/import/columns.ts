@@ -218,7 +218,7 @@ export const PEOPLE_COLUMNS = {
   },
   tableName: {
     headings:
-      "桌号|桌次|桌名|餐桌|餐桌号|用餐桌号|晚宴桌号|Table|Table number|Table no.|Table #|Table name|Dinner table|Table assignment|Assigned table",
+      "桌号|桌次|桌位|桌名|餐桌|餐桌号|用餐桌号|晚宴桌号|Table|Table number|Table no.|Table #|Table name|Dinner table|Table assignment|Assigned table",
     kind: label(FIELDS.tableName.limit),
   },
   honorific: { headings: "尊称|Honorific|Courtesy title", kind: honorific },

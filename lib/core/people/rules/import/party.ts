@@ -17,7 +17,7 @@ export const hostInGuestName = (name: string): string =>
 
 /** The heading of a column that names whom somebody brings. */
 export const GUEST_HEADING =
-  /^(?!.*(?:guest of|e-?mail|phone|type|categ|diet|meal|course|allerg|organi[sz]|company|speaker|business|电话|类[别型]))(?:.*(?:plus[ -]?one|\+ ?1\b|\bspouse|accompanying|bring.*\bguests?\b|\b(?:your|dinner|of|additional) guests?\b|随行(?:人员|家属)|同伴|携[带伴])|partner(?:['’]s)?(?: name)?$|guests?$|伴侣(?:姓名)?$)/i
+  /^(?!.*(?:guest of|e-?mail|phone|type|categ|diet|meal|course|allerg|organi[sz]|company|speaker|business|电话|类[别型]))(?:.*(?:plus[ -]?one|\+ ?1\b|\bspouse|accompanying|bring.*\bguests?\b|\b(?:your|dinner|of|additional) guests?\b|随行(?:人员|家属)|同伴|携[带伴])|partner(?:['’]s)?(?: name)?$|guests?$|(?:伴侣|配偶|爱人|夫人|同行人员?)(?:姓名)?$)/i
 
 const NOBODY = /^(?:none|n\/?a|nil|[-–—]+)$/i
 const SOMEBODY = /^(?:tb[acd]|(?:a |my )?(?:guest|partner|plus[ -]?one|wife|husband|spouse)|\?|待定)$/i
