@@ -46,7 +46,12 @@ export function RulesPanel({ floor }: { floor: Floor }): ReactElement | null {
       <ul className="m-0 list-none divide-y divide-line-2 overflow-auto p-0" style={{ maxHeight: "30vh" }}>
         {active.map((rule) => {
           const text = isAboutPeople(rule)
-            ? t(`rules.sentences.${rule.kind}`, { names: words.people(rule.people) })
+            ? t(`rules.sentences.${rule.kind}`, {
+                names: words.listed(
+                  rule.people.map((id) => floor.guests.get(id)?.shownName ?? t("rules.absent")),
+                  "andMorePeople",
+                ),
+              })
             : words.sentence(rule)
           const isJudged = floor.steps.known === plan.revision && !floor.steps.busy
           const isSeated = isAboutPeople(rule) ? rule.people.every((id) => placeOf.has(id)) : floor.waiting.length === 0

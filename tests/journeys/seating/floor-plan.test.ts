@@ -153,5 +153,5 @@ test("on a phone a guest is moved by the menu, and one who drops out frees only 
   await seeText(page, "Their seats are free.")
   moved.delete(id)
   await expect.poll(seats).toEqual(moved)
-  await expect.poll(() => page.getByText("Without a seat").count()).toBe(0)
+  await expect.poll(() => page.getByRole("heading", { name: "Without a seat" }).count()).toBe(0)
 })
