@@ -56,8 +56,6 @@ test("one of the rostrum drops out: priced, told in words, done, printed, taken 
   await page.getByRole("button", { name: "请假、缺席" }).click()
   await way(page, "补位").waitFor()
   await page.getByText(`${gone.name}缺席`).waitFor()
-  // At the lower edge of the window the field would be half under the bar of unpublished changes.
-  await page.getByLabel("批准人").evaluate((field) => field.scrollIntoView({ block: "center" }))
   await axe(page)
   const words = await way(page, "补位").innerText()
   expect(words).toMatch(/第 1 排由(单数变双数|双数变单数)（\d+ → \d+）/)
