@@ -56,6 +56,8 @@ test("one of the rostrum drops out: priced, told in words, done, printed, taken 
   await page.getByRole("button", { name: "请假、缺席" }).click()
   await way(page, "补位").waitFor()
   await page.getByText(`${gone.name}缺席`).waitFor()
+  // axe takes the clipped part of a zoomed map for something that covers the fields beside it.
+  await page.getByRole("button", { name: "全图" }).click()
   await axe(page)
   const words = await way(page, "补位").innerText()
   expect(words).toMatch(/第 1 排由(单数变双数|双数变单数)（\d+ → \d+）/)
