@@ -1,7 +1,7 @@
 import type { Trial } from "./inputs"
 import { HALL, WORLD } from "./world"
 
-const { eventId, personId, staffId, otherRoomId } = WORLD
+const { eventId, personId, staffId, roomId, otherRoomId } = WORLD
 const hall = { file: new File([JSON.stringify(HALL)], "hall.json"), sheet: 0 }
 const ofVenues = ["other_organiser", "other_clerk"] as const
 const ofDirectory = ["other_organiser", "other_clerk", "idle_clerk"] as const
@@ -33,6 +33,6 @@ export const startInputs: Record<string, Trial> = {
   addStaffAction: { input: { eventId, name: "陶慧", phone: "" } },
   nameOwnersAction: { input: { eventId, owners: [{ area: "cards", ownerId: staffId }] } },
   createCheckerAction: { input: { eventId, loginName: "checker2", displayName: "陈国平" } },
-  addDinnerAction: { input: { eventId, title: "晚宴", roomName: "宴会厅（新）" } },
+  addDinnerAction: { input: { eventId, title: "晚宴", roomId } },
   seatMeetingsAction: { input: { eventId } },
 }
