@@ -46,7 +46,8 @@ test("the dinner opens with every name whole and at least 11 pixels high", async
     all.map((text) => ({
       id: text.parentElement.dataset.person,
       name: [...text.children].map((line) => line.textContent).join(" "),
-      pixels: Number(text.getAttribute("font-size")) * text.getScreenCTM().d,
+      // To a hundredth: the browser rounds the drawing's box to 1/64 pixel, so 11 can measure 10.9998.
+      pixels: Math.round(Number(text.getAttribute("font-size")) * text.getScreenCTM().d * 100) / 100,
       bottom: text.getBoundingClientRect().bottom,
     })),
   )
