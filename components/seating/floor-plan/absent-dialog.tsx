@@ -1,13 +1,13 @@
 "use client"
 
 import { type ReactElement, useState } from "react"
+import type { WholeChange } from "@/components/seating/seat-editor/whole-change"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { FieldsDialog } from "./fields-dialog"
 import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
-import type { WholeChange } from "./whole-change"
 
 type Props = { floor: Floor; commands: Commands; id: string; whole: WholeChange }
 

@@ -4,7 +4,9 @@ import type { ReactElement } from "react"
 import { SettingsDialog } from "@/components/seating/banquet/settings-dialog"
 import { SharePanel } from "@/components/seating/seat-change/share-panel"
 import { CopyDialog } from "@/components/seating/seat-editor/copy-dialog"
+import { ClearPlanDialog, RemovePlanDialog } from "@/components/seating/seat-editor/plan-confirmations"
 import { useSeatingWords } from "@/components/seating/seat-editor/use-words"
+import { wholeChange } from "@/components/seating/seat-editor/whole-change"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
 import { tableRings } from "@/lib/seating/rules/tables/ring"
@@ -17,7 +19,6 @@ import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
 import { useSeatRest } from "./use-seat-rest"
 import { useFloorWords } from "./use-words"
-import { wholeChange } from "./whole-change"
 
 const HELP = ["guests", "alone", "objects", "keys", "undo"] as const
 
@@ -34,7 +35,7 @@ function BanquetDialog({ floor, banquet }: { floor: Floor; banquet: NonNullable<
       knowsDiets={banquet.knowsDiets ? { halal: eating("halal"), vegetarian: eating("vegetarian") } : null}
       busy={save.busy}
       onClose={close}
-      onSave={(tables) => wholeChange(floor)(() => save.run({ ...floor.target, tables }))}
+      onSave={(tables) => wholeChange(floor.steps.expect)(() => save.run({ ...floor.target, tables }))}
     />
   )
 }
@@ -45,7 +46,7 @@ function PlanDialogs({ floor }: { floor: Floor }): ReactElement | null {
   const seating = useSeatingWords().t
   const { actions, target, seats, plan } = floor
   const onClose = (): void => floor.open(null)
-  const whole = wholeChange(floor)
+  const whole = wholeChange(floor.steps.expect)
   const anew = useSeatRest(floor, true)
   const clear = useAction(actions.clear, { done: (value) => seating("clear.done", value), onDone: onClose })
   const copy = useAction(actions.copy, { done: (value) => seating("copy.done", value), onDone: onClose })
@@ -68,31 +69,15 @@ function PlanDialogs({ floor }: { floor: Floor }): ReactElement | null {
       )
     case "clear":
       return (
-        <ConfirmDialog
+        <ClearPlanDialog
           open
-          onClose={onClose}
-          title={seating("clear.title")}
-          confirm={seating("clear.confirm", { count })}
+          {...{ seats, onClose }}
           busy={clear.busy}
           onConfirm={() => whole(() => clear.run(target))}
-        >
-          {seating("clear.text", { count, locked })}
-        </ConfirmDialog>
+        />
       )
     case "remove":
-      return (
-        <ConfirmDialog
-          open
-          danger
-          onClose={onClose}
-          title={seating("remove.title")}
-          confirm={seating("remove.confirm")}
-          busy={remove.busy}
-          onConfirm={() => remove.run(target)}
-        >
-          {seating("remove.text", { count: seats.length })}
-        </ConfirmDialog>
-      )
+      return <RemovePlanDialog open {...{ seats, onClose }} busy={remove.busy} onConfirm={() => remove.run(target)} />
     case "copy":
       return (
         <CopyDialog
@@ -126,7 +111,7 @@ function PlanDialogs({ floor }: { floor: Floor }): ReactElement | null {
 /** The open dialog of the floor plan. */
 export function FloorDialogs({ floor, commands }: { floor: Floor; commands: Commands }): ReactElement | null {
   const { dialog, data } = floor
-  const shared = { floor, commands, whole: wholeChange(floor) }
+  const shared = { floor, commands, whole: wholeChange(floor.steps.expect) }
   switch (dialog?.kind) {
     case "move":
       return <MoveDialog {...shared} id={dialog.id} />

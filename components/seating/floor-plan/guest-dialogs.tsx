@@ -2,6 +2,7 @@
 
 import { type ReactElement, useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import type { WholeChange } from "@/components/seating/seat-editor/whole-change"
 import { CheckField, SelectField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { hasSeats, isTable } from "@/lib/core/venues/rules/floor-plan/objects"
@@ -12,7 +13,6 @@ import { holderId } from "./holder"
 import type { Commands } from "./use-commands"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
-import type { WholeChange } from "./whole-change"
 
 type Props = { floor: Floor; commands: Commands; id: string }
 

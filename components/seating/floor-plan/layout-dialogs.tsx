@@ -1,6 +1,7 @@
 "use client"
 
 import { type ReactElement, useState } from "react"
+import type { WholeChange } from "@/components/seating/seat-editor/whole-change"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
@@ -14,7 +15,6 @@ import { type LayoutSource, MAX_PICTURE_MB } from "@/lib/seating/schema/layout"
 import { FieldsDialog, LengthField, lengthIn, NumberField, numberIn } from "./fields-dialog"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
-import type { WholeChange } from "./whole-change"
 
 type Props = { floor: Floor; whole: WholeChange }
 

@@ -1,10 +1,10 @@
 "use client"
 
+import { wholeChange } from "@/components/seating/seat-editor/whole-change"
 import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import type { Floor } from "./use-floor"
 import { useFloorWords } from "./use-words"
-import { wholeChange } from "./whole-change"
 
 /** Automatic seating, of those without a seat or of everybody anew. It says so when somebody is left over. */
 export function useSeatRest(floor: Floor, anew: boolean): { busy: boolean; start: () => void } {
@@ -17,5 +17,5 @@ export function useSeatRest(floor: Floor, anew: boolean): { busy: boolean; start
       if (anew) floor.open(null)
     },
   })
-  return { busy, start: () => wholeChange(floor)(() => run({ ...floor.target, anew })) }
+  return { busy, start: () => wholeChange(floor.steps.expect)(() => run({ ...floor.target, anew })) }
 }

@@ -1,16 +1,16 @@
 "use client"
 
 import { useRouter } from "next/navigation"
-import { ConfirmDialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
-import type { Outcome } from "@/lib/kernel/outcome"
 import { ArrangeDialog } from "./arrange-dialog"
 import { CopyDialog } from "./copy-dialog"
 import { HelpDialog } from "./help-dialog"
 import { MoveDialog } from "./move-dialog"
+import { ClearPlanDialog, RemovePlanDialog } from "./plan-confirmations"
 import type { SeatScene } from "./scene"
 import type { PreviewFigures, SeatingActions } from "./types"
 import { useSeatingWords } from "./use-words"
+import { wholeChange } from "./whole-change"
 
 export type OpenDialog =
   | { kind: "arrange" }
@@ -45,11 +45,7 @@ export function EditorDialogs({
   const { t } = useSeatingWords()
   const router = useRouter()
   const input = { eventId, planId: plan.id }
-  const change = async (run: () => Promise<Outcome<unknown> | null>): Promise<void> => {
-    onChanging(true)
-    const outcome = await run()
-    if (!outcome?.ok) onChanging(false)
-  }
+  const change = wholeChange(onChanging)
   const arrange = useAction(actions.arrange, {
     done: (value) => t("arrange.done", value),
     onDone: () => {
@@ -62,7 +58,6 @@ export function EditorDialogs({
   const remove = useAction(actions.remove, { done: t("remove.done"), onDone: onClose })
   const ids = dialog?.kind === "move" ? dialog.ids : []
   const moving = people.get(ids[0] ?? "")
-  const locked = seats.filter((seat) => seat.locked).length
   return (
     <>
       {dialog?.kind === "arrange" ? (
@@ -82,27 +77,18 @@ export function EditorDialogs({
           onCopy={(fromPlanId) => change(() => copy.run({ ...input, fromPlanId }))}
         />
       ) : null}
-      <ConfirmDialog
+      <ClearPlanDialog
         open={dialog?.kind === "clear"}
-        onClose={onClose}
-        onConfirm={() => change(() => clear.run(input))}
-        title={t("clear.title")}
-        confirm={t("clear.confirm", { count: seats.length - locked })}
+        {...{ seats, onClose }}
         busy={clear.busy}
-      >
-        {t("clear.text", { count: seats.length - locked, locked })}
-      </ConfirmDialog>
-      <ConfirmDialog
+        onConfirm={() => change(() => clear.run(input))}
+      />
+      <RemovePlanDialog
         open={dialog?.kind === "remove"}
-        onClose={onClose}
-        onConfirm={() => remove.run(input)}
-        title={t("remove.title")}
-        confirm={t("remove.confirm")}
+        {...{ seats, onClose }}
         busy={remove.busy}
-        danger
-      >
-        {t("remove.text", { count: seats.length })}
-      </ConfirmDialog>
+        onConfirm={() => remove.run(input)}
+      />
       {dialog?.kind === "help" ? <HelpDialog onClose={onClose} /> : null}
       {moving ? (
         <MoveDialog
