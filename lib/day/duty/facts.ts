@@ -4,11 +4,14 @@ import type { PresenceFacts } from "@/lib/core/presence/facts"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import { leaveFromDuty, shiftOfRow } from "./rules/stored"
+import { leaveFromDuty } from "@/lib/session/shifts/rules/away"
+import { POST_ROLE } from "@/lib/session/shifts/schema"
+import type { shiftTables } from "@/lib/session/shifts/tables"
+import { shiftOfRow } from "./rules/stored"
 import type { DutyFacts, Shift } from "./schema"
 import type { dutyTables } from "./tables"
 
-type Source = Rows<typeof dutyTables>
+type Source = Rows<typeof dutyTables & typeof shiftTables>
 const reads = { DutyShift: "all", DutyMember: "all", DutyLeave: "all" } as const satisfies Reads<Source>
 export type DutyRows = RowsRead<Source, typeof reads>
 
@@ -25,7 +28,8 @@ function facts(
   { event, office: { ownDays }, presence }: EventPart & OfficePart & PresenceFacts,
   elsewhere?: DutyElsewhere,
 ): { duty: DutyFacts } {
-  const shifts = sortedBy(rows.DutyShift, ({ startsAt, role }) => [millisecondsOf(startsAt), role]).map(
+  const roster = rows.DutyShift.filter(({ role }) => role !== POST_ROLE)
+  const shifts = sortedBy(roster, ({ startsAt, role }) => [millisecondsOf(startsAt), role]).map(
     ({ eventId: _, revision = 0, ...row }) =>
       shiftOfRow({ ...dated(row, "startsAt", "endsAt", "takenAt"), revision }, { zone: event.zone, ownDays }),
   )

@@ -10,12 +10,14 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
+import { leaveFromDuty } from "@/lib/session/shifts/rules/away"
+import { POST_ROLE } from "@/lib/session/shifts/schema"
 import { mayPlanTasks, mayReadTasks } from "@/lib/session/tasks/policy"
 import { eventOfHelper, ownPlaceIn, staffChoices } from "@/lib/session/tasks/queries/staff"
 import type { DutyElsewhere, DutyRows } from "./facts"
 import { proposeRoster } from "./rules/propose"
 import type { DutyCalendar } from "./rules/slots"
-import { leaveFromDuty, roleOf, shiftOfRow } from "./rules/stored"
+import { roleOf, shiftOfRow } from "./rules/stored"
 import type { DutyFacts, RosterWish, Shift } from "./schema"
 
 export const dutyCalendar = async ({ zone }: EventHead, tx?: Tx): Promise<DutyCalendar> => ({
@@ -25,8 +27,7 @@ export const dutyCalendar = async ({ zone }: EventHead, tx?: Tx): Promise<DutyCa
 
 async function readShifts(event: EventHead, where: Prisma.DutyShiftWhereInput, tx: Tx): Promise<Shift[]> {
   const rows = await tx.dutyShift.findMany({
-    where,
-    omit: { eventId: true },
+    where: { ...where, role: { not: POST_ROLE } },
     orderBy: [{ startsAt: "asc" }, { role: "asc" }],
   })
   if (rows.length === 0) return []
@@ -110,7 +111,9 @@ export const installation = async (
   { event }: { event: EventHead },
   rows: DutyRows,
 ): Promise<DutyElsewhere | undefined> =>
-  rows.DutyShift.length + rows.DutyMember.length > 0 ? dutyElsewhere(tx, event) : undefined
+  rows.DutyMember.length > 0 || rows.DutyShift.some(({ role }) => role !== POST_ROLE)
+    ? dutyElsewhere(tx, event)
+    : undefined
 
 /** What is handed over with a shift. Callers check permissions. */
 export const openIncidentsOf = (eventId: string, tx: Tx = db()) =>

@@ -2,11 +2,11 @@ import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import { reportFormat } from "@/lib/session/documents/schema/report"
+import { DAY_KINDS, DUTY_ROLES } from "@/lib/session/shifts/schema"
 import { someId } from "@/lib/session/tasks/schema"
-/** 带班领导, 值班员. */
-export const DUTY_ROLES = ["leader", "staff"] as const
+
+export { DAY_KINDS, DUTY_ROLES }
 export type DutyRole = (typeof DUTY_ROLES)[number]
-export const DAY_KINDS = ["workday", "weekend", "holiday"] as const
 export type DayKind = (typeof DAY_KINDS)[number]
 
 /** What is shared out evenly. */

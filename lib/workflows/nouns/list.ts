@@ -53,8 +53,10 @@ import { documents } from "@/lib/session/documents/noun"
 import { invitations } from "@/lib/session/invitations/noun"
 import { itineraries } from "@/lib/session/itineraries/noun"
 import { letters } from "@/lib/session/letters/noun"
+import { problems } from "@/lib/session/problems/noun"
 import { proofreading } from "@/lib/session/proofreading/noun"
 import { series } from "@/lib/session/series/noun"
+import { shifts } from "@/lib/session/shifts/noun"
 import { tasks } from "@/lib/session/tasks/noun"
 import { unitReceipts } from "@/lib/session/unit-receipts/noun"
 import { veterans } from "@/lib/veterans/noun"
@@ -114,6 +116,8 @@ export const DECLARED = [
   itineraries,
   documents,
   tasks,
+  shifts,
+  problems,
   proofreading,
   attendance,
   votes,

@@ -5,6 +5,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { POST_ROLE } from "@/lib/session/shifts/schema"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { dutyNow, EARLY } from "../rules/on-duty"
 import { rosterPath } from "../rules/places"
@@ -58,6 +59,7 @@ async function lateShifts({ actor, now, locale, personId, events, zone }: Waitin
   const rows = await db().dutyShift.findMany({
     where: {
       eventId: { in: [...events.keys(), OFFICE_ID] },
+      role: { not: POST_ROLE },
       startsAt: { lte: fromMinutes(minute + EARLY) },
       endsAt: { gt: now },
     },

@@ -1,3 +1,5 @@
+import { POST_ROLE } from "@/lib/session/shifts/schema"
+
 type StoredShift = { readonly role: string; readonly startsAt: string; readonly endsAt: string }
 
 /** The first shift without length, or that begins before the last one of its role has ended. */
@@ -9,7 +11,7 @@ export function dutyFaults({ DutyShift: shifts }: { DutyShift: readonly StoredSh
       const from = Date.parse(startsAt)
       const free = ends.get(role) ?? from
       ends.set(role, Date.parse(endsAt))
-      return from >= Date.parse(endsAt) || from < free
+      return from >= Date.parse(endsAt) || (role !== POST_ROLE && from < free)
     })
   return { "DutyShift.#.startsAt": wrong ? shifts.indexOf(wrong) : -1 }
 }

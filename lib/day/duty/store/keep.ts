@@ -12,6 +12,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { POST_ROLE } from "@/lib/session/shifts/schema"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { openIncidentsOf, shiftsOf } from "../queries"
@@ -133,7 +134,14 @@ const RINGS = [RINGS_AFTER, 20, 60]
 /** Tells of shifts that nobody has taken over, at any hour: whoever is late, whoever waits, and the leader. Safe on several servers. */
 export async function ringLateShifts(now: Date): Promise<void> {
   const minute = toMinutes(now)
-  const shifts = { some: { takenAt: null, startsAt: { lte: fromMinutes(minute - RINGS_AFTER) }, endsAt: { gt: now } } }
+  const shifts = {
+    some: {
+      role: { not: POST_ROLE },
+      takenAt: null,
+      startsAt: { lte: fromMinutes(minute - RINGS_AFTER) },
+      endsAt: { gt: now },
+    },
+  }
   for (const { id } of await db().event.findMany({ where: { archivedAt: null, shifts }, select: { id: true } }))
     await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) => {
       const all = await shiftsOf(event, tx)
