@@ -1,4 +1,4 @@
-import { drawn, nextState } from "@/lib/kernel/random"
+import { handOver, levelOut, pickAny, squareGrowth } from "@/lib/session/shifts/rules/turns"
 import type { Burdens, DutyFacts, DutyRole, Shift } from "../schema"
 import { BURDENS } from "../schema"
 import { burdensOf, dutyLedger, spreadOf } from "./fairness"
@@ -16,11 +16,10 @@ type Turn = { readonly shift: Shift; readonly adds: Burdens; keeper?: Keeper }
 
 /** By how much the square of somebody's count grows when they get one turn and give another. */
 function growthIn(burden: keyof Burdens, { counts }: Keeper, gets?: Turn, gives?: Turn): number {
-  const more = (gets?.adds[burden] ?? 0) - (gives?.adds[burden] ?? 0)
-  return more * (2 * counts[burden] + more)
+  return squareGrowth(counts[burden], (gets?.adds[burden] ?? 0) - (gives?.adds[burden] ?? 0))
 }
 
-/** By how much the weighted sum of squared counts grows. The sum is least when all are level. */
+/** By how much the weighted sum of squared counts grows. */
 function growth(keeper: Keeper, gets?: Turn, gives?: Turn): number {
   let sum = 0
   for (const burden of BURDENS) sum += WEIGHTS[burden] * growthIn(burden, keeper, gets, gives)
@@ -60,27 +59,12 @@ export function shareOutShifts(facts: DutyFacts, role: DutyRole, open: readonly 
     if (keeper && queue.delete(keeper)) queue.add(keeper)
   }
 
-  let state = 1
-  const any = <T>(all: readonly T[]): T | undefined => {
-    state = nextState(state)
-    return all[Math.floor(drawn(state) * all.length)]
-  }
-  const tryMove = (turn: Turn | undefined, to: Keeper | undefined, back?: Turn): void => {
-    if (!turn || !to || turn.keeper === to) return
-    const from = turn.keeper
-    if (from && growth(from, back, turn) + growth(to, turn, back) > 0) return
-    if (!fits(to, turn, back) || (from && back && !fits(from, back, turn))) return
-    give(turn, to)
-    if (back) give(back, from)
-  }
+  const dice = { state: 1 }
+  const sharing = { fits, growth, give }
   for (let round = 0; round < ROUNDS; round++) {
     const level = Object.values(spreadOf(keepers.map(({ counts }) => counts))).every((spread) => spread <= 1)
     if (level && turns.every(({ keeper }) => keeper)) break
-    for (let tried = 0; tried < TRIES; tried++) {
-      tryMove(any(turns), any(keepers))
-      const back = any(turns)
-      tryMove(any(turns), back?.keeper, back)
-    }
+    levelOut(sharing, { turns, keepers, dice }, TRIES)
   }
   const period = { from: open[0]?.from ?? 0, to: open.at(-1)?.to ?? 0 }
   const rhythm = { ...period, usual: ((period.to - period.from) * keepers.length) / Math.max(1, open.length) }
@@ -99,10 +83,7 @@ export function shareOutShifts(facts: DutyFacts, role: DutyRole, open: readonly 
     if (!from || !to || from === to) return
     if (BURDENS.some((burden) => growthIn(burden, from, back, turn) + growthIn(burden, to, turn, back) > 0)) return
     if (lessEven(from, back, turn) + lessEven(to, turn, back) > slack) return
-    if (!fits(to, turn, back) || (back && !fits(from, back, turn))) return
-    give(turn, to)
-    if (back) give(back, from)
-    starts.set(from, startsOf(from)).set(to, startsOf(to))
+    if (handOver(sharing, turn, to, back)) starts.set(from, startsOf(from)).set(to, startsOf(to))
   }
   // Twice the usual distance between two shifts of one person, in turns.
   const reach = 2 * keepers.length
@@ -111,9 +92,9 @@ export function shareOutShifts(facts: DutyFacts, role: DutyRole, open: readonly 
     // Early sweeps may make it a little worse, which leads out of dead ends.
     const slack = Math.max(0, 0.8 - sweep / sweeps)
     for (const [at, turn] of turns.entries()) {
-      const back = any(turns.slice(at + 1, at + 1 + reach))
+      const back = pickAny(dice, turns.slice(at + 1, at + 1 + reach))
       trySpreading(turn, back?.keeper, back, slack)
-      trySpreading(turn, any(keepers), undefined, slack)
+      trySpreading(turn, pickAny(dice, keepers), undefined, slack)
     }
   }
   return turns.map(({ shift, keeper }) => ({ ...shift, holderId: keeper?.id ?? null }))
