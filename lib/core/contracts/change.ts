@@ -45,11 +45,10 @@ export type Absence = {
 /** Somebody is called otherwise. Both have the same id. */
 export type Renaming = { readonly from: Named; readonly to: Named }
 
-/** The name cards of a meeting that have to be moved, made or taken away, and how many of them `onStage`. `startsAt`: ISO instant. */
+/** The name cards of a meeting that have to be moved, made or taken away. `startsAt`: ISO instant. */
 export type CardsToMove = {
   readonly meetingId: string
   readonly startsAt: string | null
-  readonly onStage: number
   /** Seat ids; null for a card that is made or taken away. */
   readonly moves: readonly { participationId: string; from: string | null; to: string | null }[]
 }

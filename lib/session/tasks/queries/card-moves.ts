@@ -1,14 +1,14 @@
 import { z } from "zod"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
-import type { CardTaskHistory } from "../rules/card-moves"
+import { type CardTaskHistory, netCardMoves } from "../rules/card-moves"
 
-const created = z.object({
+const recorded = z.object({
   _cards: z.array(z.object({ card: z.string(), from: z.string().nullable(), to: z.string().nullable() })),
 })
 
-/** The automatic tasks to move name cards, oldest first, with the moves that their audit entries record. Callers check permissions. */
-export async function loadCardTaskHistory(eventId: string, tx: Tx): Promise<CardTaskHistory[]> {
+/** As `loadCardTaskHistory`, but with every move that changes have asked of a task, in their order. */
+export async function loadCardTaskSteps(eventId: string, tx: Tx): Promise<CardTaskHistory[]> {
   const tasks = await tx.task.findMany({
     where: { eventId, oneOff: true, area: "cards" },
     select: { id: true, status: true, doneBy: true },
@@ -17,7 +17,7 @@ export async function loadCardTaskHistory(eventId: string, tx: Tx): Promise<Card
     where: {
       subjectKind: "task",
       subjectId: { in: tasks.map(({ id }) => id) },
-      action: { in: ["task.create", "task.reopen"] },
+      action: { in: ["task.create", "task.update", "task.reopen"] },
     },
     select: { subjectId: true, action: true, after: true },
     orderBy: { id: "asc" },
@@ -25,12 +25,15 @@ export async function loadCardTaskHistory(eventId: string, tx: Tx): Promise<Card
   const untouched = new Set(
     tasks.filter(({ status, doneBy }) => status === "OPEN" || doneBy === THE_PROGRAM.name).map(({ id }) => id),
   )
-  for (const { subjectId, action } of entries) if (action === "task.reopen") untouched.delete(subjectId)
-  return entries
-    .filter(({ action }) => action === "task.create")
-    .map(({ subjectId: id, after }) => ({
-      id,
-      isUntouched: untouched.has(id),
-      moves: created.safeParse(after).data?._cards ?? [],
-    }))
+  const steps = new Map<string, CardTaskHistory["moves"]>()
+  for (const { subjectId, action, after } of entries) {
+    if (action === "task.reopen") untouched.delete(subjectId)
+    const moves = recorded.safeParse(after).data?._cards
+    if (moves || action === "task.create") steps.set(subjectId, moves ?? [])
+  }
+  return [...steps].map(([id, moves]) => ({ id, isUntouched: untouched.has(id), moves }))
 }
+
+/** The automatic tasks to move name cards, oldest first, with the net moves that their audit entries record. Callers check permissions. */
+export const loadCardTaskHistory = async (eventId: string, tx: Tx): Promise<CardTaskHistory[]> =>
+  (await loadCardTaskSteps(eventId, tx)).map((task) => ({ ...task, moves: netCardMoves(task.moves) }))

@@ -1,3 +1,5 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+
 /** `card`: see `cardKey`. `from` and `to` are seat ids, which are equal for a card that is only printed again. */
 export type TaskCardMove = { card: string; from: string | null; to: string | null }
 
@@ -5,6 +7,30 @@ export type TaskCardMove = { card: string; from: string | null; to: string | nul
 export type CardTaskHistory = { id: string; isUntouched: boolean; moves: readonly TaskCardMove[] }
 
 export const cardKey = (meetingId: string, participationId: string): string => `${meetingId} ${participationId}`
+
+export const meetingOfCard = (card: string): string => card.slice(0, card.indexOf(" "))
+
+const isReprint = ({ from, to }: TaskCardMove): boolean => from === to
+
+/** What is left of several changes: each card goes from where it stands to its last seat, and is printed again once at most. */
+export const netCardMoves = (steps: readonly TaskCardMove[]): TaskCardMove[] =>
+  [...groupedBy(steps, ({ card }) => card)].flatMap(([card, own]) => {
+    const from = own[0]?.from ?? null
+    const to = own.at(-1)?.to ?? null
+    const needsReprint = from !== null && to !== null && own.some(isReprint)
+    return [...(from === to ? [] : [{ card, from, to }]), ...(needsReprint ? [{ card, from: to, to }] : [])]
+  })
+
+/** A task's steps once one of its changes is undone. `back`: the way back. A reprint has no way back, so it is struck out. */
+export function withUndoneSteps(steps: readonly TaskCardMove[], back: readonly TaskCardMove[]): TaskCardMove[] {
+  const result = [...steps]
+  for (const move of back) {
+    const at = isReprint(move) ? result.findLastIndex((step) => step.card === move.card && isReprint(step)) : -1
+    if (at < 0) result.push(move)
+    else result.splice(at, 1)
+  }
+  return result
+}
 
 /** Whether the cards of `moves` still stand on the `wanted` seats, because nobody has moved them. `history`: oldest first. */
 export function areCardsInPlace(

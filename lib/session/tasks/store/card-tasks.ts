@@ -10,87 +10,28 @@ import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { printedCards } from "@/lib/session/documents/queries/prints"
 import { loadCardTaskHistory } from "../queries/card-moves"
+import { type CardTask, listMoves, loadIsPrinted, loadOpenCardTasks, planCardTasks } from "../queries/card-tasks"
 import { taskRecords } from "../queries/tasks"
-import { areCardsInPlace, cardKey, type TaskCardMove } from "../rules/card-moves"
+import { areCardsInPlace } from "../rules/card-moves"
 import { blankTask } from "../rules/task"
+import type { TaskRecord } from "../schema"
 import { taskRolesOf } from "./task-roles"
 import { writeTasks } from "./write"
 
 const say = wordsOf("tasks")
 const keptIds = z.array(z.string())
 
-/** Cards stand an hour before the meeting, or at its start when it is too late for that. */
-const READY_BEFORE = 60 * 60_000
-
-type CardTask = {
-  readonly meetingId: string
-  /** It covers further meetings, so it belongs to the event and outlasts the first. */
-  readonly spansMeetings: boolean
-  readonly title: Worded
-  readonly owner: Named | null
-  readonly dueAt: Date | null
-  /** Null when the deadline follows no meeting. */
-  readonly leadMinutes: number | null
-  readonly cards: readonly CardsToMove[]
-}
-type Cause = Pick<Change, "event" | "subject" | "cards" | "now">
-
-/** Only a card that has been printed can be moved. The others get their seats when they are printed. */
-async function printedAmong({ event, cards }: Cause, tx: Tx): Promise<(CardsToMove & { count: number })[]> {
-  const printed = await printedCards(event.id, tx)
-  return cards.flatMap((line) => {
-    const { stage, hall } = printed.get(line.meetingId) ?? {}
-    const count = (stage ? line.onStage : 0) + (hall ? line.moves.length - line.onStage : 0)
-    return count > 0 ? { ...line, count } : []
-  })
-}
-
-/**
- * One task for each person who has the cards of these meetings, due an hour before the first of them. Nobody has them: one task
- * without an owner. `heirs`: who takes over a task with the same change, by the id of the task.
- */
-async function cardTasksFor(
-  cause: Cause,
-  way: "move" | "restore" | "reseat",
-  heirs: ReadonlyMap<string, Named | null>,
-  tx: Tx,
-): Promise<CardTask[]> {
-  const { subject, now } = cause
-  const cards = await printedAmong(cause, tx)
-  const keyTasks = await tx.task.findMany({
-    where: { kind: "NAME_CARDS", meetingId: { in: cards.map(({ meetingId }) => meetingId) } },
-    select: { id: true, meetingId: true, owner: { select: { id: true, person: { select: { name: true } } } } },
-  })
-  const ownerAt = (meetingId: string): Named | null => {
-    const { id = "", owner } = keyTasks.find((task) => task.meetingId === meetingId) ?? {}
-    return heirs.has(id) ? (heirs.get(id) ?? null) : owner ? { id: owner.id, name: owner.person.name } : null
-  }
-  return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].map((own) => {
-    const [{ meetingId } = { meetingId: "" }] = own
-    const first = Math.min(...own.flatMap(({ startsAt }) => (startsAt ? Date.parse(startsAt) : [])))
-    const values = { name: subject.name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.count, 0) }
-    const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
-    const dueAt = first === Infinity ? null : new Date(due)
-    return {
-      meetingId,
-      spansMeetings: own.length > 1,
-      title: say((t) => t(`onChange.cards.${way}`, values)),
-      owner: ownerAt(meetingId),
-      dueAt,
-      leadMinutes: dueAt && own.length === 1 && due <= first ? (first - due) / 60_000 : null,
-      cards: own,
-    }
-  })
-}
-
-/** The key tasks that the absent person owns, each with whom it passes to; null for one that is finished or stays open. */
+/** The tasks for name cards that the absent person owns, each with whom it passes to; null for one that is finished or stays open. */
 async function heirsOf(change: Change, tx: Tx): Promise<Map<string, Named | null>> {
   const { absence, event } = change
   if (!absence) return new Map()
   const roles = await taskRolesOf(absence, change, tx)
-  const where = { eventId: event.id, kind: "NAME_CARDS", ownerId: absence.person.id }
+  const where = {
+    eventId: event.id,
+    ownerId: absence.person.id,
+    OR: [{ kind: "NAME_CARDS" }, { oneOff: true, area: "cards" }],
+  }
   return new Map(
     (await tx.task.findMany({ where, select: { id: true } })).map(({ id }) => {
       const role = roles.find(({ key }) => key === `owner ${id}`)
@@ -100,7 +41,7 @@ async function heirsOf(change: Change, tx: Tx): Promise<Map<string, Named | null
 }
 
 function saidOf(tasks: readonly CardTask[], zone: string): Said {
-  const words = ({ title, owner, dueAt }: CardTask, key: "line" | "told"): Worded =>
+  const words = ({ title, owner, dueAt }: CardTask, key: "line" | "updated" | "ended" | "told"): Worded =>
     say((t, locale) =>
       t(`onChange.cards.${key}`, {
         title: textIn(title, locale),
@@ -111,40 +52,62 @@ function saidOf(tasks: readonly CardTask[], zone: string): Said {
   return {
     lines: tasks.map(
       (task): AnswerLine => ({
-        key: `cards ${task.meetingId}`,
-        words: words(task, "line"),
-        tone: task.owner ? undefined : "warning",
+        key: `cards ${task.key}`,
+        words: words(task, task.steps.length === 0 ? "ended" : task.openIds.length > 0 ? "updated" : "line"),
+        tone: task.owner || task.steps.length === 0 ? undefined : "warning",
       }),
     ),
     // For the record of the change. The task announces itself when it is written.
-    told: tasks.flatMap((task) => (task.owner ? { id: task.owner.id, part: "tasks", words: words(task, "told") } : [])),
+    told: tasks.flatMap((task) =>
+      task.owner && task.steps.length > 0 ? { id: task.owner.id, part: "tasks", words: words(task, "told") } : [],
+    ),
   }
 }
 
-const listMoves = (cards: readonly CardsToMove[]): TaskCardMove[] =>
-  cards.flatMap(({ meetingId, moves }) =>
-    moves.map(({ participationId, from, to }) => ({ card: cardKey(meetingId, participationId), from, to })),
-  )
-
-/** Returns the ids of the new tasks. */
-async function raise({ tx, actor, event, now }: Writing, tasks: readonly CardTask[]): Promise<Outcome<string[]>> {
-  const put = tasks.map(({ meetingId, spansMeetings, title, owner, dueAt, leadMinutes }) => ({
-    ...blankTask(newId()),
-    meetingId: spansMeetings ? null : meetingId,
-    area: "cards" as const,
-    title: textIn(title, officeLocale()),
-    ownerId: owner?.id ?? null,
-    assignedAt: now.toISOString(),
-    dueAt: dueAt?.toISOString() ?? null,
-    leadMinutes,
-    priority: 1,
-  }))
-  const cards = new Map(put.map(({ id }, index) => [id, listMoves(tasks[index]?.cards ?? [])]))
-  const written = await writeTasks({ tx, event, tasks: [], now }, actor, "task.create", { put, cards, isUrgent: true })
-  if (!written.ok) return written
-  const ids = put.map(({ id }) => id)
+/** Creates or updates these tasks, and deletes those that they replace or whose moves cancel out. Returns the ids of those that stand. */
+async function raise({ tx, actor, event, now }: Writing, planned: readonly CardTask[]): Promise<Outcome<string[]>> {
+  const openIds = planned.flatMap((task) => task.openIds)
+  const tasks = openIds.length > 0 ? await taskRecords(event.id, tx, openIds) : []
+  const wanted = planned
+    .filter(({ steps }) => steps.length > 0)
+    .map(({ openIds: [openId], meetingId, title, owner, dueAt, leadMinutes, steps }) => {
+      const known = tasks.find(({ id }) => id === openId)
+      const record: TaskRecord = {
+        ...(known ?? { ...blankTask(newId()), area: "cards", priority: 1 }),
+        meetingId,
+        title: textIn(title, officeLocale()),
+        // An absent owner's task is passed on with their other roles.
+        ownerId: known?.ownerId ?? owner?.id ?? null,
+        status: "OPEN",
+        assignedAt: now.toISOString(),
+        acceptedAt: null,
+        dueAt: dueAt?.toISOString() ?? null,
+        leadDays: null,
+        leadMinutes,
+      }
+      return { record, steps, action: known ? "task.update" : "task.create" }
+    })
+  const ids = wanted.map(({ record }) => record.id)
+  const open = { tx, event, tasks, now }
+  const dropped = await writeTasks(open, actor, "task.delete", { drop: openIds.filter((id) => !ids.includes(id)) })
+  if (!dropped.ok) return dropped
+  for (const [action, own] of groupedBy(wanted, (task) => task.action)) {
+    const put = own.map(({ record }) => record)
+    const cards = new Map(own.map(({ record, steps }) => [record.id, [...steps]]))
+    const written = await writeTasks(open, actor, action, { put, cards, isUrgent: true })
+    if (!written.ok) return written
+  }
   await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })
   return accept(ids)
+}
+
+/** Raises no new task that nobody would own. */
+async function raiseForOwners(writing: Writing, subject: Named, cards: readonly CardsToMove[]): Promise<Outcome<null>> {
+  const { tx, event, now } = writing
+  const all = await planCardTasks({ event, now, subject, cards }, subject.id ? "move" : "reseat", tx)
+  const tasks = all.filter(({ owner, openIds }) => owner !== null || openIds.length > 0)
+  const raised = tasks.length > 0 ? await unnoted(tx, () => raise(writing, tasks)) : accept(null)
+  return raised.ok ? accept(null) : raised
 }
 
 /** Asks the owner of the printed cards to change those of places that have a new holder. Callers check permissions. */
@@ -159,7 +122,6 @@ export async function raiseCardTasksForHolders(writing: Writing, ids: readonly s
     select: { id: true, person: { select: { name: true } }, seats: { select: { planId: true, seatId: true } } },
   })
   const isOnStage = (seatId: string): boolean => seatId.startsWith("stage/")
-  const tasks: CardTask[] = []
   for (const { id, person, seats } of places) {
     const cards = plans.flatMap((plan): CardsToMove[] => {
       const seat =
@@ -168,26 +130,17 @@ export async function raiseCardTasksForHolders(writing: Writing, ids: readonly s
       if (!seat) return []
       const moves = [{ participationId: id, from: seat.seatId, to: seat.seatId }]
       const startsAt = plan.meeting.startsAt?.toISOString() ?? null
-      return [{ meetingId: plan.meetingId, startsAt, onStage: Number(isOnStage(seat.seatId)), moves }]
+      return [{ meetingId: plan.meetingId, startsAt, moves }]
     })
-    const all = await cardTasksFor({ event, now, subject: { id, name: person.name }, cards }, "move", new Map(), tx)
-    tasks.push(...all.filter(({ owner }) => owner !== null))
+    const raised = await raiseForOwners(writing, { id, name: person.name }, cards)
+    if (!raised.ok) return raised
   }
-  if (tasks.length === 0) return accept(null)
-  const raised = await unnoted(tx, () => raise(writing, tasks))
-  return raised.ok ? accept(null) : raised
+  return accept(null)
 }
 
 /** Asks the owners of the printed cards to move these. Callers check permissions. */
-export async function raiseCardTasksForSeats(
-  writing: Writing,
-  cards: readonly CardsToMove[],
-): Promise<Outcome<unknown>> {
-  const { tx, event, now } = writing
-  const all = await cardTasksFor({ event, now, subject: { id: "", name: "" }, cards }, "reseat", new Map(), tx)
-  const tasks = all.filter(({ owner }) => owner !== null)
-  return tasks.length > 0 ? unnoted(tx, () => raise(writing, tasks)) : accept(null)
-}
+export const raiseCardTasksForSeats = (writing: Writing, cards: readonly CardsToMove[]): Promise<Outcome<null>> =>
+  raiseForOwners(writing, { id: "", name: "" }, cards)
 
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */
 export const cardTasks: Responder = {
@@ -195,27 +148,41 @@ export const cardTasks: Responder = {
   page: "tasks",
   async answer(change, tx) {
     if (change.cards.length === 0) return { lines: [] }
-    const all = await cardTasksFor(change, "move", await heirsOf(change, tx), tx)
-    const wanted = all.filter(({ meetingId }) => change.chosen(`cards ${meetingId}`) !== "")
+    const cause = { ...change, heirs: await heirsOf(change, tx) }
+    const all = await planCardTasks(cause, "move", tx)
+    const isDeclined = (key: string): boolean => change.chosen(`cards ${key}`) === ""
+    const wanted = all.filter(({ key }) => !isDeclined(key))
     return {
       lines: saidOf(all, change.event.zone).lines.map((line) => ({ ...line, ticked: change.chosen(line.key) !== "" })),
       told: saidOf(wanted, change.event.zone).told,
-      apply: (applying) => raise(applying, wanted),
+      async apply(applying) {
+        // Planned again, because another part of the same change may have raised or passed on a task meanwhile.
+        const planned = await planCardTasks({ ...cause, isDeclined }, "move", applying.tx)
+        return raise(applying, planned)
+      },
     }
   },
   async undo(undoing, kept) {
     const { tx, actor, event, now } = undoing
-    const tasks = await taskRecords(event.id, tx, keptIds.parse(kept))
-    const moves = listMoves(await printedAmong(undoing, tx))
-    const wanted = new Map(moves.map(({ card, to }) => [card, to]))
-    const inPlace = tasks.length > 0 && areCardsInPlace(moves, await loadCardTaskHistory(event.id, tx), wanted)
-    const drop = tasks.filter(({ status }) => status !== "DONE").map(({ id }) => id)
+    const undoneIds = keptIds.parse(kept)
+    const tasks = await taskRecords(event.id, tx, undoneIds)
+    const open = await loadOpenCardTasks(event.id, tx)
+    // Tasks of earlier releases and of event files have no recorded moves.
+    const unrecorded = tasks.filter(({ id, status }) => status !== "DONE" && !open.some((task) => task.id === id))
+    const drop = unrecorded.map(({ id }) => id)
     const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })
     if (!dropped.ok) return dropped
-    const untouched = tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
-    const back = untouched || inPlace ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
+    const moves = listMoves(undoing.cards).filter(await loadIsPrinted(event.id, tx))
+    const wanted = new Map(moves.map(({ card, to }) => [card, to]))
+    const isUnmoved =
+      tasks.length > 0 &&
+      (tasks.every(({ id, status }) => status === "OPEN" && drop.includes(id)) ||
+        areCardsInPlace(moves, await loadCardTaskHistory(event.id, tx), wanted))
+    const planned = await planCardTasks({ ...undoing, undoneIds }, "restore", tx)
+    const back = planned.filter(({ openIds }) => openIds.length > 0 || !isUnmoved)
     const raised = await raise(undoing, back)
-    return raised.ok ? accept({ ...saidOf(back, event.zone), kept: raised.value }) : raised
+    const standing = back.filter(({ steps }) => steps.length > 0)
+    return raised.ok ? accept({ ...saidOf(standing, event.zone), kept: raised.value }) : raised
   },
   async progress(kept, tx) {
     const rows = await tx.task.findMany({

@@ -30,7 +30,7 @@ export type TaskChange = {
   readonly typed?: TypedDue
   /** New owners hear at once, and not from the next run of the job. */
   readonly isUrgent?: boolean
-  /** The name cards that new tasks ask to move, by task id. */
+  /** The name cards that tasks ask to move, by task id. Such a task is announced as a new one. */
   readonly cards?: ReadonlyMap<string, TaskCardMove[]>
 }
 export type OpenTasks = {
@@ -116,11 +116,12 @@ export async function writeTasks(
   const old = new Map(open.tasks.filter(({ id }) => touched.has(id)).map((task) => [task.id, taskRecord.parse(task)]))
   const after = (await withSmallMeeting(open, put))
     .map((task) => taskRecord.parse(task))
-    .filter((task) => !isSame(task, old.get(task.id)))
+    .filter((task) => cards?.has(task.id) || !isSame(task, old.get(task.id)))
   const ids = [...after.map(({ id }) => id), ...drop]
   const sound = await checkChange(open, after)
   if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
   const announced = await loadTaskStates(tx, eventId, ids)
+  for (const id of cards?.keys() ?? []) announced.delete(id)
   // A deleted task that an undo brings back is announced anew.
   if (drop.length > 0) await tx.task.updateMany({ where: { eventId, id: { in: [...drop] } }, data: { told: {} } })
   await removeRows(

@@ -105,5 +105,4 @@ export const cardsToMove = (seats: readonly (MeetingTouched & Pick<SeatsLine, "c
         from: from?.seatId ?? null,
         to: to?.seatId ?? null,
       })),
-      onStage: cards.filter(({ from, to }) => (from ?? to)?.seatId.startsWith("stage/")).length,
     }))

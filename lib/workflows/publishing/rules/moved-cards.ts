@@ -6,15 +6,6 @@ const seatsAt = ({ seating }: Pick<PlanSnapshot, "seating">, meetingId: string):
   return chart && new Map(chart.seats.map(({ participationId, seatId }) => [participationId, seatId]))
 }
 
-export const withMoves = (
-  cards: Pick<CardsToMove, "meetingId" | "startsAt">,
-  moves: CardsToMove["moves"],
-): CardsToMove => ({
-  ...cards,
-  moves,
-  onStage: moves.filter(({ from, to }) => (from ?? to)?.startsWith("stage/")).length,
-})
-
 /** The cards that stand elsewhere in the later plan, for each meeting to come that has any. */
 export const movedCards = (
   before: Pick<PlanSnapshot, "seating">,
@@ -28,5 +19,5 @@ export const movedCards = (
     const moves = [...new Set([...was.keys(), ...is.keys()])]
       .filter((id) => was.get(id) !== is.get(id))
       .map((id) => ({ participationId: id, from: was.get(id) ?? null, to: is.get(id) ?? null }))
-    return moves.length > 0 ? withMoves({ meetingId, startsAt }, moves) : []
+    return moves.length > 0 ? { meetingId, startsAt, moves } : []
   })

@@ -3,7 +3,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { cardKey } from "@/lib/session/tasks/rules/card-moves"
 import { raiseCardTasksForSeats } from "@/lib/session/tasks/store/card-tasks"
-import { movedCards, withMoves } from "../rules/moved-cards"
+import { movedCards } from "../rules/moved-cards"
 import { attempt } from "./carry-out"
 
 const seat = z.object({ seatId: z.string() }).nullable()
@@ -58,14 +58,12 @@ export async function raiseTasksForMovedCards(
   const arranged = await loadArranged(writing, changeIds)
   const cards = moved
     .filter(({ moves }) => moves.every(({ participationId }) => !regrouped.has(participationId)))
-    .map((line) =>
-      withMoves(
-        line,
-        line.moves.filter(
-          ({ participationId, to }) => !arranged.has(`${cardKey(line.meetingId, participationId)} ${to}`),
-        ),
+    .map((line) => ({
+      ...line,
+      moves: line.moves.filter(
+        ({ participationId, to }) => !arranged.has(`${cardKey(line.meetingId, participationId)} ${to}`),
       ),
-    )
+    }))
     .filter(({ moves }) => moves.length > 0)
   // The outdated cards are reported as well, so a refused task does not stop the version.
   if (cards.length > 0) await attempt(writing.tx, () => raiseCardTasksForSeats(writing, cards))

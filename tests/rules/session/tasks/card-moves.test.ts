@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { areCardsInPlace } from "@/lib/session/tasks/rules/card-moves"
+import { areCardsInPlace, netCardMoves, withUndoneSteps } from "@/lib/session/tasks/rules/card-moves"
 
 // "AB" is a task to move the card from seat A to seat B; "!" marks one that was carried out.
 it.each([
@@ -17,4 +17,22 @@ it.each([
     .split(" ")
     .map((id) => ({ id, isUntouched: !id.endsWith("!"), moves: [{ card: "card", from: id[0], to: id[1] }] }))
   expect(areCardsInPlace(history.at(-1).moves, history, new Map([["card", seat]]))).toBe(expected)
+})
+
+// "-" is no seat, and "AA" a card that is printed again.
+const stepsIn = (text: string) =>
+  text.split(" ").map(([from, to]) => ({ card: "card", from: from === "-" ? null : from, to: to === "-" ? null : to }))
+
+it.each([
+  ["AB BC", "", "AC"],
+  ["AB BA", "", ""],
+  ["-A A-", "", ""],
+  ["AA A-", "", "A-"],
+  ["AA AB BB", "", "AB BB"],
+  ["AB BC", "CB", "AB"],
+  ["AA", "AA", ""],
+  ["AA AA", "AA", "AA"],
+])("the changes %s, less the undo %j, leave %j", (steps, back, expected) => {
+  const net = netCardMoves(withUndoneSteps(stepsIn(steps), back ? stepsIn(back) : []))
+  expect(net.map(({ from, to }) => `${from ?? "-"}${to ?? "-"}`).join(" ")).toBe(expected)
 })

@@ -269,14 +269,14 @@ it("leaves no task for cards that nobody has moved when a published leave is und
 
 it("raises a task to put the cards back, and shows the checker the way back", async () => {
   const cardTasks = async () =>
-    (await db().task.findMany({ where: { eventId, kind: "OTHER" } })).map(({ title, ownerId }) => [
+    (await db().task.findMany({ where: { eventId, kind: "OTHER", status: "OPEN" } })).map(({ title, ownerId }) => [
       title.slice(0, 4),
       nameOf(ownerId),
     ])
   await undo(accepted(await late.confirm(leave("赵四"))).changeId)
   expect(await cardTasks(), "nobody has moved a card yet").toEqual([])
   const { changeId } = await carryOut(leave("赵四"))
-  await db().task.updateMany({ where: { eventId, oneOff: true }, data: { status: "ACCEPTED" } })
+  await db().task.updateMany({ where: { eventId, oneOff: true }, data: { status: "DONE" } })
   await undo(changeId)
   expect(await cardTasks()).toEqual([["恢复桌牌", "周海燕"]])
   const shown = (await changeToCheck(session.checker, eventId))?.changes.map(({ record }) => wayBack(record))

@@ -94,7 +94,5 @@ it("gives the owner of printed cards a task for a name, a replacement and its un
   accepted(await undoOrRedo(office.admin, { eventId, stepId: String(step.id), redo: false }))
   const where = { eventId, oneOff: true, owner: { personId: office.personIds[1] } }
   const tasks = await db().task.findMany({ where, orderBy: { id: "asc" } })
-  expect(tasks.map(({ title }) => title)).toEqual(
-    ["孙梅", "周联", "高建平"].map((name) => `调整桌牌：${name}变动（1 场会议，1 张）`),
-  )
+  expect(tasks.map(({ title }) => title)).toEqual(["调整桌牌：座次变动（1 场会议，2 张）"])
 })

@@ -1,0 +1,151 @@
+import type { CardsToMove, Change, Named } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Worded } from "@/lib/kernel/worded"
+import type { Tx } from "@/lib/platform/db"
+import { printedCards } from "@/lib/session/documents/queries/prints"
+import { cardKey, meetingOfCard, netCardMoves, type TaskCardMove, withUndoneSteps } from "../rules/card-moves"
+import { loadCardTaskSteps } from "./card-moves"
+
+const say = wordsOf("tasks")
+
+/** Cards stand an hour before the meeting, or at its start when it is too late for that. */
+const READY_BEFORE = 60 * 60_000
+
+export type CardTask = {
+  /** The first meeting that the change touches. */
+  readonly key: string
+  /** Null: it covers several meetings, so it belongs to the event and outlasts the first. */
+  readonly meetingId: string | null
+  /** The unfinished tasks that it takes the place of. The first one is updated. */
+  readonly openIds: readonly string[]
+  readonly title: Worded
+  readonly owner: Named | null
+  readonly dueAt: Date | null
+  /** Null when the deadline follows no meeting. */
+  readonly leadMinutes: number | null
+  /** All that it is asked to do. Empty when the moves cancel out. */
+  readonly steps: readonly TaskCardMove[]
+}
+
+/**
+ * `heirs`: who takes over a task with the same change, by the id of the task. `undoneIds`: the tasks that the undone change went into.
+ * `isDeclined`: the author moves the cards of the task with this key at once.
+ */
+type Cause = Pick<Change, "event" | "subject" | "cards" | "now"> & {
+  readonly heirs?: ReadonlyMap<string, Named | null>
+  readonly undoneIds?: readonly string[]
+  readonly isDeclined?: (key: string) => boolean
+}
+type OpenCardTask = { readonly id: string; readonly owner: Named | null; readonly steps: readonly TaskCardMove[] }
+
+export const listMoves = (cards: readonly CardsToMove[]): TaskCardMove[] =>
+  cards.flatMap(({ meetingId, moves }) =>
+    moves.map(({ participationId, from, to }) => ({ card: cardKey(meetingId, participationId), from, to })),
+  )
+
+const OWNER = { select: { id: true, person: { select: { name: true } } } } as const
+const nameOwner = (owner: { id: string; person: { name: string } } | null): Named | null =>
+  owner && { id: owner.id, name: owner.person.name }
+
+/** The unfinished automatic tasks whose moves are recorded, oldest first. Callers check permissions. */
+export async function loadOpenCardTasks(eventId: string, tx: Tx): Promise<OpenCardTask[]> {
+  const rows = await tx.task.findMany({
+    where: { eventId, oneOff: true, area: "cards", status: { not: "DONE" } },
+    select: { id: true, owner: OWNER },
+  })
+  if (rows.length === 0) return []
+  const owners = new Map(rows.map(({ id, owner }) => [id, nameOwner(owner)]))
+  return (await loadCardTaskSteps(eventId, tx))
+    .filter(({ id, moves }) => owners.has(id) && moves.length > 0)
+    .map(({ id, moves }) => ({ id, owner: owners.get(id) ?? null, steps: moves }))
+}
+
+/** Whether a move concerns a printed card. The others get their seats when they are printed. */
+export async function loadIsPrinted(eventId: string, tx: Tx): Promise<(move: TaskCardMove) => boolean> {
+  const printed = await printedCards(eventId, tx)
+  return ({ card, from, to }) =>
+    printed.get(meetingOfCard(card))?.[(from ?? to)?.startsWith("stage/") ? "stage" : "hall"] ?? false
+}
+
+/** `starts`: of the task's meetings, in milliseconds. */
+function findDeadline(starts: readonly (number | null)[], now: Date): Pick<CardTask, "dueAt" | "leadMinutes"> {
+  const first = Math.min(...starts.filter((start) => start !== null))
+  if (first === Infinity) return { dueAt: null, leadMinutes: null }
+  const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
+  return { dueAt: new Date(due), leadMinutes: starts.length === 1 && due <= first ? (first - due) / 60_000 : null }
+}
+
+/** The starts of the meetings whose cards still matter: those of the change, and those that are not over. */
+async function loadStarts({ event, cards, now }: Cause, tx: Tx): Promise<Map<string, number | null>> {
+  const coming = await tx.meeting.findMany({
+    where: { eventId: event.id, OR: [{ endsAt: null }, { endsAt: { gt: now } }] },
+    select: { id: true, startsAt: true },
+  })
+  return new Map([
+    ...coming.map(({ id, startsAt }) => [id, startsAt?.getTime() ?? null] as const),
+    ...cards.map(({ meetingId, startsAt }) => [meetingId, startsAt ? Date.parse(startsAt) : null] as const),
+  ])
+}
+
+/**
+ * One task for each person who has the cards of these meetings, due an hour before the first of them. Nobody has them: one task
+ * without an owner. An unfinished task for one of the meetings takes the moves in. Callers check permissions.
+ */
+export async function planCardTasks(cause: Cause, way: "move" | "restore" | "reseat", tx: Tx): Promise<CardTask[]> {
+  const { event, subject, heirs, undoneIds = [], now } = cause
+  const isPrinted = await loadIsPrinted(event.id, tx)
+  const cards = cause.cards.filter((line) => listMoves([line]).some(isPrinted))
+  if (cards.length === 0) return []
+  const open = await loadOpenCardTasks(event.id, tx)
+  const starts = await loadStarts(cause, tx)
+  const keyTasks = await tx.task.findMany({
+    where: { kind: "NAME_CARDS", meetingId: { in: cards.map(({ meetingId }) => meetingId) } },
+    select: { id: true, meetingId: true, owner: OWNER },
+  })
+  const covers = ({ steps }: OpenCardTask, meetingId: string): boolean =>
+    steps.some(({ card }) => meetingOfCard(card) === meetingId)
+  const ownerAt = (meetingId: string): Named | null => {
+    const keyTask = keyTasks.find((task) => task.meetingId === meetingId)
+    const candidates = [
+      ...open.filter((task) => covers(task, meetingId)),
+      ...(keyTask ? [{ id: keyTask.id, owner: nameOwner(keyTask.owner) }] : []),
+    ]
+    return candidates.map(({ id, owner }) => (heirs?.has(id) ? heirs.get(id) : owner)).find(Boolean) ?? null
+  }
+  const taken = new Set<OpenCardTask>()
+  return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].flatMap((own) => {
+    const [{ meetingId: key } = { meetingId: "" }] = own
+    const earlier = open.filter((task) => !taken.has(task) && own.some(({ meetingId }) => covers(task, meetingId)))
+    for (const task of earlier) taken.add(task)
+    const before = earlier.flatMap(({ steps }) => steps).filter(({ card }) => starts.has(meetingOfCard(card)))
+    const added = listMoves(own)
+    const others = before.filter(({ card }) => !added.some((move) => move.card === card))
+    const isDeclined = cause.isDeclined?.(key)
+    if (isDeclined && others.length === before.length) return []
+    const steps = isDeclined
+      ? others
+      : earlier.some(({ id }) => undoneIds.includes(id))
+        ? withUndoneSteps(before, added)
+        : [...before, ...added]
+    const moved = new Set(
+      netCardMoves(steps)
+        .filter(isPrinted)
+        .map(({ card }) => card),
+    )
+    const meetingIds = [...new Set([...moved].map(meetingOfCard))]
+    const values = { name: subject.name, meetings: meetingIds.length, cards: moved.size }
+    return {
+      key,
+      meetingId: meetingIds.length === 1 ? (meetingIds[0] ?? null) : null,
+      openIds: earlier.map(({ id }) => id),
+      title: say((t) => t(`onChange.cards.${before.length > 0 ? "reseat" : way}`, values)),
+      owner: ownerAt(key),
+      ...findDeadline(
+        meetingIds.map((id) => starts.get(id) ?? null),
+        now,
+      ),
+      steps: moved.size > 0 ? steps : [],
+    }
+  })
+}

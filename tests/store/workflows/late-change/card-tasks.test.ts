@@ -1,0 +1,76 @@
+import { expect, test } from "vitest"
+import { db } from "@/lib/platform/db"
+import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { freshDatabase } from "@/tests/support/database"
+import { undoAndReview } from "@/tests/support/late-change"
+import { accepted } from "../publishing/flow"
+import { lateDesk, later } from "./desk"
+
+freshDatabase({ forEachTest: true })
+
+async function cardDesk() {
+  const { session, confirm, asked, idOf } = await lateDesk()
+  const { eventId, organiser, checker, people } = session
+  const publish = async (versionId: string | null) =>
+    versionId && accepted(await confirmUrgent(checker, versionId, later(6)))
+  const email = "cards@example.org"
+  await db().person.updateMany({ where: { name: "周海燕" }, data: { email } })
+  const tasks = () => db().task.findMany({ where: { eventId, oneOff: true } })
+  return {
+    tasks,
+    async leave(name: string): Promise<string> {
+      const happened = { what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "李秋实" }
+      const { changeId, versionId } = accepted(await confirm(asked(happened)))
+      await publish(versionId)
+      return changeId
+    },
+    undo: async (changeId: string) =>
+      publish(accepted(await undoAndReview(organiser, { eventId, changeId }, later(6))).versionId),
+    /** The moves of each task. */
+    moves: async () =>
+      (await loadCardTaskHistory(eventId, db())).map(({ moves }) =>
+        moves.map(
+          ({ card, from, to }) => `${Object.keys(people).find((name) => card.endsWith(idOf(name)))} ${from} ${to}`,
+        ),
+      ),
+    mailsToOwner: async () => {
+      const mails = await db().outboxMessage.findMany({ where: { payload: { path: ["to"], equals: email } } })
+      return JSON.stringify(mails.map(({ payload }) => payload))
+    },
+  }
+}
+
+test("a further change updates the open task, whose owner is told and has to confirm again", async () => {
+  const { leave, tasks, moves, mailsToOwner } = await cardDesk()
+  await leave("赵四")
+  const [{ id }] = await tasks()
+  await db().task.update({ where: { id }, data: { status: "ACCEPTED", acceptedAt: later(5) } })
+  await db().outboxMessage.updateMany({ data: { sentAt: later(5) } })
+  await leave("张三")
+  const title = "调整桌牌：座次变动（1 场会议，2 张）"
+  expect(await tasks()).toMatchObject([{ id, title, status: "OPEN", acceptedAt: null }])
+  expect(await moves()).toEqual([["赵四 0/1/2 null", "张三 0/0/2 null"]])
+  expect(await mailsToOwner()).toContain(title)
+})
+
+test.each([
+  [0, "张三 0/0/2 null"],
+  [1, "赵四 0/1/2 null"],
+])("the undo of change %i leaves the move %s, and that of the other ends the task", async (first, left) => {
+  const { leave, undo, tasks, moves } = await cardDesk()
+  const changes = [await leave("赵四"), await leave("张三")]
+  await undo(changes[first])
+  expect(await moves()).toEqual([[left]])
+  await undo(changes[1 - first])
+  expect(await tasks()).toEqual([])
+})
+
+test("the way back of cards that were moved joins the task that is open", async () => {
+  const { leave, undo, moves } = await cardDesk()
+  const first = await leave("赵四")
+  await db().task.updateMany({ where: { oneOff: true }, data: { status: "DONE" } })
+  await leave("张三")
+  await undo(first)
+  expect(await moves()).toEqual([["赵四 0/1/2 null"], ["张三 0/0/2 null", "赵四 null 0/1/2"]])
+})
