@@ -95,6 +95,7 @@ export function TaskDesk({
     tasks,
     view === "board" && filter.show === "open" ? { ...filter, show: "all" } : filter,
     now,
+    scene.zone,
   )
   const View = VIEWS[view]
   const [showsTools, setShowsTools] = useState(view !== "table" || filter.ownerId !== "")

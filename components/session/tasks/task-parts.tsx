@@ -23,7 +23,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
         {t("overdue")}
       </Badge>
     )
-  if (isUnaccepted(task, midnightOf(now, zone), task.assembly))
+  if (!task.isMoot && isUnaccepted(task, midnightOf(now, zone), task.assembly))
     return (
       <Badge tone="amber" mark>
         {t("unaccepted")}

@@ -164,6 +164,8 @@ export type TaskDto = TaskRecord & {
   files: readonly { id: string; name: string }[]
   doneBy: string
   revision: number
+  /** Unfinished, but nobody has to do it: see `loadIdleTasks`. */
+  isMoot?: boolean
 }
 
 /** Somebody who can be given a task. `id` is a participation id or an `unlistedId`. */

@@ -6,11 +6,13 @@ import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { clock } from "@/lib/platform/clock"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { mayReadTasks } from "../policy"
 import { keyTaskGaps, type MeetingForTasks } from "../rules/key-tasks"
 import { isCalledOff, peopleOfTask, workersOf, worksOn } from "../rules/task"
 import type { AreaLeadRow, TaskDto, TaskRecord } from "../schema"
+import { loadIdleTasks } from "./idle"
 import { loadTaskAssembly, staffChoices } from "./staff"
 
 const iso = (column: string) =>
@@ -58,11 +60,12 @@ export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaL
  * `tasks`, but in `calledOff`. Callers check permissions.
  */
 export async function taskPageData(eventId: string) {
-  const [assembly, records, meetings, files] = await Promise.all([
+  const [assembly, records, meetings, files, { moot }] = await Promise.all([
     loadTaskAssembly(eventId),
     taskRecords(eventId),
     loadTaskMeetings(eventId),
     db().taskFile.findMany({ where: { task: { eventId } }, omit: { bytes: true }, orderBy: { id: "asc" } }),
+    loadIdleTasks([eventId], clock.now()),
   ])
   const { nameOf, staff, leaders } = await staffChoices(eventId, records.flatMap(peopleOfTask))
   const groups = new Map(leaders.map(({ id, unit }) => [id, unit]))
@@ -81,6 +84,7 @@ export async function taskPageData(eventId: string) {
       leaderName: nameOf(task.leaderId),
       helpers: task.helperIds.map((id) => ({ id, name: nameOf(id) })),
       files: filesOf.get(task.id) ?? [],
+      isMoot: moot.has(task.id),
     }),
   )
   const workers = new Set(records.flatMap(workersOf))

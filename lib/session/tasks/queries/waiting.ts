@@ -1,24 +1,21 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
-import { closedIn } from "@/lib/core/events/queries/closed"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { daysLater } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "../policy"
-import { hasLapsed, tasksNeedAccepting } from "../rules/task"
+import { dueSoonLimit } from "../rules/attention"
+import { tasksNeedAccepting } from "../rules/task"
 import { acceptOwnTasks } from "../store/work"
+import { loadIdleTasks } from "./idle"
+import { NAMED, plannedWork } from "./planned-work"
 import { loadTaskAssembly } from "./staff"
 import { STILL_TO_DO } from "./tasks"
 
-/** A task is listed from so many days before its deadline. */
-const DAYS_AHEAD = 3
-const NAMED = 3
-
-/** The user's own tasks that are due soon, and those that they have yet to accept. Of a closed meeting, only what follows it. */
-export const waiting: Waiting = async ({ actor, now, locale, zone, personId, events }) => {
+/** The user's own tasks that are due soon, and those that they have yet to accept. */
+const ownWork: Waiting = async ({ actor, now, locale, zone, personId, events }) => {
   if (personId === null || !mayReadTasks(actor)) return []
-  const soon = daysLater(now, DAYS_AHEAD, zone)
+  const soon = dueSoonLimit(now, zone)
   // An owner need not be a member of the event.
   const foreign = { archivedAt: null, kind: { not: "office" }, members: { none: { userId: actor.id } } }
   const undone = await db().task.findMany({
@@ -31,8 +28,6 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
     select: {
       id: true,
       eventId: true,
-      meetingId: true,
-      stage: true,
       title: true,
       standard: true,
       status: true,
@@ -42,19 +37,25 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
     orderBy: [{ dueAt: "asc" }, { id: "asc" }],
   })
   if (undone.length === 0) return []
-  const foreignIds = undone.map(({ eventId }) => eventId).filter((id) => !events.has(id))
-  const closed = foreignIds.length > 0 ? await closedIn(foreignIds) : null
-  const tasks = undone.filter(
-    (task) => !hasLapsed(task, (events.get(task.eventId) ?? closed?.(task.eventId))?.closedIds ?? []),
-  )
+  const { moot, deferred } = await loadIdleTasks([...new Set(undone.map(({ eventId }) => eventId))], now)
+  const tasks = undone.filter(({ id }) => !moot.has(id) && !deferred.has(id))
   const t = wordsFor(locale, "tasks")
   const common = { kind: t("waiting.kind"), href: "/my-tasks", marks: "myTasks" }
-  const due = tasks
-    .filter(({ dueAt }) => dueAt !== null && dueAt <= soon)
-    .map(({ id, eventId, title: sentence, standard, dueAt, event }): WaitingItem => {
-      const detail = standard || event.shortTitle
-      return { ...common, code: "task_due", id, due: dueAt, sentence, detail, button: t("waiting.work"), eventId }
-    })
+  const dueSoon = groupedBy(
+    tasks.filter(({ dueAt }) => dueAt !== null && dueAt <= soon),
+    ({ eventId }) => eventId,
+  )
+  const due = [...dueSoon].flatMap(([eventId, own]): WaitingItem[] => {
+    const row = { ...common, button: t("waiting.work"), eventId }
+    if (own.length <= NAMED)
+      return own.map(({ id, title: sentence, standard, dueAt, event }) => {
+        return { ...row, code: "task_due", id, due: dueAt, sentence, detail: standard || event.shortTitle }
+      })
+    const titles = own.slice(0, NAMED).map(({ title }) => title)
+    const sentence = t("waiting.own", { count: own.length })
+    const detail = t("waiting.some", { tasks: listed(titles, locale), more: own.length - NAMED })
+    return [{ ...row, code: "tasks_due", id: eventId, due: own[0]?.dueAt ?? null, sentence, detail }]
+  })
   const assigned = groupedBy(
     tasks.filter(({ status }) => status === "OPEN"),
     ({ eventId }) => eventId,
@@ -79,3 +80,5 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
   )
   return [...toAccept, ...due]
 }
+
+export const waiting: Waiting = async (input) => (await Promise.all([ownWork(input), plannedWork(input)])).flat()

@@ -88,6 +88,9 @@ export function keyTaskGaps(meetings: readonly MeetingForTasks[], tasks: readonl
     )
 }
 
-/** True when the task is not done and its due time has passed. */
-export const isOverdue = (task: { status: TaskStatus; dueAt: string | Date | null }, now: Date): boolean =>
-  task.status !== "DONE" && task.dueAt !== null && new Date(task.dueAt).getTime() < now.getTime()
+/** True when the task still has to be done and its due time has passed. */
+export const isOverdue = (
+  task: { status: TaskStatus; dueAt: string | Date | null; isMoot?: boolean },
+  now: Date,
+): boolean =>
+  task.status !== "DONE" && !task.isMoot && task.dueAt !== null && new Date(task.dueAt).getTime() < now.getTime()

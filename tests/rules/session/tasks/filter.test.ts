@@ -39,6 +39,6 @@ describe("which tasks are shown", () => {
     ["by owner", { show: "all", query: "王芳" }, ["late"]],
   ])("%s", (_, filter, ids) => {
     const all = { show: "open", ownerId: "", query: "", ...filter } as const
-    expect(filteredTasks(TASKS, all, new Date("2027-01-12T00:00:00Z")).map(({ id }) => id)).toEqual(ids)
+    expect(filteredTasks(TASKS, all, new Date("2027-01-12T00:00:00Z"), "UTC").map(({ id }) => id)).toEqual(ids)
   })
 })

@@ -169,7 +169,10 @@ it("one's own tasks, a swap of shifts and a room are listed by deadline, and set
   const { id: roomId } = await db().room.findFirstOrThrow()
   const asked = { roomId, title: "座谈会", bookedById: clerk.id, bookedByName: "苏波", status: "REQUESTED" } as const
   const { id } = await db().booking.create({ data: { ...asked, startsAt: day("07T09"), endsAt: day("07T10") } })
-  expect(await items(organiser)).toMatchObject([{ code: "room_to_approve", due: day("07T09") }])
+  expect(await items(organiser)).toMatchObject([
+    { code: "tasks_overdue" },
+    { code: "room_to_approve", due: day("07T09") },
+  ])
   await press(organiser, "room_to_approve")
   expect(await db().booking.findUnique({ where: { id } })).toMatchObject({ status: "CONFIRMED" })
 })
