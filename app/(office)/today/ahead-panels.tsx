@@ -4,7 +4,6 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
-import { isWeekend } from "@/lib/kernel/when/days"
 import { dayLabel, shortDay, timeLabel } from "@/lib/kernel/zoned"
 import type { Today } from "@/lib/workflows/today/queries/today"
 import { LineTitle } from "./day-panels"
@@ -12,7 +11,7 @@ import { LineTitle } from "./day-panels"
 export function EventsPanel({ events, locale }: { events: Today["events"]; locale: Locale }) {
   const t = useTranslations("today")
   return (
-    <Panel title={t("events.title")} className="order-last">
+    <Panel title={t("events.title")}>
       <ul className="m-0 list-none p-0">
         {events.map(({ id, shortTitle, startsOn, people, done, tasks }) => (
           <li
@@ -42,11 +41,12 @@ export function EventsPanel({ events, locale }: { events: Today["events"]; local
 
 const LINES = 5
 
-/** Monday to Friday, and a day of the weekend when it is today or has a meeting. */
+/** The days of the week on which something happens. */
 export function WeekStrip({ found, locale, keepsDoors }: { found: Today; locale: Locale; keepsDoors: boolean }) {
   const t = useTranslations("today")
   const { week, today, zone } = found
-  const days = week.filter(({ day, lines }) => !isWeekend(day) || day === today || lines.length > 0)
+  const days = week.filter(({ lines }) => lines.length > 0)
+  if (days.length === 0) return null
   return (
     <section aria-label={t("week.title")} className="overflow-hidden rounded-lg border border-line bg-white md:flex">
       {days.map(({ day, from, lines }) => (

@@ -2,7 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { Link } from "@/components/ui/link"
-import { EmptyState, Panel } from "@/components/ui/panel"
+import { Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import { clockSpanLabel } from "@/lib/kernel/clock-label"
 import { clockText } from "@/lib/kernel/day-minutes"
@@ -36,9 +36,9 @@ export function MeetingsPanel({ found: { meetings, zone, today }, keepsDoors }: 
   const t = useTranslations("today")
   const events = useTranslations("events.sharing")
   const list = useList()
+  if (meetings.length === 0) return null
   return (
-    <Panel title={t("meetings.title")} aside={meetings.length > 0 ? t("count", { count: meetings.length }) : null}>
-      {meetings.length === 0 ? <EmptyState title={t("meetings.none")} /> : null}
+    <Panel title={t("meetings.title")} aside={t("count", { count: meetings.length })}>
       <ul className="m-0 list-none p-0">
         {meetings.map((line) => {
           const facts = [
@@ -72,6 +72,7 @@ export function LeadersPanel({ found: { leaders, span, zone } }: { found: Today 
   const locale = useLocale()
   const t = useTranslations("today")
   const all = leaders.flatMap(({ blocks }) => blocks)
+  if (all.length === 0) return null
   const first = Math.max(span.from, Math.min(span.from + USUAL.from, ...all.map(({ from }) => from)))
   const last = Math.min(span.to, Math.max(span.from + USUAL.to, ...all.map(({ to }) => to)))
   const percent = (minute: number) => (100 * (Math.min(last, Math.max(first, minute)) - first)) / (last - first)
@@ -79,36 +80,32 @@ export function LeadersPanel({ found: { leaders, span, zone } }: { found: Today 
   return (
     <Panel
       title={t("leaders.title")}
-      aside={all.length > 0 ? clockSpanLabel(clockText(first - span.from), clockText(last - span.from), locale) : null}
+      aside={clockSpanLabel(clockText(first - span.from), clockText(last - span.from), locale)}
     >
-      {all.length === 0 ? (
-        <EmptyState title={t("leaders.none")} />
-      ) : (
-        <ul className="m-0 grid list-none gap-1.5 p-4">
-          {leaders.map(({ personId, name, blocks }) => (
-            <li key={personId} className="flex min-w-0 items-start gap-2 text-[14px]">
-              <span className="w-16 shrink-0 truncate">{name}</span>
-              <span className="min-h-6 min-w-0 flex-1 rounded-sm bg-paper-2">
-                {inLanes(blocks).map((lane) => (
-                  <span key={lane[0]?.id} className="relative block h-6">
-                    {lane.map(({ id, title, from, to }) => (
-                      <span
-                        key={id}
-                        title={`${time(from)}–${time(to)} ${title || t("taken")}`}
-                        className={`absolute top-0 h-6 truncate rounded-sm border px-1 text-center text-[13px] ${title ? "border-blue bg-blue-soft text-blue" : "border-line bg-paper-3 text-ink-2"}`}
-                        style={{ left: `${percent(from)}%`, width: `${percent(to) - percent(from)}%` }}
-                      >
-                        <span className="sr-only">{`${time(from)}–${time(to)} `}</span>
-                        {title || t("taken")}
-                      </span>
-                    ))}
-                  </span>
-                ))}
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
+      <ul className="m-0 grid list-none gap-1.5 p-4">
+        {leaders.map(({ personId, name, blocks }) => (
+          <li key={personId} className="flex min-w-0 items-start gap-2 text-[14px]">
+            <span className="w-16 shrink-0 truncate">{name}</span>
+            <span className="min-h-6 min-w-0 flex-1 rounded-sm bg-paper-2">
+              {inLanes(blocks).map((lane) => (
+                <span key={lane[0]?.id} className="relative block h-6">
+                  {lane.map(({ id, title, from, to }) => (
+                    <span
+                      key={id}
+                      title={`${time(from)}–${time(to)} ${title || t("taken")}`}
+                      className={`absolute top-0 h-6 truncate rounded-sm border px-1 text-center text-[13px] ${title ? "border-blue bg-blue-soft text-blue" : "border-line bg-paper-3 text-ink-2"}`}
+                      style={{ left: `${percent(from)}%`, width: `${percent(to) - percent(from)}%` }}
+                    >
+                      <span className="sr-only">{`${time(from)}–${time(to)} `}</span>
+                      {title || t("taken")}
+                    </span>
+                  ))}
+                </span>
+              ))}
+            </span>
+          </li>
+        ))}
+      </ul>
     </Panel>
   )
 }

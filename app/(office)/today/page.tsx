@@ -20,7 +20,7 @@ import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { loadUpcomingWork } from "@/lib/workflows/by-hand/queries/upcoming"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
-import { firstSteps } from "@/lib/workflows/start/queries/office"
+import { firstSteps, hasPublished } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { lastEventWithStep } from "@/lib/workflows/undo/queries/list"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
@@ -39,7 +39,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("shell"))("nav.today") }
 }
 
-export default async function TodayPage({ searchParams }: { searchParams: Promise<{ all?: string }> }) {
+export default async function TodayPage({ searchParams }: { searchParams: Promise<{ all?: string; guide?: string }> }) {
   const [actor, locale, t, asked] = await Promise.all([
     requireActor(),
     currentLocale(),
@@ -51,7 +51,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const [found, items, steps, settings, decidedIn, getsReports, untold] = await Promise.all([
     todayFor(actor, now, locale),
     waitingFor(actor, now, locale),
-    firstSteps(actor, now),
+    firstSteps(actor, now, asked.guide !== undefined),
     officeSettingsOf(),
     lastEventWithStep(actor, "leave"),
     getsDriverReports(actor),
@@ -61,7 +61,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const mayCreate = mayCreateEvent(actor)
   const keepsDoors = actor.role === "DOOR"
   const [next] = events
-  const asksForAreas = mayEditOffice(actor) && settings.asksForAreas
+  const asksForAreas = mayEditOffice(actor) && settings.asksForAreas && (steps !== null || !(await hasPublished()))
   const upcoming = asksForAreas ? await loadUpcomingWork(actor, now, untold.matters) : []
   const lead = [
     ...found.phrases,
@@ -72,13 +72,28 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
       {t("newMeeting")}
     </LinkButton>
   )
-  const meetings = <MeetingsPanel found={found} keepsDoors={keepsDoors} />
-  const waiting = (
-    <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
-  )
   // A congress sets up its directory first. Others can plan an event at once.
   const begin = isEmpty ? <BeginPanel mayCreate={mayCreate} newMeeting={steps ? null : newMeeting} /> : null
-  const waitingLeads = items.some(({ goesFirst }) => goesFirst)
+  const setUp =
+    steps || asksForAreas ? (
+      <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
+        {steps ? (
+          <div className="min-w-0 xl:flex-[4]">
+            <FirstStepsPanel steps={steps} />
+          </div>
+        ) : null}
+        {asksForAreas ? (
+          <AreasForm
+            isProposal
+            on={proposedAreas(upcoming.map(({ area }) => area))}
+            upcoming={upcoming}
+            save={chooseAreasAction}
+            className="xl:flex-[3]"
+          />
+        ) : null}
+      </div>
+    ) : null
+  const column = "flex min-w-0 flex-col gap-4 empty:hidden"
   return (
     <>
       {getsReports ? <KeepFresh seconds={30} /> : null}
@@ -96,42 +111,26 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
         }
       />
       {process.env.HUIWU_DEMO ? <DemoGuide organises={mayCreate} sessionId={next?.id} /> : null}
-      {waitingLeads ? <div className="mb-4">{waiting}</div> : null}
-      {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
-      <UntoldPanel actor={actor} now={now} matters={untold.matters} people={untold.people} />
-      {isCongressOffice() ? null : begin}
-      {steps || asksForAreas ? (
-        <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
-          {steps ? (
-            <div className="min-w-0 xl:flex-[4]">
-              <FirstStepsPanel steps={steps} />
-            </div>
-          ) : null}
-          {asksForAreas ? (
-            <AreasForm
-              isProposal
-              on={proposedAreas(upcoming.map(({ area }) => area))}
-              upcoming={upcoming}
-              save={chooseAreasAction}
-              className="xl:flex-[3]"
-            />
-          ) : null}
-        </div>
-      ) : null}
-      {isCongressOffice() ? begin : null}
-      <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
-        <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5] xl:empty:hidden">
-          {waitingLeads || (keepsDoors && items.length === 0) ? null : waiting}
-          {keepsDoors ? meetings : null}
+      {asked.guide === undefined ? null : setUp}
+      <div className="flex flex-col gap-x-4 *:mb-4 xl:flex-row xl:items-start">
+        <div className={`${column} xl:flex-[5]`}>
+          {keepsDoors ? <MeetingsPanel found={found} keepsDoors /> : null}
           {events.length > 0 ? <EventsPanel events={events} locale={locale} /> : null}
+          <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
+          {items.length === 0 && untold.people === 0 && !isEmpty && !keepsDoors ? (
+            <p className="m-0 text-ink-2">{t("waiting.none")}</p>
+          ) : null}
         </div>
-        {keepsDoors ? null : (
-          <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[4]">
-            {meetings}
-            {found.leaders.length > 0 ? <LeadersPanel found={found} /> : null}
-          </div>
-        )}
+        <div className={`${column} xl:flex-[4]`}>
+          {keepsDoors ? null : <MeetingsPanel found={found} keepsDoors={false} />}
+          <LeadersPanel found={found} />
+        </div>
       </div>
+      <UntoldPanel actor={actor} now={now} matters={untold.matters} people={untold.people} />
+      {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
+      {isCongressOffice() ? null : begin}
+      {asked.guide === undefined ? setUp : null}
+      {isCongressOffice() ? begin : null}
       {mayEditOffice(actor) ? <BackupKeyReminder /> : null}
       <WeekStrip found={found} locale={locale} keepsDoors={keepsDoors} />
     </>

@@ -3,7 +3,7 @@ import { TellingButton } from "@/components/core/notices/telling"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
-import { EmptyState, Panel } from "@/components/ui/panel"
+import { Panel } from "@/components/ui/panel"
 import type { Locale } from "@/lib/kernel/locale"
 import { isOfYear, officialDate, shortDay, timeLabel } from "@/lib/kernel/zoned"
 import type { ListedItem } from "@/lib/workflows/inbox/queries/waiting"
@@ -27,9 +27,9 @@ type Props = { items: readonly ListedItem[]; showsAll: boolean; now: Date; zone:
 export function WaitingPanel({ items, showsAll, now, zone, locale }: Props) {
   const t = useTranslations("today.waiting")
   const shown = showsAll ? items : items.slice(0, SHOWN)
+  if (items.length === 0) return null
   return (
-    <Panel title={t("title")} aside={items.length > 0 ? t("aside", { count: items.length }) : null}>
-      {items.length === 0 ? <EmptyState title={t("none")} /> : null}
+    <Panel title={t("title")} aside={t("aside", { count: items.length })}>
       <ul className="m-0 list-none p-0">
         {shown.map(({ code, id, due, kind, sentence, detail, event, href, button, leadsTo, press }) => {
           const urgency = urgencyOf(due, now, zone)

@@ -69,7 +69,9 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
   return (
     <Panel
       title={t("title")}
-      actions={<ActionButton size="sm" label={t("putAway")} action={endSetUpAction} input={{}} />}
+      actions={
+        steps.isOffered ? <ActionButton size="sm" label={t("putAway")} action={endSetUpAction} input={{}} /> : null
+      }
     >
       <ol className="m-0 list-none p-0">
         <Step

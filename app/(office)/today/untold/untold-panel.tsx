@@ -25,13 +25,15 @@ export async function UntoldPanel({ actor, now, matters, people }: Props): Promi
       {matters.length > SHOWN ? t("all", { count: matters.length }) : t("record")}
     </Link>
   )
+  const left = t("left", { count: people, lapsed: record?.lapsed ?? 0 })
+  if (isEmpty)
+    return (
+      <p className="mt-0 mb-4 text-ink-2 text-sm">
+        {t("title")} · <span>{left}</span> · {more}
+      </p>
+    )
   return (
-    <Panel
-      className="mb-4"
-      title={t("title")}
-      aside={isEmpty || people > 0 ? t("left", { count: people, lapsed: record?.lapsed ?? 0 }) : undefined}
-      actions={more}
-    >
+    <Panel className="mb-4" title={t("title")} aside={people > 0 ? left : undefined} actions={more}>
       <UnsentRows changes={unsent} />
       {people > 0 ? <MatterRows matters={matters.slice(0, SHOWN)} /> : null}
     </Panel>

@@ -13,6 +13,8 @@ import type { ChannelKind } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
 
 export type FirstSteps = {
+  /** Whether Today shows them unasked. */
+  isOffered: boolean
   name: string
   people: number
   units: number
@@ -25,10 +27,16 @@ export type FirstSteps = {
   phones: { isAnswered: boolean; address: string | null }
 }
 
-/** How far a new office is set up. Null once the steps are put away, and for all but its administrators. */
-export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | null> {
+/** Whether any meeting or event has been published. From then on Today offers no help with setting up. */
+export const hasPublished = async (): Promise<boolean> =>
+  (await db().planVersion.findFirst({ where: { status: "PUBLISHED" }, select: { id: true } })) !== null
+
+/** How far the office is set up, for its administrators. Unless `isAsked`, null once the steps are put away or anything is published. */
+export async function firstSteps(actor: Actor, now: Date, isAsked = false): Promise<FirstSteps | null> {
+  if (!mayEditOffice(actor) || !mayCreateEvent(actor)) return null
   const { name, settingUp, linkAddress } = await officeSettingsOf()
-  if (!settingUp || !mayEditOffice(actor) || !mayCreateEvent(actor)) return null
+  const isOffered = settingUp && !(await hasPublished())
+  if (!isOffered && !isAsked) return null
   const [people, units, bodies, rooms, accounts, channels] = await Promise.all([
     joinablePersons(db(), actor).then((where) => db().person.count({ where })),
     unitsFor(actor),
@@ -38,6 +46,7 @@ export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | 
     openChannels(),
   ])
   return {
+    isOffered,
     name,
     people,
     units: units.length,

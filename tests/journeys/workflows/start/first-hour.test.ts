@@ -103,7 +103,10 @@ test("three files and 30 clicks and fields lead to a seated committee meeting, a
 
   await page.setViewportSize(PHONE)
   await page.goto("/today")
+  await page.locator("h1").waitFor()
+  expect(await page.getByText("开始使用").count(), "a meeting has been published").toBe(0)
+  await page.goto("/rooms/settings")
+  await page.getByRole("link", { name: "开始使用" }).click()
+  await page.getByRole("heading", { name: "核对领导排序 已完成" }).waitFor()
   await lookAt(page, "set-up-phone")
-  await pressButton(page, "不再显示")
-  await page.getByText("开始使用").waitFor({ state: "detached" })
 })

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
+import { firstSteps } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { freshDatabase } from "@/tests/support/database"
+import { NOW, published } from "../publishing/flow"
 import { smallSession } from "../publishing/session"
 
 freshDatabase({ forEachTest: true })
@@ -56,4 +58,15 @@ it("shows what runs past midnight from the beginning of its second day", async (
     [22 * 60 + 10],
     [0],
   ])
+})
+
+it("offers the set-up guide until an event is published, and then only on request", async () => {
+  const session = await smallSession()
+  const admin = { ...session.organiser, role: "ADMINISTRATOR" } as const
+  await db().officeSettings.create({ data: { id: "office", settings: { settingUp: true } } })
+  expect(await firstSteps(admin, NOW)).toMatchObject({ isOffered: true })
+  await published(session)
+  expect(await firstSteps(admin, NOW)).toBeNull()
+  expect(await firstSteps(admin, NOW, true)).toMatchObject({ isOffered: false })
+  expect(await firstSteps(session.organiser, NOW, true)).toBeNull()
 })

@@ -51,6 +51,7 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
   const [settings, t] = await Promise.all([officeSettingsOf(), getTranslations("bookings")])
   const shell = await getTranslations("shell")
   const holidays = await getTranslations("holidays")
+  const start = await getTranslations("start")
   const today = dayOf(clock.now(), settings.zone)
   const asked = (await searchParams).topic
   const topic = TOPICS.find((known) => known === asked) ?? "office"
@@ -59,7 +60,12 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
       <PageHead
         title={shell("nav.officeSettings")}
         lead={t("office.lead")}
-        actions={<LinkButton href="/rooms/settings/holidays">{holidays("title")}</LinkButton>}
+        actions={
+          <>
+            <LinkButton href="/today?guide">{start("office.title")}</LinkButton>
+            <LinkButton href="/rooms/settings/holidays">{holidays("title")}</LinkButton>
+          </>
+        }
       />
       <BackupKeyReminder />
       <Tabs
