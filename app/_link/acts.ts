@@ -18,6 +18,7 @@ const FORMS: Readonly<Record<FormName, Decision>> = {
     actor.kind === "delegate" &&
     isOnly(fields, "answer", "ATTEND") &&
     !(await replacesAbsence(actor.participationId, fields.getAll("recipientId"))),
+  "accept-task": "open",
   "accept-tasks": "open",
   "save-note": "open",
   // An emergency does not wait for a question.
@@ -27,6 +28,7 @@ const FORMS: Readonly<Record<FormName, Decision>> = {
   "check-in": "asks",
   "finish-task": "asks",
   "reopen-task": "asks",
+  "report-problem": "asks",
   "ask-swap": "asks",
   "answer-swap": "asks",
   "shift-note": "asks",
@@ -53,6 +55,7 @@ export const REVERSIBLE_ACTS: readonly string[] = [
   "unit-places",
   "finish-task",
   "reopen-task",
+  "report-problem",
   "/tasks",
   "/reply",
 ] satisfies (FormName | keyof typeof ACTS)[]

@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import { paperAddress } from "@/components/session/documents/paper-address"
+import { ProblemNotes } from "@/components/session/problems/problem-notes"
 import { PrintButton } from "@/components/session/tasks/print-button"
 import { WorkList } from "@/components/session/tasks/task-parts"
 import { ActionButton } from "@/components/ui/action-form"
@@ -11,9 +12,10 @@ import { Provisional } from "@/components/ui/provisional"
 import { mayManageAccounts } from "@/lib/core/accounts/policy"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { loadAnswersToUser } from "@/lib/session/problems/queries/problems"
+import { isAboutLostWork } from "@/lib/session/problems/rules"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import {
   acceptOwnTasksAction,
@@ -21,6 +23,7 @@ import {
   finishTaskAction,
   reopenTaskAction,
 } from "../events/[eventId]/tasks/actions"
+import { OwnNotes } from "./own-notes"
 import { OwnPageButton } from "./own-page-button"
 
 export async function generateMetadata() {
@@ -30,7 +33,12 @@ export async function generateMetadata() {
 export default async function MyTasksPage() {
   const actor = await requireActor()
   const now = clock.now()
-  const [found, t] = await Promise.all([myTasks(actor), getTranslations("tasks")])
+  const [found, answers, t, problemWords] = await Promise.all([
+    myTasks(actor),
+    loadAnswersToUser(actor, now),
+    getTranslations("tasks"),
+    getTranslations("problems"),
+  ])
   const mayLink = !found.linked && mayManageAccounts(actor)
   const open = found.tasks.filter((task) => task.status !== "DONE")
   return (
@@ -44,12 +52,13 @@ export default async function MyTasksPage() {
         })}
         actions={found.tasks.length > 0 ? <PrintButton label={t("mine.print")} /> : null}
       />
+      <ProblemNotes problems={answers.filter((problem) => isAboutLostWork(problem, now))} t={problemWords} />
       {found.events.map(({ eventId, participationId, shortTitle, zone, tasks, provisionalYears, seesEvent }) => {
         const waiting = tasks.filter(({ ownerId, status }) => ownerId === participationId && status === "OPEN").length
         const rank = ({ ownerId, status }: TaskDto) => (status === "DONE" ? 2 : Number(ownerId !== participationId))
         const buttons = (
           <>
-            {waiting > 0 && tasksNeedAccepting(tasks[0]?.assembly) ? (
+            {waiting > 0 ? (
               <ActionButton
                 size="sm"
                 tone="primary"
@@ -72,12 +81,14 @@ export default async function MyTasksPage() {
         return (
           <Panel key={eventId} title={t("mine.tasks")} aside={shortTitle} actions={buttons} className="mb-4">
             <Provisional years={provisionalYears} className="px-4 py-2 text-sm" />
-            <WorkList
-              tasks={tasks.toSorted((a, b) => rank(a) - rank(b))}
-              zone={zone}
-              now={now}
-              actions={{ accept: acceptTaskAction, finish: finishTaskAction, reopen: reopenTaskAction }}
-            />
+            <OwnNotes {...{ eventId, participationId, zone, tasks }}>
+              <WorkList
+                tasks={tasks.toSorted((a, b) => rank(a) - rank(b))}
+                zone={zone}
+                now={now}
+                actions={{ accept: acceptTaskAction, finish: finishTaskAction, reopen: reopenTaskAction }}
+              />
+            </OwnNotes>
           </Panel>
         )
       })}

@@ -8,9 +8,10 @@ import { TextAreaField, TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
 import { midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, isUnaccepted, statusKey, tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
+import { dueText, isUnaccepted, statusKey } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES } from "@/lib/session/tasks/schema/choices"
+import { useTaskNote } from "./task-notes"
 import type { WorkActions } from "./types"
 import { UntoldNote } from "./untold-note"
 
@@ -40,6 +41,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
 export function TaskWords({ task }: { task: TaskDto }) {
   const t = useTranslations("tasks")
   const list = useList()
+  const { note } = useTaskNote(task.id)
   const { backupName, helpers, status } = task
   const about = [
     task.meetingTitle,
@@ -59,6 +61,7 @@ export function TaskWords({ task }: { task: TaskDto }) {
           {t("resultIs", { result: task.result || "✓" })} {task.doneBy}
         </div>
       ) : null}
+      {note}
       {task.files.map(({ id, name }) => (
         <a
           key={id}
@@ -78,6 +81,7 @@ export function TaskWords({ task }: { task: TaskDto }) {
 export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActions }) {
   const t = useTranslations("tasks")
   const { status, proof, title } = task
+  const { step, isOwn } = useTaskNote(task.id)
   const input = { eventId: task.eventId, taskId: task.id }
   const button = { size: "sm", about: title } as const
   if (!task.ownerId) return null
@@ -119,16 +123,17 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
           />
         </FormDialog>
       )}
-      {status === "OPEN" && tasksNeedAccepting(task.assembly) ? (
+      {status === "OPEN" ? (
         <ActionButton
           {...button}
           tone="quiet"
-          label={t("accept")}
+          label={t(isOwn ? "mine.gotIt" : "accept")}
           done={t("accepted")}
           action={actions.accept}
           input={input}
         />
       ) : null}
+      {step}
     </>
   )
 }

@@ -44,6 +44,7 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
         ) : (
           task.ownerName || <span className="text-seal">● {t("noOwner")}</span>
         )}
+        {task.status === "ACCEPTED" ? <div className="text-pine text-sm">✓ {t("mine.confirmed")}</div> : null}
       </div>
       <div className={classNames("w-36 text-[14px]", task.dueAt ? "text-ink-2" : "text-amber")}>
         {dueText(task, zone, locale) || t("noDue")}

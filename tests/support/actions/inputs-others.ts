@@ -25,6 +25,8 @@ export const otherInputs: Record<string, Trial> = {
   reopenTaskAction: { input: { eventId, taskId } },
   acceptTaskAction: { input: { eventId, taskId } },
   finishTaskAction: { input: { eventId, taskId, result: "已发完" } },
+  reportProblemAction: { input: { eventId, taskId, text: "没有钥匙" }, mayRefuse: ["no_such_work"] },
+  answerProblemAction: { input: { eventId, problemId: taskId, answer: "在前台" }, mayRefuse: ["no_such_problem"] },
   applyKeyTasksAction: { input: { eventId } },
 
   sendNoticeAction: { input: { eventId, title: "通知", body: "请到会", audience: { everybody: true } } },
@@ -79,7 +81,9 @@ export const FORM_INPUTS: Readonly<Record<FormName, Record<string, string>>> = {
   channels: { 0: "mail" },
   "write-bulletin": { groupId: "none", day: "2027-01-12", revision: "0", text: "张三：赞成。" },
   "answer-bulletin": { bulletinId: "none", revision: "1", answer: "confirmed" },
+  "accept-task": { taskId },
   "accept-tasks": {},
+  "report-problem": { taskId, text: "没有钥匙" },
   "save-note": { materialId: "paper", version: "1", page: "1", text: "" },
   "finish-task": { taskId, result: "已发完" },
   "reopen-task": { taskId },

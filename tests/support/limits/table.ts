@@ -66,6 +66,7 @@ import { MOST_PAST_SEATS } from "@/lib/seating/rules/rotation/import/list"
 import { MAX_PICTURE_MB, MAX_PICTURE_MEGAPIXELS, STORED_PICTURE_SIDE } from "@/lib/seating/schema/layout"
 import { LARGEST_SCAN_MB } from "@/lib/session/letters/schema/scan"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/session/letters/store/letters"
+import { PROBLEM_LIMITS as REPORTED } from "@/lib/session/problems/schema"
 import { MOST as MOST_WORDING } from "@/lib/session/proofreading/store"
 import { MOST_SERIES_DATES } from "@/lib/session/series/schema"
 import { MOST_ITEMS } from "@/lib/session/tasks/rules/template-table"
@@ -253,6 +254,11 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "People who are picked from the directory", rows: n`${MOST_PICKED} at once; a longer list is imported` },
     { input: "Tasks", rows: n`${MOST_TASKS} in an event` },
+    {
+      input: "Reported problems",
+      size: `${REPORTED.text} characters`,
+      rows: `${REPORTED.perPerson} for a person and event`,
+    },
     { input: "Buses", rows: n`${MOST_BUSES} in an event, with ${MOST_BUS_SEATS} seats each` },
     { input: "Sittings of meals", rows: n`${MOST_SITTINGS} in an event` },
     { input: "Letters", rows: n`${MOST_LETTERS} in an event` },

@@ -17,7 +17,7 @@ import { finishTaskInput } from "@/lib/session/tasks/schema"
 import { acceptOwnTasks, finishTask, takeBackFinish } from "@/lib/session/tasks/store/work"
 import { acknowledgeDates } from "@/lib/workflows/personal-page/store/series"
 import { acknowledgeInput, answerInput, leaveInput, withdrawLeaveInput } from "./inputs"
-import { BULLETIN_FORMS, channelsForm, DAY_FORMS, UNIT_FORMS } from "./work-forms"
+import { BULLETIN_FORMS, channelsForm, DAY_FORMS, OWNER_FORMS, UNIT_FORMS } from "./work-forms"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
 
@@ -94,6 +94,7 @@ export const PAGE_OF_FORM: Partial<Record<string, string>> = {
   ...Object.fromEntries(Object.keys(DAY_FORMS).map((name) => [name, "/day"])),
   ...Object.fromEntries(Object.keys(UNIT_FORMS).map((name) => [name, "/unit"])),
   ...Object.fromEntries(Object.keys(BULLETIN_FORMS).map((name) => [name, "/bulletins"])),
+  ...Object.fromEntries(Object.keys(OWNER_FORMS).map((name) => [name, "/tasks"])),
   channels: "/channels",
   "check-in": "/check-in",
   "accept-tasks": "/tasks",
@@ -107,6 +108,7 @@ const forms = {
   ...DAY_FORMS,
   ...UNIT_FORMS,
   ...BULLETIN_FORMS,
+  ...OWNER_FORMS,
   channels: channelsForm,
   "accept-tasks": acceptTasks,
   "finish-task": finish,

@@ -14,6 +14,10 @@ import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { readInput } from "@/lib/platform/input"
+import { reportProblemInput } from "@/lib/session/problems/schema"
+import { reportProblem } from "@/lib/session/problems/store/report"
+import { taskInput } from "@/lib/session/tasks/schema"
+import { acceptTask } from "@/lib/session/tasks/store/work"
 import {
   endorseInput,
   noticeReplyInput,
@@ -60,6 +64,11 @@ export const DAY_FORMS = {
       ),
     "incidentReported",
   ),
+}
+
+export const OWNER_FORMS = {
+  "accept-task": staffForm("accept_task", taskInput, acceptTask, "tasksAccepted"),
+  "report-problem": staffForm("report_problem", reportProblemInput, reportProblem, "problemReported"),
 }
 
 export const BULLETIN_FORMS = {

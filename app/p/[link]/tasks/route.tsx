@@ -8,87 +8,29 @@ import { LINK, Section } from "@/app/_link/parts"
 import { ownWords, resultIn } from "@/app/_link/words"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
-import { Badge } from "@/components/ui/badge"
-import { Fold, Line, Send, Upload } from "@/components/ui/link-fields"
+import { ProblemNotes } from "@/components/session/problems/problem-notes"
+import { Send } from "@/components/ui/link-fields"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { standingLinkBehind } from "@/lib/core/directory/queries/standing-links"
 import { listed } from "@/lib/kernel/listed"
-import { messageOfData } from "@/lib/kernel/sentence"
-import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
-import { loadAssigner, loadOfficeMailbox, loadOwnSheet, type SheetTask } from "@/lib/session/tasks/queries/own-sheet"
+import { loadOwnProblems } from "@/lib/session/problems/queries/problems"
+import { isAboutLostWork } from "@/lib/session/problems/rules"
+import { loadAssigner, loadOfficeMailbox, loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
-import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, tasksNeedAccepting } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
-import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
+import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { holderAt } from "@/lib/workflows/personal-page/store"
 import { takeForm } from "../forms/take-form"
+import { FinishedTasks, loadTaskItems, needsConfirming, type Sheet, type SheetItem } from "./task-cards"
 
-function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDto; link: string; words: OwnWords }) {
-  const t = wordsFor(words.locale, "tasks")
-  const { limitMb } = TASK_FILE_LIMITS
-  const photo = proof === "photo"
-  if (proof === "tick")
-    return (
-      <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
-        <Send>{t("finish")}</Send>
-      </PostForm>
-    )
-  return (
-    <Fold title={t("finish")}>
-      <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo="/tasks">
-        <Line name="result" label={t("result")} value="" required={!photo} max={2000} />
-        <Upload
-          label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
-          name="file"
-          required={photo}
-          accept={photo ? PICTURE_TYPES : undefined}
-          limit={{ mb: limitMb, tooBig: messageOfData(words.refusals, "upload_too_big", TASK_FILE_LIMITS) }}
-        />
-        <Send>{t("finish")}</Send>
-      </PostForm>
-    </Fold>
-  )
-}
-
-function FinishedTasks({
-  tasks,
-  link,
-  words,
-  zone,
-}: {
-  zone: Zone
-  tasks: readonly SheetTask[]
-  link: string
-  words: OwnWords
-}) {
-  const t = wordsFor(words.locale, "tasks")
-  if (tasks.length === 0) return null
-  return (
-    <Section title={t("statuses.DONE")}>
-      {tasks.map(({ id: taskId, title, meetingTitle, meetingStart, room, mayReopen }) => (
-        <div key={taskId} className="border-line-2 border-t py-2">
-          <p className="mt-0 mb-2 text-ink-2">
-            {[title, meetingTitle, meetingStart && dayAndTime(meetingStart, zone, words.locale), room]
-              .filter(Boolean)
-              .join(" · ")}
-          </p>
-          {mayReopen ? (
-            <PostForm link={link} name="reopen-task" fields={{ taskId }}>
-              <Send isPlain>{t("reopen")}</Send>
-            </PostForm>
-          ) : null}
-        </div>
-      ))}
-    </Section>
-  )
-}
+/** What has no time comes last. */
+const byTime = (a: SheetItem, b: SheetItem): number => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE)
 
 /** Whom to ask: the event's contact, or whoever assigned the tasks if there is no number to ring. */
 async function contactLine(participationId: string, tasks: readonly TaskDto[], words: OwnWords): Promise<ReactNode> {
@@ -117,7 +59,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const open = tasks.filter(({ status }) => status !== "DONE")
   const finished = tasks.filter(({ status }) => status === "DONE")
   const years = await provisionalYearsIn(delegate.eventId, open)
-  const waiting = open.filter(({ isOwn, status }) => isOwn && status === "OPEN").length
+  const waiting = open.filter(needsConfirming).length
   const standing = await standingLinkBehind(link)
   const holder = standing && (await holderAt(standing.path, clock.now()))
   const places = holder ? [...holder.places, ...holder.taskPlaces] : []
@@ -127,6 +69,9 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   )
   const elsewhere = cards.filter(({ lines = [] }) => lines.length > 0)
   const { zone, kind, shortTitle } = part.event
+  const problems = await loadOwnProblems(delegate.participationId)
+  const sheet: Sheet = { link, words, zone, problems }
+  const items: SheetItem[] = await loadTaskItems(delegate.eventId, open, sheet)
   const event = kind === "office" ? t("remind.ofOffice") : shortTitle
   return linkPage(
     {
@@ -146,38 +91,17 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}
         </p>
       ) : null}
-      {open.length === 0 ? <EmptyState title={t("mine.noneOpen")} /> : null}
-      {open.map((task) => (
-        <section key={task.id} className="border-line-2 border-t pt-3">
-          <h2 className="m-0 font-semibold text-[1em]">
-            {task.title}{" "}
-            {isOverdue(task, clock.now()) ? (
-              <Badge tone="seal" mark>
-                {t("overdue")}
-              </Badge>
-            ) : null}{" "}
-            {task.isMoved ? <Badge tone="amber">{t("remind.moved")}</Badge> : null}
-          </h2>
-          <p className="mt-0 mb-2 text-[0.9em] text-ink-2">
-            {[
-              task.dueAt && t("mine.due", { due: dueText(task, zone, words.locale) }),
-              task.meetingTitle,
-              task.meetingStart && t("mine.starts", { start: dayAndTime(task.meetingStart, zone, words.locale) }),
-              task.room,
-              task.standard,
-              !task.isOwn && t("ownerIs", { name: task.ownerName }),
-            ]
-              .filter(Boolean)
-              .join(" · ")}
-          </p>
-          {task.ownerId ? <FinishForm task={task} link={link} words={words} /> : null}
-        </section>
-      ))}
-      {waiting > 0 && tasksNeedAccepting(open[0]?.assembly) ? (
+      <ProblemNotes
+        problems={problems.filter((problem) => isAboutLostWork(problem, clock.now()))}
+        t={wordsFor(words.locale, "problems")}
+      />
+      {items.length === 0 ? <EmptyState title={t("mine.noneOpen")} /> : null}
+      {waiting > 1 ? (
         <PostForm link={link} name="accept-tasks" fields={{}}>
           <Send isPlain>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>
       ) : null}
+      {items.toSorted(byTime).map(({ node }) => node)}
       {elsewhere.length > 0 ? (
         <Section title={t("mine.elsewhere")}>
           <CardList address="" cards={elsewhere} />
@@ -189,7 +113,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   )
 }
 
-/** The tasks of somebody of the staff, who needs no account to accept and finish them. */
+/** The tasks of somebody of the staff, who needs no account to confirm and finish them, or to report a problem. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ link: string }> }) =>
   tasksPage((await params).link, new URL(request.url).searchParams).catch(crashPage),
 )

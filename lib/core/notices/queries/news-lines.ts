@@ -8,7 +8,7 @@ import { handWords } from "../schema/by-hand"
 import { IS_DERIVED, isNews } from "./by-hand"
 
 /** The home has rows of their own for these. */
-const SHOWN_OTHERWISE = ["notice", "reminder", "decision", "links", "task", "follow-up"]
+const SHOWN_OTHERWISE = ["notice", "reminder", "decision", "links", "task", "problem", "follow-up"]
 /** SQL condition: the home says message `m`. A task that is lost has no row of its own there. */
 export const IS_SAID_ON_HOME = Prisma.sql`(m.kind <> ALL(${SHOWN_OTHERWISE}) OR m.kind = 'task' AND ${IS_DERIVED})`
 /** Sentences in one row. */

@@ -1,7 +1,7 @@
 import { openChannels } from "@/lib/core/channels/queries"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { senderAddress } from "@/lib/platform/mail"
 import { hasNewDeadline, type TaskState } from "../rules/reminders"
 import { mayTakeBack, worksOn } from "../rules/task"
@@ -66,12 +66,12 @@ export async function loadTaskCalendar(
   }
 }
 
-type Assigner = { readonly name: string; readonly email: string | null }
+type Assigner = { readonly id: string; readonly name: string; readonly email: string | null }
 
 /** The active account that last gave one of these tasks to an owner. Callers check permissions. */
-export async function loadAssigner(tasks: readonly TaskDto[]): Promise<Assigner | null> {
-  const [assigner] = await db().$queryRaw<Assigner[]>`
-    SELECT account."displayName" AS name, account.email FROM "AuditEntry" entry JOIN "User" account ON account.id = entry."actorId"
+export async function loadAssigner(tasks: readonly Pick<TaskDto, "id">[], tx: Tx = db()): Promise<Assigner | null> {
+  const [assigner] = await tx.$queryRaw<Assigner[]>`
+    SELECT account.id, account."displayName" AS name, account.email FROM "AuditEntry" entry JOIN "User" account ON account.id = entry."actorId"
     WHERE entry."subjectKind" = 'task' AND entry."subjectId" = ANY(${tasks.map(({ id }) => id)}::text[]) AND account."disabledAt" IS NULL
       AND entry.after->>'ownerId' <> coalesce(entry.before->>'ownerId', '')
     ORDER BY entry.id DESC LIMIT 1`

@@ -20,6 +20,8 @@ import * as meals from "@/lib/logistics/meals/queries/person-lines"
 import * as visits from "@/lib/logistics/visits/queries/person-lines"
 import * as itineraries from "@/lib/session/itineraries/queries/person-lines"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
+import * as problems from "@/lib/session/problems/queries/person-lines"
+import * as shifts from "@/lib/session/shifts/queries/person-lines"
 import * as tasks from "@/lib/session/tasks/queries/person-lines"
 import * as unitReceipts from "@/lib/session/unit-receipts/queries/person-lines"
 import * as veterans from "@/lib/veterans/queries/person-lines"
@@ -31,6 +33,8 @@ export const PERSON_LINES: ByNoun<PersonLines<PublishedNow>> = {
   "guest-list": guestList,
   itineraries,
   tasks,
+  shifts,
+  problems,
   votes,
   units: unitReceipts,
   duty,

@@ -25,6 +25,8 @@ import { waiting as visits } from "@/lib/logistics/visits/queries/waiting"
 import { waiting as bookings } from "@/lib/schedule/bookings/queries/waiting"
 import { waiting as seating } from "@/lib/seating/queries/waiting"
 import { waiting as letters } from "@/lib/session/letters/queries/waiting"
+import { waiting as problems } from "@/lib/session/problems/queries/waiting"
+import { waiting as shifts } from "@/lib/session/shifts/queries/waiting"
 import { waiting as tasks } from "@/lib/session/tasks/queries/waiting"
 import { waiting as veterans } from "@/lib/veterans/queries/waiting"
 import { waiting as archive } from "@/lib/workflows/archive/queries/waiting"
@@ -46,6 +48,8 @@ export const WAITING: ByNoun<Waiting> = {
   bookings,
   neighbours,
   tasks,
+  shifts,
+  problems,
   attendance,
   votes,
   "absence-rules": absenceRules,

@@ -77,7 +77,7 @@ test("tasks come from a template and from a line, are handed over, printed and a
   const { phone, path } = await phoneOf(eventId, toId)
   await phone.goto(`${path}/tasks`)
   await lookAt(phone, "own-tasks")
-  await pressButton(phone, "全部接收")
+  await pressButton(phone, "全部收到")
   await expect
     .poll(() => rows(`select from "Task" where "ownerId" = $1 and status = 'OPEN'`, [toId]), { timeout: 30_000 })
     .toEqual([])

@@ -77,3 +77,16 @@ test("a sheet that is its link's only page has no way back", async () => {
   expect(await sheet(owner.link)).not.toContain("←")
   expect(await sheet((await addStaff("郭勇")).link)).toContain("←")
 })
+
+test("the sheet lists tasks in order of time, and its owner confirms them one by one", async () => {
+  const { owner, addTask, addStaff } = await plenaryWithStaff()
+  const ownerId = (await addStaff("郭勇")).id
+  await addTask("收尾")
+  const id = await addTask("订车", { dueAt: "2027-01-12T08:00:00+08:00" })
+  await addTask("订餐", { dueAt: "2027-01-11T08:00:00+08:00", ownerId, helperIds: [owner.id] })
+  expect(await sheet(owner.link)).toMatch(/全部收到（2 项）.*订餐.*订车.*收尾/)
+  expect(await post(owner.link, "accept-task", id)).toBe("said=tasksAccepted")
+  const confirmed = await sheet(owner.link)
+  expect(confirmed).toMatch(/订车.*已确认收到.*收尾.*forms\/accept-task"/)
+  expect(confirmed.match(/forms\/accept-task"/g)).toHaveLength(1)
+})

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest"
+import { GET } from "@/app/p/[link]/tasks/route"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
@@ -73,4 +76,18 @@ test("the way back of cards that were moved joins the task that is open", async 
   await leave("张三")
   await undo(first)
   expect(await moves()).toEqual([["赵四 0/1/2 null"], ["张三 0/0/2 null", "赵四 null 0/1/2"]])
+})
+
+test("the owner's page says which card goes where, under the meeting with its time and room", async () => {
+  const { leave, tasks } = await cardDesk()
+  await leave("赵四")
+  const [{ eventId = "", ownerId = null } = {}] = await tasks()
+  const [{ path = "" } = {}] = accepted(await linkTokensFor(THE_PROGRAM, eventId, [ownerId ?? ""]))
+  const params = Promise.resolve({ link: path.slice("/p/".length) })
+  const page = await (await GET(new Request(`http://localhost${path}/tasks`), { params })).text()
+  const lines = [...page.matchAll(/<(?:li|p class="m-0 font-medium")>([^<]{1,99})</g)].map(([, line]) => line)
+  expect(lines).toEqual([
+    expect.stringMatching(/^第一次全体会议 · 1月13日 周三 08:30 · .*大礼堂$/),
+    "赵四：从2排3座撤下",
+  ])
 })

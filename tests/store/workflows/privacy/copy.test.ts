@@ -116,6 +116,10 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
     const entry = { nonce: "n", number: 1, kind: "IN", way: "self", at: NOW, scannedAt: NOW, receivedAt: NOW }
     return db().registerEntry.create({ data: { participationId, meetingId, ...entry, byId: "", byName: "" } })
   },
+  "Problem.participationId": async ({ eventId, participationId }) => {
+    const problems = { create: { eventId, participationId, text: "没有钥匙", reportedAt: NOW } }
+    return db().task.create({ data: { eventId, kind: "OTHER", title: "开门", problems } })
+  },
   "RostrumConfirmation.participationId": ({ participationId, meetingId }) =>
     db().rostrumConfirmation.create({ data: { participationId, meetingId, at: NOW, byName: "" } }),
   "SeatHistory.personId": ({ personId }) =>

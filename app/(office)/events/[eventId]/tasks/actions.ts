@@ -6,6 +6,9 @@ import { z } from "zod"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
+import { answerProblemInput, reportProblemInput } from "@/lib/session/problems/schema"
+import { answerProblem } from "@/lib/session/problems/store/answer"
+import { reportProblem } from "@/lib/session/problems/store/report"
 import { encodedTemplatePreview } from "@/lib/session/tasks/queries/template-import"
 import {
   applyTemplateInput,
@@ -84,4 +87,6 @@ export const importTemplateAction = formAction(
   (actor, input) => importUpload(input.file, (file) => importTemplate(actor, { ...input, file })),
 )
 export const acceptOwnTasksAction = timedAction("task.accept_own", templateInput, acceptOwnTasks, refresh)
+export const reportProblemAction = timedAction("problem.report", reportProblemInput, reportProblem, refresh)
+export const answerProblemAction = timedAction("problem.answer", answerProblemInput, editPlan(answerProblem), refresh)
 export const ownTaskPageAction = timedAction("task.own_page", templateInput, ownTaskPage)

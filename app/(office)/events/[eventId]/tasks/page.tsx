@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { TaskDesk } from "@/components/session/tasks/task-desk"
+import { TaskNotes } from "@/components/session/tasks/task-notes"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
@@ -31,6 +32,8 @@ import {
   reopenTaskAction,
   updateTaskAction,
 } from "./actions"
+import { loadDeskNotes } from "./desk-notes"
+import { OpenProblems } from "./open-problems"
 import { UntoldOwners } from "./untold-owners"
 
 export async function generateMetadata() {
@@ -59,9 +62,10 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
   const now = clock.now()
   const editable = mayPlanTasks(actor, membership)
   const open = pageData.tasks.filter((task) => task.status !== "DONE")
-  const [leadGround, undoable] = await Promise.all([
+  const [leadGround, undoable, notes] = await Promise.all([
     leadContextOf(event),
     editable ? undoableFor(actor, { eventId, area: "tasks" }) : null,
+    loadDeskNotes(event, open, now),
   ])
   const links = (
     <>
@@ -89,21 +93,24 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
         })}
       />
       <Provisional years={provisionalYearsOf(open, leadGround)} className="mb-2 text-sm" />
+      <OpenProblems eventId={eventId} of="tasks" />
       <UntoldOwners eventId={eventId}>
-        <TaskDesk
-          links={links}
-          scene={{
-            ...pageData,
-            assembly: assemblyOf(event),
-            eventId,
-            zone: event.zone,
-            leadGround,
-            now,
-            editable,
-            actions: ACTIONS,
-          }}
-          undoable={undoable}
-        />
+        <TaskNotes notes={notes}>
+          <TaskDesk
+            links={links}
+            scene={{
+              ...pageData,
+              assembly: assemblyOf(event),
+              eventId,
+              zone: event.zone,
+              leadGround,
+              now,
+              editable,
+              actions: ACTIONS,
+            }}
+            undoable={undoable}
+          />
+        </TaskNotes>
       </UntoldOwners>
       {mayReadFindings(actor) ? (
         <BackgroundFindings
