@@ -3,6 +3,7 @@ import type { Interval } from "@/lib/kernel/interval"
 import { overlaps } from "@/lib/kernel/interval"
 import type { RotaFacts, RotaShift } from "../schema"
 import { isLive, minutesWorked, openPlaces, shiftsOfHolder } from "./conflicts"
+import { pickAny } from "./turns"
 
 /** A helper during the search. `fixed`: the shifts that they had before it. `minutes` counts those and their `turns`. */
 export type Helper = {
@@ -109,14 +110,17 @@ export type Exchange = { readonly from: Helper; readonly to: Helper; readonly tu
 
 const WIDENINGS = 8
 
-/** The least exchange that brings a turn to somebody else, or null if one of the two cannot take the other's part. */
-export function findExchange(turn: Turn, to: Helper): Exchange | null {
-  const from = turn.keeper
-  if (!from || from === to || !turn.gap.allows[to.index]) return null
+/** The least exchange that brings a random turn to a random candidate, or null if one of the two cannot take the other's part. */
+export function anyExchange(board: Board): Exchange | null {
+  const turn = pickAny(board.dice, board.turns)
+  const from = turn?.keeper
+  const to = from && pickAny(board.dice, turn.gap.candidates)
+  if (!to || from === to) return null
   const turns = [turn]
-  let [start, end] = [turn.from, turn.to]
+  let { from: start, to: end } = turn
   for (let widened = 0; widened < WIDENINGS; widened++) {
-    const [giver, taker] = widened % 2 === 0 ? [to, from] : [from, to]
+    const giver = widened % 2 === 0 ? to : from
+    const taker = giver === to ? from : to
     const count = turns.length
     for (const own of giver.turns) {
       if (own.from >= end || own.to <= start || turns.includes(own)) continue
@@ -133,13 +137,4 @@ export function findExchange(turn: Turn, to: Helper): Exchange | null {
 /** Doing it again takes it back. */
 export function exchange({ from, to, turns }: Exchange): void {
   for (const turn of turns) give(turn, turn.keeper === from ? to : from)
-}
-
-/** The most turns and fixed shifts that a search looks at in one of its stages. */
-const MOST_WORK = 12_000_000
-
-/** How often a stage tries: so often for each place, but less on a large board, where a try reads long lists. */
-export function countTries({ turns, keepers }: Board, perTurn: number): number {
-  const longest = Math.max(0, ...keepers.map((helper) => helper.turns.length + helper.fixed.length))
-  return Math.min(turns.length * perTurn, Math.floor(MOST_WORK / (longest + 8)))
 }

@@ -4,7 +4,7 @@ import { openPlaces } from "./conflicts"
 import type { Board } from "./fill-board"
 import { busySweep, setUpBoard } from "./fill-board"
 import { evenOut } from "./fill-evenly"
-import { dealOpenPlaces, fillMorePlaces } from "./fill-most"
+import { dealOpenPlaces, fillMorePlaces, staffEmptyShifts } from "./fill-most"
 
 export type FillProposal = {
   readonly added: readonly { shiftId: string; participationId: string }[]
@@ -48,13 +48,14 @@ function explainOpenPlaces(facts: RotaFacts, { gaps, keepers }: Board): FillProp
 
 /**
  * Proposes helpers for the open places of live shifts. Every holder stays, and no conflict arises. It fills as many places as it
- * can, then evens out the minutes worked, and last spares people long stretches and hurried changes of place. The work is bounded
+ * can, if possible leaving no shift empty, then evens out the minutes worked, and last spares people long stretches and hurried changes of place. The work is bounded
  * by a count of tries, so the same facts give the same proposal on every machine. Both lists are in the order of the shifts.
  */
 export function proposeFill(facts: RotaFacts, now: number): FillProposal {
   const board = setUpBoard(facts, now)
   dealOpenPlaces(board)
   fillMorePlaces(board)
+  staffEmptyShifts(board)
   evenOut(board)
   // No place may stay open while somebody is free for it, even if the search ran out of tries.
   dealOpenPlaces(board)
