@@ -89,12 +89,13 @@ async function raise({ tx, actor, event, now }: Writing, planned: readonly CardT
     })
   const ids = wanted.map(({ record }) => record.id)
   const open = { tx, event, tasks, now }
-  const dropped = await writeTasks(open, actor, "task.delete", { drop: openIds.filter((id) => !ids.includes(id)) })
+  const drop = openIds.filter((id) => !ids.includes(id))
+  const dropped = await writeTasks(open, actor, "task.delete", { drop, isDerived: true })
   if (!dropped.ok) return dropped
   for (const [action, own] of groupedBy(wanted, (task) => task.action)) {
     const put = own.map(({ record }) => record)
     const cards = new Map(own.map(({ record, steps }) => [record.id, [...steps]]))
-    const written = await writeTasks(open, actor, action, { put, cards, isUrgent: true })
+    const written = await writeTasks(open, actor, action, { put, cards, isUrgent: true, isDerived: true })
     if (!written.ok) return written
   }
   await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })

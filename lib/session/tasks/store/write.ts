@@ -30,6 +30,8 @@ export type TaskChange = {
   readonly typed?: TypedDue
   /** New owners hear at once, and not from the next run of the job. */
   readonly isUrgent?: boolean
+  /** It follows from another change, whose undo sets it right. So it is no step of its own. */
+  readonly isDerived?: boolean
   /** The name cards that tasks ask to move, by task id. Such a task is announced as a new one. */
   readonly cards?: ReadonlyMap<string, TaskCardMove[]>
 }
@@ -106,7 +108,7 @@ export async function writeTasks(
   open: OpenTasks,
   actor: Actor,
   action: string,
-  { put = [], drop = [], reason, typed, cards, isUrgent = false }: TaskChange,
+  { put = [], drop = [], reason, typed, cards, isUrgent = false, isDerived }: TaskChange,
 ): Promise<Outcome<number, TaskRefusal>> {
   const {
     tx,
@@ -150,6 +152,7 @@ export async function writeTasks(
     }
   })
   await writeAudits(tx, actor, records)
+  if (isDerived) return accept(ids.length)
   const before = ids.flatMap((id) => old.get(id) ?? [])
   const code = after.length === 0 ? "tasks_deleted" : before.length === 0 ? "tasks_added" : "tasks_changed"
   const words = { code, title: records[0]?.subject.title, count: ids.length } as const
