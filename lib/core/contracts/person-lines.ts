@@ -32,6 +32,14 @@ export type PersonLine = {
   readonly isSeriesReply?: boolean
   /** A message that 已知悉 puts away. Its sentence has a title, and below it one line for each thing that it says. */
   readonly isNews?: boolean
+  /** A shift or a task, which the person answers in its row. `seen` goes with the confirmation of a shift. */
+  readonly work?: {
+    readonly kind: "shift" | "task"
+    readonly id: string
+    readonly isConfirmed: boolean
+    readonly seen?: string
+    readonly instructions?: string
+  }
 }
 
 /** `away`: the person is excused from it. */

@@ -29,6 +29,7 @@ export type RowArea =
   | "placeholders"
   | "seat-history"
   | "task-templates"
+  | "shifts"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [

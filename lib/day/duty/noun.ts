@@ -14,10 +14,10 @@ export const duty = {
   checkOrder: 120,
   mendPages: { duty: { area: "security" } },
   changes: [
-    { kinds: AWAY, tables: "DutyShift", answeredBy: ["shifts"] },
+    { kinds: AWAY, answeredBy: ["shifts"] },
     { kinds: AWAY, namedBy: ["duty_rule_broken"] },
     { kinds: ["removed", "moved", "lengthened"], namedBy: ["duty_gap"] },
-    { kinds: ["removed"], tables: "DutyMember DutyLeave", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
+    { kinds: ["removed"], tables: "DutyMember", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
     {
       kinds: ["added", ...DETAILS, "relocated", "cancelled", "agendaChanged", ...DAYS, ...LOSSES],

@@ -1,6 +1,8 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { FIELDS } from "@/lib/core/people/schema/fields"
 import type { Interval } from "@/lib/kernel/interval"
+import { reportFormat } from "@/lib/session/documents/schema/report"
 import { someId } from "@/lib/session/tasks/schema"
 
 /** The roles of the duty roster: 带班领导, 值班员. */
@@ -37,6 +39,12 @@ export type RotaShift = Interval & {
   readonly cancelled: boolean
   readonly revision: number
 }
+
+/** The shifts as helpers are told them, earliest first. */
+export type Rota = { readonly shifts: readonly RotaShift[]; readonly isSent: boolean; readonly allowsSignUp: boolean }
+
+/** So many hours before a shift it can no longer be given back, because the organiser might not notice. */
+export const GIVE_BACK_HOURS = 3
 
 /** A meeting as a shift follows it. */
 export type FollowedMeeting = Interval & { readonly id: string; readonly room: string; readonly cancelled: boolean }
@@ -90,8 +98,18 @@ export const addHelpersInput = inEvent.extend({
   lines: z.string().max(50_000).default(""),
 })
 export const helperInput = inEvent.extend({ participationId: idInput })
+export const helperContactInput = helperInput.extend({ email: FIELDS.email.input, phone: FIELDS.phone.input })
 export const helperAwayInput = helperInput.extend({ from: localTime, to: localTime })
 export const endAwayInput = inEvent.extend({ awayId: idInput })
 export const signUpSettingInput = inEvent.extend({ allowsSignUp: z.boolean() })
 /** `seen`: the fingerprint of the proposal. */
 export const adoptFillInput = inEvent.extend({ seen: z.string().max(40) })
+/** Without `shiftId`, all of one's shifts. `seen`: their `shiftStamp`. */
+export const confirmShiftsInput = inEvent.extend({ shiftId: someId.default(null), seen: z.string().max(40) })
+/** `of`: a participation id, for one person's sheet. Those sheets are always a PDF. */
+export const shiftPaperInput = z.object({
+  eventId: z.string(),
+  paper: z.enum(["rota", "people"]),
+  of: z.string().default(""),
+  format: reportFormat,
+})

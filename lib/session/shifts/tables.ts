@@ -35,7 +35,7 @@ export const shiftTables = {
       place: label(),
       instructions: prose(),
       needed: code(z.int().min(1).max(ROTA_LIMITS.needed).default(1)),
-      meetingId: perhaps("Meeting"),
+      meetingId: { ...perhaps("Meeting"), loose: true },
       meetingStartsAt: moment,
       meetingEndsAt: moment,
       inMeetingRoom: flag,

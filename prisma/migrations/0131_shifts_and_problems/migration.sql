@@ -66,9 +66,6 @@ CREATE INDEX "Problem_participationId_idx" ON "Problem"("participationId");
 -- CreateIndex
 CREATE INDEX "ShiftHolder_participationId_idx" ON "ShiftHolder"("participationId");
 
--- CreateIndex
-CREATE INDEX "DutyShift_meetingId_idx" ON "DutyShift"("meetingId");
-
 -- AddForeignKey
 ALTER TABLE "Problem" ADD CONSTRAINT "Problem_eventId_fkey" FOREIGN KEY ("eventId") REFERENCES "Event"("id") ON DELETE CASCADE ON UPDATE CASCADE;
 
@@ -80,9 +77,6 @@ ALTER TABLE "Problem" ADD CONSTRAINT "Problem_shiftId_fkey" FOREIGN KEY ("shiftI
 
 -- AddForeignKey
 ALTER TABLE "Problem" ADD CONSTRAINT "Problem_participationId_fkey" FOREIGN KEY ("participationId") REFERENCES "Participation"("id") ON DELETE CASCADE ON UPDATE CASCADE;
-
--- AddForeignKey
-ALTER TABLE "DutyShift" ADD CONSTRAINT "DutyShift_meetingId_fkey" FOREIGN KEY ("meetingId") REFERENCES "Meeting"("id") ON DELETE SET NULL ON UPDATE CASCADE;
 
 -- AddForeignKey
 ALTER TABLE "ShiftHolder" ADD CONSTRAINT "ShiftHolder_shiftId_fkey" FOREIGN KEY ("shiftId") REFERENCES "DutyShift"("id") ON DELETE CASCADE ON UPDATE CASCADE;

@@ -69,6 +69,7 @@ import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@
 import { PROBLEM_LIMITS as REPORTED } from "@/lib/session/problems/schema"
 import { MOST as MOST_WORDING } from "@/lib/session/proofreading/store"
 import { MOST_SERIES_DATES } from "@/lib/session/series/schema"
+import { ROTA_LIMITS } from "@/lib/session/shifts/schema"
 import { MOST_ITEMS } from "@/lib/session/tasks/rules/template-table"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { MOST_TASKS } from "@/lib/session/tasks/store/write"
@@ -281,6 +282,10 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     { input: "Car accounts", rows: n`${MOST_PRICES} prices; ${MOST_AMOUNT_FEN / 100} yuan in one entry` },
     { input: "Contingency plans", rows: n`${MOST_PLANS}, with ${MOST_NOTES} comments each` },
     { input: "A duty roster", rows: n`${MOST_SHIFTS} shifts; in the office's roster, only those to come count` },
+    {
+      input: "A rota",
+      rows: n`${ROTA_LIMITS.shifts} shifts of up to ${ROTA_LIMITS.hours} hours and ${ROTA_LIMITS.needed} people, ${ROTA_LIMITS.helpers} helpers`,
+    },
     { input: "The fleet", rows: n`${MOST_VEHICLES} vehicles of up to ${MOST_SEATS} seats, ${MOST_PLACES} places` },
     {
       input: "A request for a car",

@@ -56,6 +56,7 @@ const NAMED_LINKS = [
   "record",
   "duty",
   "task",
+  "shifts",
   "bulletin",
   "visit",
   "materials",

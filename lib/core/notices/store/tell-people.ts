@@ -1,3 +1,4 @@
+import { addSeconds } from "date-fns"
 import { makeMissingLinks } from "@/lib/core/accounts/store/link-rows"
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
@@ -37,6 +38,8 @@ type Telling = {
   readonly madeBy?: readonly string[]
   /** Who answers for sending it in quiet hours. */
   readonly urgentBy?: string
+  /** Holds the messages back, so that later changes of the same facts join them. */
+  readonly waitSeconds?: number
   /** Begins with each person's second channel, or third …, because the first brought no answer. */
   readonly turn?: number
   /** How many others the round has already. */
@@ -102,7 +105,7 @@ export const roundStart = (people: number, now: Date, urgent = false): Date =>
 export async function tellPeople(
   tx: Tx,
   event: EventHead,
-  { key, keyOf, to, words, heard, madeBy, urgentBy, turn = 0, among = 0, toGroup, letterId }: Telling,
+  { key, keyOf, to, words, heard, madeBy, urgentBy, turn = 0, among = 0, waitSeconds = 0, toGroup, letterId }: Telling,
   now: Date,
 ): Promise<{ mails: number; reached: number; toCall: string[] }> {
   const { id: eventId, shortTitle } = event
@@ -141,7 +144,7 @@ export async function tellPeople(
     kind: key.split(":")[0] ?? "",
     round: key,
     urgentBy,
-    nextTryAt: roundStart(people.length + among, now, urgentBy !== undefined),
+    nextTryAt: addSeconds(roundStart(people.length + among, now, urgentBy !== undefined), waitSeconds),
   }
   const messageTo = (person: (typeof people)[number]): OutgoingMail => {
     const { id, route } = person

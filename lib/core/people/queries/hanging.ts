@@ -28,7 +28,8 @@ export async function withHanging(eventId: string, people: readonly RosterPerson
         WHERE plan."eventId" = ${eventId} AND seat."participationId" = p.id) AS seats,
       (SELECT count(*)::int FROM "Task" task WHERE task."ownerId" = p.id)
         + (SELECT count(*)::int FROM "Task" task JOIN "TaskHelper" helper ON helper."taskId" = task.id
-          WHERE task."eventId" = ${eventId} AND helper."participationId" = p.id) AS tasks,
+          WHERE task."eventId" = ${eventId} AND helper."participationId" = p.id)
+        + (SELECT count(*)::int FROM "ShiftHolder" holder WHERE holder."participationId" = p.id) AS tasks,
       (SELECT count(*)::int FROM "MeetingScope" scope WHERE scope."participationId" = p.id) AS scopes,
       (SELECT count(*)::int FROM "NoticeRecipient" receipt WHERE receipt."participationId" = p.id) AS receipts,
       (SELECT count(*)::int FROM "PersonalLink" link WHERE link."participationId" = p.id) AS links

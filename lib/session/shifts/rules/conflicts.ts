@@ -1,7 +1,8 @@
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { overlaps } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
-import type { Engagement, RotaFacts, RotaShift } from "../schema"
+import { type Engagement, GIVE_BACK_HOURS, type RotaFacts, type RotaShift } from "../schema"
 
 /** Whether a shift still needs its people. */
 export const isLive = ({ cancelled, to }: Pick<RotaShift, "cancelled" | "to">, now: number): boolean =>
@@ -46,3 +47,16 @@ export const listConflicts = (facts: RotaFacts, now: number): ShiftConflict[] =>
 /** The minutes that somebody works in all. */
 export const minutesWorked = (facts: RotaFacts, id: string): number =>
   shiftsOfHolder(facts, id).reduce((sum, { from, to }) => sum + to - from, 0)
+
+export const mayGiveBack = ({ from }: Pick<RotaShift, "from">, now: number): boolean =>
+  from - GIVE_BACK_HOURS * 60 > now
+
+/** Changes with anything that a holder has to confirm. */
+export const shiftStamp = (
+  shifts: readonly Pick<RotaShift, "id" | "from" | "to" | "post" | "place" | "instructions">[],
+): string =>
+  fingerprint(
+    JSON.stringify(
+      shifts.map(({ id, from, to, post, place, instructions }) => [id, from, to, post, place, instructions]),
+    ),
+  )

@@ -5,6 +5,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { supposePresent } from "@/lib/schedule/bookings/store/time-away"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeats } from "@/lib/seating/store/seat-everybody"
+import { followMeetingChanges } from "@/lib/session/shifts/store/write"
 import { listUnaddressedOwners } from "@/lib/session/tasks/store/remind"
 import { forgetAnnouncements, watchLostTasks } from "@/lib/session/tasks/store/tell"
 import {
@@ -107,6 +108,7 @@ export function consequencesOf(reporting: Reporting, edited: Edited): Rest[] {
     ...each(edited.deaths, followDeath),
     ...each(regrouped, peopleRegrouped),
     ...each(plans, followMeetings),
+    ...each(edited.plans, (own, { event }) => followMeetingChanges({ ...own, event })),
     ...each(edited.answered ? [edited.answered] : [], followAnswers),
     ...each(edited.returning.length > 0 ? [edited.returning] : [], tellReturned),
     ...each(edited.assignedIn, async (own, eventId) => {

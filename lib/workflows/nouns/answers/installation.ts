@@ -12,6 +12,7 @@ import { installation as lodging } from "@/lib/logistics/lodging/queries/lodging
 import { installation as visits } from "@/lib/logistics/visits/queries/surroundings"
 import { installation as conflicts } from "@/lib/schedule/conflicts/queries/plan"
 import { installation as documents } from "@/lib/session/documents/queries/compared-plans"
+import { installation as shifts } from "@/lib/session/shifts/queries/installation"
 import { installation as veterans } from "@/lib/veterans/queries/dead-on-list"
 
 /** What only an installation knows of an event, such as other events. The `facts` of the same noun receive it. */
@@ -20,6 +21,7 @@ export const INSTALLATION: ByNoun<Installation> = {
   conflicts,
   notices,
   documents,
+  shifts,
   attendance,
   duty,
   incidents,

@@ -16,6 +16,7 @@ import { onChange as meals } from "@/lib/logistics/meals/store/on-change"
 import { onChange as bookings } from "@/lib/schedule/bookings/store/on-change"
 import { onChange as itineraries } from "@/lib/session/itineraries/store/on-change"
 import { onChange as letters } from "@/lib/session/letters/store/on-change"
+import { onChange as shifts } from "@/lib/session/shifts/store/on-change"
 import { onChange as tasks } from "@/lib/session/tasks/store/on-change"
 import { onChange as units } from "@/lib/session/unit-receipts/store/on-change"
 import { onChange as handbook } from "@/lib/workflows/handbook/queries/on-change"
@@ -27,6 +28,7 @@ export const ON_CHANGE: ByNoun<OnChange> = {
   bookings,
   itineraries,
   tasks,
+  shifts,
   attendance,
   votes,
   units,

@@ -30,6 +30,7 @@ import { personalCopy as bookings } from "@/lib/schedule/bookings/queries/person
 import { personalCopy as seating } from "@/lib/seating/queries/personal-copy"
 import { personalCopy as invitations } from "@/lib/session/invitations/queries/personal-copy"
 import { personalCopy as itineraries } from "@/lib/session/itineraries/queries/personal-copy"
+import { personalCopy as shifts } from "@/lib/session/shifts/queries/personal-copy"
 import { personalCopy as tasks } from "@/lib/session/tasks/queries/personal-copy"
 import { personalCopy as units } from "@/lib/session/unit-receipts/queries/personal-copy"
 import { personalCopy as veterans } from "@/lib/veterans/queries/personal-copy"
@@ -51,6 +52,7 @@ export const PERSONAL_COPIES: ByNoun<PersonalCopy> = {
   neighbours,
   itineraries,
   tasks,
+  shifts,
   attendance,
   votes,
   "absence-rules": absenceRules,

@@ -14,6 +14,7 @@ import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
 import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
 import { rowSteps as bookings } from "@/lib/schedule/bookings/store/steps"
 import { rowSteps as seating } from "@/lib/seating/store/history-steps"
+import { rowSteps as shifts } from "@/lib/session/shifts/store/steps"
 import { rowSteps as tasks } from "@/lib/session/tasks/store/template-steps"
 import { rowSteps as units } from "@/lib/session/unit-receipts/store/steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
@@ -28,6 +29,7 @@ export const ROW_STEPS: ByNoun<RowSteps> = {
   leave,
   bookings,
   tasks,
+  shifts,
   "absence-rules": absenceRules,
   units,
   cars,

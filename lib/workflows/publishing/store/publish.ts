@@ -14,6 +14,7 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { followMeetingChanges } from "@/lib/session/shifts/store/write"
 import { announceMeetingChange } from "@/lib/session/tasks/store/tell"
 import { addresseesOf, remarksOf, withoutMakers } from "../queries/addressees"
 import { touchesSoon } from "../rules/addressees"
@@ -120,6 +121,7 @@ export async function publish(
   if (last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
   await followVersion(writing, plan, last?.snapshot)
   await announceMeetingChange(writing)
+  await followMeetingChanges(writing)
   if (last) await raiseTasksForMovedCards(writing, last.snapshot, plan, version.lateChangeIds)
   await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }

@@ -87,6 +87,11 @@ const ROWS: Readonly<Record<string, (ids: Ids) => Promise<unknown>>> = {
     db().dutyMember.create({ data: { participationId, role: "staff" } }),
   "DutyShift.holderId": ({ eventId, participationId: holderId }) =>
     db().dutyShift.create({ data: { eventId, holderId, role: "staff", plannedAs: "", ...span } }),
+  "ShiftHelper.participationId": ({ participationId }) => db().shiftHelper.create({ data: { participationId } }),
+  "ShiftHolder.participationId": ({ eventId, participationId }) =>
+    db().dutyShift.create({
+      data: { eventId, role: "post", post: "签到台", plannedAs: "", ...span, holders: { create: { participationId } } },
+    }),
   "EnteredAttendance.personId": ({ personId, eventId }) => {
     const record = { date: "2027-01-02", meeting: "视察", category: "activity", standing: "absent", approved: false }
     return db().enteredAttendance.create({

@@ -1,0 +1,77 @@
+import type { OnChange, Responder } from "@/lib/core/contracts/change"
+import { passingRoles } from "@/lib/core/contracts/roles"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { participantsOf } from "@/lib/core/people/queries/participants"
+import { isHere } from "@/lib/core/presence/rules/is-here"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
+import { periodLabel } from "@/lib/kernel/zoned"
+import { holderIdsOf, loadRota, loadRotaFacts, loadShifts } from "../queries/rota"
+import { findConflict, hasHolder, isLive, minutesWorked, openPlaces } from "../rules/conflicts"
+import type { RotaShift } from "../schema"
+import { replaceHolderIn } from "./holders"
+
+const say = wordsOf("shifts")
+const title = () => say((t) => t("title"))
+
+/** The place of somebody who is away stays open, unless the organiser names a helper who is free. */
+const places = passingRoles({
+  title,
+  page: "shifts",
+  holders: async ({ event }, tx) => holderIdsOf((await loadShifts(event.id, tx)).shifts),
+  toldBy: () => "shifts",
+  async held({ person, covers, substitute, together = [] }, { event, after, now }, tx) {
+    if ((await tx.shiftHolder.count({ where: { participationId: person.id } })) === 0) return []
+    const facts = await loadRotaFacts(event, tx, now)
+    const helpers = (await participantsOf(event.id, tx, facts.helperIds))
+      .filter(({ id }) => !together.includes(id))
+      .sort((a, b) => minutesWorked(facts, a.id) - minutesWorked(facts, b.id))
+    const isMissed = ({ from, to }: RotaShift): boolean =>
+      [Math.max(from, toMinutes(now)), to - 1].some((minute) => covers(fromMinutes(minute)))
+    return facts.shifts
+      .filter((shift) => hasHolder(shift, person.id) && shift.to > toMinutes(now) && isMissed(shift))
+      .map((shift) => ({
+        key: shift.id,
+        name: say((t, locale) =>
+          t("named", {
+            post: shift.post,
+            hours: periodLabel(fromMinutes(shift.from), fromMinutes(shift.to), event.zone, locale),
+          }),
+        ),
+        successors: [...new Set([...(substitute ? [substitute] : []), ...helpers])].filter(
+          ({ id }) =>
+            !hasHolder(shift, id) &&
+            !findConflict(facts, id, shift) &&
+            isHere(after.presence, id, fromMinutes(shift.from)),
+        ),
+        empty: "usual",
+      }))
+  },
+  async pass(writing, { key: shiftId, from, to }) {
+    const shift = (await loadShifts(writing.event.id, writing.tx)).shifts.find(({ id }) => id === shiftId)
+    if (!shift || shift.to <= toMinutes(writing.now) || (to && hasHolder(shift, to.id))) return accept(false)
+    if (from ? !hasHolder(shift, from.id) : openPlaces(shift) === 0) return accept(false)
+    const passed = await replaceHolderIn(writing, { shiftId, fromId: from?.id ?? null, toId: to?.id ?? null })
+    return passed.ok ? accept(true) : passed
+  },
+})
+
+/** Shifts follow their meetings when these are published. This says so beforehand. */
+const hours: Responder = {
+  title,
+  page: "shifts",
+  async answer({ event, moved, now }, tx) {
+    const { shifts, nameOf } = await loadRota(event, tx)
+    const following = shifts.filter(
+      (shift) => isLive(shift, toMinutes(now)) && moved.some(({ id }) => id === shift.meeting?.id),
+    )
+    const names = holderIdsOf(following).map(nameOf)
+    const words = say((t, locale) =>
+      t("onChange", { count: following.length, people: names.length, names: listed(names, locale) }),
+    )
+    return { lines: following.length > 0 ? [{ key: "hours", words }] : [] }
+  },
+}
+
+export const onChange = { places, hours } satisfies OnChange
