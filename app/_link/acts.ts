@@ -29,6 +29,9 @@ const FORMS: Readonly<Record<FormName, Decision>> = {
   "finish-task": "asks",
   "reopen-task": "asks",
   "report-problem": "asks",
+  "confirm-shifts": "open",
+  "take-shift": "asks",
+  "give-back-shift": "asks",
   "ask-swap": "asks",
   "answer-swap": "asks",
   "shift-note": "asks",
@@ -56,6 +59,8 @@ export const REVERSIBLE_ACTS: readonly string[] = [
   "finish-task",
   "reopen-task",
   "report-problem",
+  "take-shift",
+  "give-back-shift",
   "/tasks",
   "/reply",
 ] satisfies (FormName | keyof typeof ACTS)[]

@@ -50,7 +50,7 @@ export type Home = Holder & {
 type Reader = { readonly address: string; readonly locale: Locale; readonly zone: Zone; readonly now: Date }
 
 /** A line in words. Its own day is not named where it stands under that day, and today never is. */
-function worded({ noun, sentence, brief, path, needsStandingLink, ...line }: NounLine, reader: Reader): HomeLine {
+function worded({ noun, sentence, brief, path, needsStandingLink, work, ...line }: NounLine, reader: Reader): HomeLine {
   const { address, zone, now } = reader
   const day = line.at === null ? null : dayOf(fromMinutes(line.at), zone)
   const known = isToDo(line) ? dayOf(now, zone) : line.section === "own" ? null : day
@@ -63,7 +63,8 @@ function worded({ noun, sentence, brief, path, needsStandingLink, ...line }: Nou
     return nounSentence(noun, { key, values: Object.fromEntries(entries) }, reader)
   }
   const href = path && (!needsStandingLink || address.startsWith("/s/")) ? address + path : undefined
-  return { ...line, day, zone, href, text: text(sentence), brief: brief && text(brief).split("\n") }
+  const answered = work && { ...work, link: address.slice("/p/".length) }
+  return { ...line, work: answered, day, zone, href, text: text(sentence), brief: brief && text(brief).split("\n") }
 }
 
 /** One event of a home. `nouns`: whose lines are wanted, if not all. */
@@ -111,6 +112,7 @@ export async function homeOf(holder: Holder, locale: Locale, now: Date): Promise
   for (const { link, ...place } of holder.taskPlaces) {
     const tasks = await linesOfPerson({ ...place, now: toMinutes(now), meetings: [], stateOf: () => NO_STATE }, [
       "tasks",
+      "shifts",
     ])
     shown.push(...tasks.map((line) => worded(line, { address: `/p/${link}`, locale, zone, now })))
   }

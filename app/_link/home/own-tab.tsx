@@ -47,7 +47,9 @@ export async function pagesOfEvent({ standing }: Home, own: OwnEvent, { t, local
   const isStaff = part.category === "STAFF"
   const participations = { some: { id: delegate.participationId } }
   const titles = {
-    tasks: (isStaff || (await hasTasks(delegate.participationId))) && wordsFor(locale, "tasks")("mine.tasks"),
+    tasks: lines.some(({ work }) => work?.kind === "shift")
+      ? wordsFor(locale, "shifts")("own.link")
+      : (isStaff || (await hasTasks(delegate.participationId))) && wordsFor(locale, "tasks")("mine.tasks"),
     day:
       (isStaff || delegate.keepsDuty) &&
       (isOffice ? !off.includes("duty") && wordsFor(locale, "duty")("office.own") : t("onTheDay")),

@@ -12,6 +12,8 @@ export type HomeLine = Pick<
   PersonLine,
   "at" | "section" | "urgency" | "meetingId" | "button" | "recipientId" | "isSeriesReply" | "isNews"
 > & {
+  /** With the personal link by which it is answered. */
+  readonly work?: NonNullable<PersonLine["work"]> & { readonly link: string }
   readonly text: string
   readonly brief?: readonly string[]
   readonly href?: string
@@ -88,8 +90,43 @@ export function ToDoList({ words: { t }, rows, most }: { words: OwnWords; rows: 
   )
 }
 
-/** A meal, a trip or the bed among the rows of a day. */
-export function LineRow({ words: { t, locale }, line: { at, section, zone, text, brief, href } }: ToDoProps) {
+/** What the owner of a shift or a task can say about it in its row. */
+export function WorkAnswers({ words: { t }, line: { work, href, text } }: ToDoProps): ReactNode {
+  if (!work) return null
+  const { kind, id, link, seen = "" } = work
+  const name = kind === "shift" ? "confirm-shifts" : "accept-task"
+  return (
+    <div className="no-print mt-1 flex flex-wrap items-center gap-x-4">
+      {work.isConfirmed ? (
+        <span className="text-pine">✓ {t("work.confirmed")}</span>
+      ) : (
+        <PostForm
+          link={link}
+          name={name}
+          fields={kind === "shift" ? { shiftId: id, seen } : { taskId: id }}
+          to={`/forms/${name}?home`}
+        >
+          <button type="submit" aria-label={`${t("work.confirm")} · ${text}`} className="link-button">
+            {t("work.confirm")}
+          </button>
+        </PostForm>
+      )}
+      <a
+        href={href}
+        aria-label={`${t(`work.${kind}`)} · ${text}`}
+        className="inline-flex min-h-11 items-center text-blue"
+      >
+        {t(`work.${kind}`)}
+      </a>
+    </div>
+  )
+}
+
+/** A meal, a trip, a shift or the bed among the rows of a day. */
+export function LineRow({ words, line }: ToDoProps) {
+  const { t, locale } = words
+  const { at, section, zone, text, brief, work } = line
+  const href = work ? undefined : line.href
   const [title, details] = brief ?? [text]
   const time = brief && at !== null ? timeLabel(fromMinutes(at), zone, locale) : ""
   const Row = href ? "a" : "div"
@@ -99,6 +136,8 @@ export function LineRow({ words: { t, locale }, line: { at, section, zone, text,
       <Row href={href}>
         {title}
         {details ? <small>{details}</small> : null}
+        {work?.instructions ? <small className="whitespace-pre-line">{work.instructions}</small> : null}
+        <WorkAnswers {...{ words, line }} />
       </Row>
     </li>
   )

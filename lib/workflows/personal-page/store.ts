@@ -47,7 +47,14 @@ export async function holderAt(home: string, now: Date, eventId?: string): Promi
   const onSheet = { OR: [STILL_TO_DO, { status: "DONE" as const }] }
   const withTasks = {
     event: { archivedAt: null },
-    OR: [{ ownedTasks: { some: onSheet } }, { helpedTasks: { some: { task: onSheet } } }],
+    OR: [
+      { ownedTasks: { some: onSheet } },
+      { helpedTasks: { some: { task: onSheet } } },
+      {
+        event: { rota: { sentAt: { not: null } } },
+        OR: [{ shiftPlaces: { some: {} } }, { shiftHelper: { isNot: null } }],
+      },
+    ],
   }
   const taskPlaces = others.length > 0 ? await personalLinksOf(standing, others, withTasks) : []
   return { home, name, standing, places, taskPlaces }

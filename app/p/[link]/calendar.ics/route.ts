@@ -2,12 +2,14 @@ import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { loadBranding } from "@/lib/core/branding/queries"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { disposition } from "@/lib/kernel/download-name"
+import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { entryWords } from "@/lib/session/itineraries/queries/calendar-words"
 import { withPublishedDetails } from "@/lib/session/itineraries/queries/feeds/details"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { calendarOf, withEventAddress } from "@/lib/session/itineraries/templates/calendar"
+import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
 
 /** The delegate's calendar of the published version: to import once or to subscribe to. */
 export const GET = route({}, async (_request: Request, { params }: { params: Promise<{ link: string }> }) => {
@@ -22,6 +24,7 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
     alarmMinutes: part.event.settings.notices.alarmMinutes,
     participationId: delegate.participationId,
     entries: await withPublishedDetails(part.event.id, withEventAddress(part.entries, address)),
+    shifts: await loadShiftEntries(delegate, delegate.language, clock.now()),
     publishedAt: part.version?.publishedAt ?? new Date(0),
     url: origin ? `${origin}/p/${link}` : undefined,
     words: {

@@ -3,12 +3,13 @@ import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
 import { loadTaskCalendar } from "@/lib/session/tasks/queries/own-sheet"
 
 /** A task stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15
 
-/** The deadlines of what somebody owns or helps with, as a calendar. Finished tasks leave it; those of a cancelled meeting are cancelled. */
+/** Somebody's shifts, and the deadlines of what they own or help with, as a calendar. Finished tasks leave it; those of a cancelled meeting are cancelled. */
 export const GET = route({}, async (_: Request, { params }: { params: Promise<{ link: string }> }) => {
   const delegate = await delegateByToken((await params).link, { forTasks: true })
   if (!delegate) return new Response(null, { status: 404 })
@@ -33,7 +34,8 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
       },
     ]
   })
-  return new Response(writeIcs(t("sheet.title", { name: delegate.name }), entries), {
+  const shifts = await loadShiftEntries(delegate, delegate.language, clock.now())
+  return new Response(writeIcs(t("sheet.title", { name: delegate.name }), [...shifts, ...entries]), {
     headers: { "Content-Type": "text/calendar; charset=utf-8", "Cache-Control": "private, no-cache" },
   })
 })

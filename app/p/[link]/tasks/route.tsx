@@ -20,6 +20,7 @@ import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { loadOwnProblems } from "@/lib/session/problems/queries/problems"
 import { isAboutLostWork } from "@/lib/session/problems/rules"
+import { loadOwnRota } from "@/lib/session/shifts/queries/own"
 import { loadAssigner, loadOfficeMailbox, loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import type { TaskDto } from "@/lib/session/tasks/schema"
@@ -27,6 +28,7 @@ import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { holderAt } from "@/lib/workflows/personal-page/store"
 import { takeForm } from "../forms/take-form"
+import { ConfirmAllShifts, OpenShifts, shiftItems } from "./shift-cards"
 import { FinishedTasks, loadTaskItems, needsConfirming, type Sheet, type SheetItem } from "./task-cards"
 
 /** What has no time comes last. */
@@ -71,13 +73,15 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const { zone, kind, shortTitle } = part.event
   const problems = await loadOwnProblems(delegate.participationId)
   const sheet: Sheet = { link, words, zone, problems }
-  const items: SheetItem[] = await loadTaskItems(delegate.eventId, open, sheet)
+  const rota = await loadOwnRota(delegate, clock.now())
+  const items = [...shiftItems(rota, sheet), ...(await loadTaskItems(delegate.eventId, open, sheet))]
+  const ofShifts = rota.shifts.length > 0 || rota.open ? wordsFor(words.locale, "shifts") : null
   const event = kind === "office" ? t("remind.ofOffice") : shortTitle
   return linkPage(
     {
       home: `/p/${link}`,
-      title: t("mine.tasks"),
-      heading: t("sheet.title", { name: part.name }),
+      title: ofShifts?.("own.link") ?? t("mine.tasks"),
+      heading: ofShifts?.("own.sheet", { name: part.name }) ?? t("sheet.title", { name: part.name }),
       // The home of such a link is this sheet.
       back: delegate.tasksOnly && !standing ? null : undefined,
       ...resultIn(search, words, TASK_FILE_LIMITS),
@@ -95,13 +99,15 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
         problems={problems.filter((problem) => isAboutLostWork(problem, clock.now()))}
         t={wordsFor(words.locale, "problems")}
       />
-      {items.length === 0 ? <EmptyState title={t("mine.noneOpen")} /> : null}
+      {items.length === 0 && !rota.open ? <EmptyState title={t("mine.noneOpen")} /> : null}
       {waiting > 1 ? (
         <PostForm link={link} name="accept-tasks" fields={{}}>
           <Send isPlain>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>
       ) : null}
+      <ConfirmAllShifts rota={rota} {...sheet} />
       {items.toSorted(byTime).map(({ node }) => node)}
+      <OpenShifts rota={rota} {...sheet} />
       {elsewhere.length > 0 ? (
         <Section title={t("mine.elsewhere")}>
           <CardList address="" cards={elsewhere} />

@@ -65,7 +65,7 @@ function TaskCard({ task, cards, link, words, zone, problems }: CardProps): Reac
   const t = wordsFor(locale, "tasks")
   const work = { taskId: task.id }
   return (
-    <section className="border-line-2 border-t pt-3">
+    <section id={`work-${task.id}`} className="border-line-2 border-t pt-3">
       <h2 className="m-0 font-semibold text-[1em]">
         {task.title}{" "}
         {isOverdue(task, clock.now()) ? (

@@ -87,15 +87,12 @@ export const calendarOf = ({
   words,
   url,
   alarmMinutes = ALARM_MINUTES,
-}: CalendarInput): string =>
-  writeIcs(
-    words.calendarName,
-    entries.map((entry) => ({
-      ...personalEntry(participationId, entry, publishedAt, words),
-      url,
-      alarmMinutes,
-    })),
-  )
+  shifts = [],
+}: CalendarInput & { readonly shifts?: readonly IcsEntry[] }): string =>
+  writeIcs(words.calendarName, [
+    ...entries.map((entry) => ({ ...personalEntry(participationId, entry, publishedAt, words), url, alarmMinutes })),
+    ...shifts,
+  ])
 
 /** The lines about a session that are the same for all its readers. */
 export const sessionLines = (

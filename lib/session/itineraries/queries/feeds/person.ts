@@ -68,6 +68,34 @@ async function officeShifts(personId: string, language: Locale): Promise<PersonB
   }))
 }
 
+/** The person's shifts on rotas that have been sent. */
+async function rotaShifts(
+  personId: string,
+  eventIds: readonly string[] | null,
+  language: Locale,
+): Promise<PersonBooking[]> {
+  const rows = await db().dutyShift.findMany({
+    where: {
+      holders: { some: { participation: { personId } } },
+      event: { id: eventIds ? { in: [...eventIds] } : undefined, rota: { sentAt: { not: null } } },
+    },
+    include: { event: { select: { createdAt: true } } },
+    orderBy: { startsAt: "desc" },
+    take: 1000,
+  })
+  return rows.map(({ id, post, place, startsAt, endsAt, revision, cancelled, event }) => ({
+    id,
+    title: wordsFor(language, "shifts")("own.title", { post }),
+    room: place,
+    from: startsAt,
+    to: endsAt,
+    sequence: revision,
+    stamp: event.createdAt,
+    cancelled,
+    tentative: false,
+  }))
+}
+
 /** These bookings, without those that have become a meeting of `parts`, and the bookings from which any of these meetings were made. */
 export async function loadBookingLines(
   where: Prisma.BookingWhereInput,
@@ -106,7 +134,7 @@ export async function loadBookingLines(
 }
 
 /**
- * One person's calendar for all events: the latest published version of each, room bookings they take part in, and their shifts for the office.
+ * One person's calendar for all events: the latest published version of each, room bookings they take part in, and their shifts.
  * Confidential titles are withheld. Null when there is no such person. The link is the permission. `eventIds`:
  * of these events alone.
  */
@@ -132,6 +160,7 @@ export async function personFeed(
   }
   const { bookings, handedOver } = await loadBookingLines({ people: { some: { personId } } }, parts, eventIds)
   const language = await personLanguage(personId)
-  const shifts = eventIds === null || eventIds.includes(OFFICE_ID) ? await officeShifts(personId, language) : []
+  const duty = eventIds === null || eventIds.includes(OFFICE_ID) ? await officeShifts(personId, language) : []
+  const shifts = [...duty, ...(await rotaShifts(personId, eventIds, language))]
   return { kind: "PERSON", title: person.name, language, parts, bookings: [...bookings, ...shifts], handedOver }
 }
