@@ -27,6 +27,7 @@ const BENCHES = [
   { name: "constraints", processes: 3, times: 5 },
   { name: "tables", processes: 1, times: 2 },
   { name: "lodging", processes: 1, times: 1 },
+  { name: "shifts", processes: 1, times: 1 },
   { name: "documents", processes: 3, times: 4 },
   { name: "archive", processes: 1, times: 1 },
   { name: "coverage", processes: 1, times: 1 },

@@ -28,7 +28,9 @@ function countTries({ turns, keepers }: Board, { perTurn, mostWork }: Effort): n
 function strainOf({ fixed, turns }: Helper, gets?: Turn, gives?: Turn): number {
   const shifts = [...fixed, ...turns.filter((turn) => turn !== gives), ...(gets ? [gets] : [])]
   let strain = 0
-  let [from, to, place] = [0, -Infinity, ""]
+  let from = 0
+  let to = -Infinity
+  let place = ""
   for (const shift of shifts.sort((a, b) => a.from - b.from)) {
     if (shift.from - to >= BREAK) from = shift.from
     else if (shift.place !== place) strain += HURRY

@@ -92,7 +92,8 @@ export function fillMorePlaces({ gaps, turns, keepers, dice }: Board): void {
       covered -= Math.max(0, lack)
       prices[at] = Math.min(1, Math.max(0, (prices[at] as number) + (step * lack) / 2))
     }
-    if (covered > filled) [filled, best] = [covered, [...plans]]
+    if (covered > filled) best = [...plans]
+    filled = Math.max(filled, covered)
     if (round % 10 === 9) bound = Math.min(bound, Math.floor(upperBound() + 1e-6))
   }
   if (!best) return

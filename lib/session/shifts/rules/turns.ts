@@ -36,7 +36,7 @@ export function levelOut<K, T extends Turn<K>>(
     if (!turn || !to || turn.keeper === to) return
     const from = turn.keeper
     if (from && sharing.growth(from, back, turn) + sharing.growth(to, turn, back) > 0) return
-    handOver(sharing, turn, to, back)
+    handOver<K, T>(sharing, turn, to, back)
   }
   for (let tried = 0; tried < tries; tried++) {
     tryMove(pickAny(dice, turns), pickAny(dice, keepers))
