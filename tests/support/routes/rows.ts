@@ -171,6 +171,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
     params: { eventId },
     search: "?paper=breakdown&format=xlsx",
   },
+  "GET /api/events/[eventId]/documents/shifts": { stranger: 401, params: { eventId }, search: "?paper=rota" },
   "GET /api/events/[eventId]/documents/readiness": { stranger: 401, params: { eventId }, search: "?format=xlsx" },
   "GET /api/events/[eventId]/documents/handbook": { stranger: 401, params: { eventId } },
   "GET /api/events/[eventId]/documents/event-file": { stranger: 401, params: { eventId } },

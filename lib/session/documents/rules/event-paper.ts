@@ -3,7 +3,7 @@ import type { ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 
 type EventPaper = Pick<ArchivePaper, "kind" | "file"> & {
   readonly day: string
-  readonly key: "handbook" | "tasks" | "duty" | "lodging" | "buses" | "meals" | "lessons"
+  readonly key: "handbook" | "tasks" | "shifts" | "duty" | "lodging" | "buses" | "meals" | "lessons"
 }
 
 /** The title of a paper of an event or a meeting. A word with which the one ends and the other begins, such as 会议, stands once. */

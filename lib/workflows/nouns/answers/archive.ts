@@ -17,6 +17,7 @@ import { archivePart as meals } from "@/lib/logistics/meals/store/archive"
 import { archivePart as visits } from "@/lib/logistics/visits/store/archive"
 import { archivePart as documents } from "@/lib/session/documents/store/archive"
 import { archivePart as letters } from "@/lib/session/letters/store/archive"
+import { archivePart as shifts } from "@/lib/session/shifts/store/archive"
 import { archivePart as tasks } from "@/lib/session/tasks/store/archive"
 import { archivePart as handbook } from "@/lib/workflows/handbook/store/archive"
 import { archivePart as lessons } from "@/lib/workflows/lessons/store/archive"
@@ -25,6 +26,7 @@ import { archivePart as lessons } from "@/lib/workflows/lessons/store/archive"
 export const ARCHIVE_PARTS: ByNoun<NounArchive["archivePart"]> = {
   documents,
   tasks,
+  shifts,
   attendance,
   votes,
   letters,

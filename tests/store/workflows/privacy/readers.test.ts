@@ -132,6 +132,7 @@ function variantsOf(path: string): Asked[] {
     "app/(office)/deputy-record/[personId]/page.tsx": [{ search: "year=2026" }],
     "/s/[token]/record": [{ params: { token: event.standingToken } }],
     "/api/events/[eventId]/documents/tasks": papers(taskPaperInput.shape.paper.options, "format=xlsx"),
+    "/api/events/[eventId]/documents/shifts": papers(["rota", "people"], "format=xlsx"),
     "/api/events/[eventId]/documents/incidents": [{ search: `incident=${event.incidentId}` }],
     "/api/events/[eventId]/documents/event-file": [{ search: "personal=yes" }],
     "/api/events/[eventId]/documents/absences": [{ search: `paper=statistics&period=2026&person=${participationId}` }],

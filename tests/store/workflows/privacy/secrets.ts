@@ -13,6 +13,7 @@ import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { readablePaper } from "@/tests/store/day/materials/papers"
 import { makeSuggestionsWorld } from "@/tests/support/actions/suggestions-world"
 import { newLink } from "@/tests/support/new-link"
+import { storeShift } from "@/tests/support/shifts/stored"
 import { makeUser } from "@/tests/support/users"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
@@ -40,6 +41,7 @@ export const SECRETS = {
   phone: { text: "13712349876", for: RUNS },
   email: { text: "zhaosi@home.example", for: RUNS },
   remark: { text: "自带胰岛素", for: RUNS },
+  problem: { text: "哮喘发作", for: RUNS },
   unitRemark: { text: "需要吸氧", for: RUNS },
   leaveReason: { text: "心脏手术", for: RUNS },
   decisionNote: { text: "安心养病", for: RUNS },
@@ -77,8 +79,18 @@ export async function eventWithSecrets() {
     where: { id: participationId },
     data: { remark: SECRETS.remark.text, person },
   })
+  const helpers = { create: { participationId } }
+  const problems = { create: { eventId, participationId, text: SECRETS.problem.text, reportedAt: later(0) } }
   await db().task.create({
-    data: { eventId, meetingId, kind: "MATERIALS", title: SECRETS.task.text, ownerId: idOf("周海燕") },
+    data: {
+      eventId,
+      meetingId,
+      kind: "MATERIALS",
+      title: SECRETS.task.text,
+      ownerId: idOf("周海燕"),
+      helpers,
+      problems,
+    },
   })
   const by = { saidAt: later(0), saidById: "link", saidByName: "赵四", decidedAt: later(0), decidedByName: "主任" }
   const why = { reason: SECRETS.leaveReason.text, decisionNote: SECRETS.decisionNote.text }
@@ -146,6 +158,7 @@ export async function eventWithSecrets() {
   const tokenIn = (path: string | null): string => /[\w-]{40,}/.exec(path ?? "")?.[0] ?? ""
   const linkOf = async (name: string) => tokenIn(await newLink(organiser, eventId, idOf(name)))
   await db().unitAgent.create({ data: { eventId, unit: "别的单位", role: "liaison", participationId: idOf("张三") } })
+  await storeShift({ eventId, post: "签到", startsAt: later(60), endsAt: later(120) }, [idOf("周海燕")])
   await db().dutyShift.create({
     data: {
       eventId,

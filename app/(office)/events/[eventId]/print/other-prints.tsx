@@ -10,6 +10,7 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import type { UserActor } from "@/lib/kernel/actor"
+import { loadRotaStart } from "@/lib/session/shifts/queries/first-shift"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 
 /** Pages whose prints depend on choices that are made there. */
@@ -34,17 +35,19 @@ type Props = { actor: UserActor; eventId: string; offersLinks: boolean }
 
 /** The prints that are not made from the schedule and the seats. */
 export async function OtherPrints({ actor, eventId, offersLinks }: Props): Promise<ReactNode> {
-  const [access, found, off, t, tasks, shell] = await Promise.all([
+  const [access, found, off, t, tasks, shifts, shell] = await Promise.all([
     eventFor(actor, eventId),
     tasksFor(actor, eventId),
     areasOff(),
     getTranslations("documents"),
     getTranslations("tasks"),
+    getTranslations("shiftPapers"),
     getTranslations("shell"),
   ])
   if (!access) return null
   const allowed = eventPagesOf(actor, access.membership, off, assemblyOf(access.event))
   const taskPapers = found?.tasks.length ? (["breakdown", "assignment", "notebook"] as const) : []
+  const shiftPapers = found && (await loadRotaStart(eventId)) ? (["rota", "people"] as const) : []
   return (
     <Panel title={t("desk.otherPrints")} padded>
       <div className="mb-3 flex flex-wrap gap-2 empty:hidden">
@@ -56,6 +59,11 @@ export async function OtherPrints({ actor, eventId, offersLinks }: Props): Promi
         {taskPapers.map((paper) => (
           <FileLink key={paper} size="sm" href={paperAddress(eventId, "tasks", { paper })}>
             {tasks(`paper.${paper}`)}
+          </FileLink>
+        ))}
+        {shiftPapers.map((paper) => (
+          <FileLink key={paper} size="sm" href={paperAddress(eventId, "shifts", { paper })}>
+            {shifts(`paper.${paper}`)}
           </FileLink>
         ))}
       </div>
