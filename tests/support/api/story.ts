@@ -6,6 +6,8 @@ import { inDays } from "./client"
 export type Step = {
   readonly line: string
   readonly body?: object
+  /** Makes, from the ids kept so far, what the step reads and no operation writes. */
+  readonly prepare?: (ids: Record<string, string>) => Promise<unknown>
   /** The action with which the store of the page records the same write. */
   readonly audit?: string
   readonly answer?: object
@@ -122,6 +124,22 @@ export const STORY: readonly Step[] = [
   { line: "GET /meetings/{meeting}/seats", answer: { version: 1, data: { length: 2 } } },
   { line: "GET /tasks", keep: first("task") },
   { line: "GET /tasks/{task}" },
+  {
+    line: "GET /shifts?eventId={event}",
+    prepare: ({ event: eventId = "" }) =>
+      db().dutyShift.create({
+        data: {
+          eventId,
+          role: "post",
+          post: "签到",
+          plannedAs: "",
+          startsAt: utc(4, "08:00"),
+          endsAt: utc(4, "09:00"),
+        },
+      }),
+    keep: first("shift"),
+  },
+  { line: "GET /shifts/{shift}", answer: { post: "签到", personIds: [] } },
 
   {
     line: "POST /receipts",

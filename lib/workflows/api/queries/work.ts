@@ -5,12 +5,14 @@ import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { tripsOf } from "@/lib/cars/cars/queries/trips"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
+import { POST_ROLE } from "@/lib/session/shifts/schema"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { during, iso, period } from "../schema/common"
-import { carRequestRow, placeRow, taskFilter, taskRow, tripRow } from "../schema/work"
+import { carRequestRow, placeRow, shiftFilter, shiftRow, taskFilter, taskRow, tripRow } from "../schema/work"
 import { among, collection, inOrderOf } from "./collection"
 import { shownEvents } from "./meetings"
 
@@ -36,6 +38,36 @@ export const tasks = collection({
       ownerId: task.owner?.personId ?? null,
       dueAt: iso(task.dueAt),
       doneAt: iso(task.doneAt),
+    }))
+  },
+})
+
+export const shifts = collection({
+  table: "DutyShift",
+  path: "/shifts",
+  area: "tasks",
+  names: ["Shift", "Shifts"],
+  description:
+    "The shifts of the events that the account may see: of their rotas, and of their duty rosters unless Duty is switched off. A shift moves with its meeting when the move is published.",
+  row: shiftRow,
+  filter: shiftFilter,
+  may: mayReadTasks,
+  read: async ({ actor }, slice, { from, to, ...filter }) => {
+    const role = (await isAreaOn("duty")) ? undefined : POST_ROLE
+    const person = { select: { personId: true } }
+    const rows = await db().dutyShift.findMany({
+      ...slice,
+      where: { ...slice.where, ...filter, ...during({ from, to }), role, event: shownEvents(actor) },
+      include: { holder: person, holders: { select: { participation: person }, orderBy: { participationId: "asc" } } },
+    })
+    return rows.map((shift) => ({
+      ...pick(shift, ["id", "eventId", "meetingId", "post", "place", "instructions", "needed", "cancelled"]),
+      role: shiftRow.shape.role.parse(shift.role),
+      startsAt: shift.startsAt.toISOString(),
+      endsAt: shift.endsAt.toISOString(),
+      personIds: [shift.holder, ...shift.holders.map(({ participation }) => participation)]
+        .filter((holder) => holder !== null)
+        .map(({ personId }) => personId),
     }))
   },
 })

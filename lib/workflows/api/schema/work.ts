@@ -2,7 +2,8 @@ import { z } from "zod"
 import { MOST_RIDERS, REQUEST_SHAPES, REQUEST_STATES } from "@/lib/cars/cars/schema/request"
 import { STOP_KINDS, TRIP_STATES } from "@/lib/cars/cars/schema/trip"
 import { idInput } from "@/lib/core/events/schema"
-import { idOf, instant, instantInput, privateText, text, withExternalId, withRevision } from "./common"
+import { DUTY_ROLES, POST_ROLE } from "@/lib/session/shifts/schema"
+import { idOf, instant, instantInput, period, privateText, text, withExternalId, withRevision } from "./common"
 
 const taskStatus = z.enum(["OPEN", "ACCEPTED", "DONE"])
 export const taskRow = z.object({
@@ -23,6 +24,22 @@ export const taskFilter = z.object({
   meetingId: idInput.optional(),
   status: taskStatus.optional(),
 })
+
+export const shiftRow = z.object({
+  id: z.string(),
+  eventId: z.string(),
+  meetingId: z.string().nullable().describe("The meeting with which it moves."),
+  role: z.enum([POST_ROLE, ...DUTY_ROLES]).describe("`post` on the rota; the others are the roles of the duty roster."),
+  post: z.string().describe("Empty on the duty roster."),
+  place: z.string(),
+  instructions: z.string(),
+  startsAt: instant,
+  endsAt: instant,
+  needed: z.int().describe("How many people it needs."),
+  personIds: z.array(z.string()).describe("The people who have it."),
+  cancelled: z.boolean().describe("Its meeting is cancelled."),
+})
+export const shiftFilter = period.extend({ eventId: idInput.optional(), meetingId: idInput.optional() })
 
 export const placeRow = z.object({ id: z.string(), name: z.string() })
 

@@ -45,6 +45,7 @@ test("every operation asks the token and the account, and is recorded as the pag
     )
 
   for (const step of STORY) {
+    await step.prepare?.(ids)
     const line = filled(step.line)
     const body = step.body && filled(JSON.stringify(step.body))
     const { area, method, path } = operationOf(line) ?? expect.unreachable(line)

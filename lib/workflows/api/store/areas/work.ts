@@ -8,7 +8,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
-import { carRequests, places, tasks, trips } from "../../queries/work"
+import { carRequests, places, shifts, tasks, trips } from "../../queries/work"
 import { carRequestChange, newCarRequest } from "../../schema/work"
 import type { Call, Operation } from "../operation"
 import { resource } from "../resource"
@@ -44,6 +44,7 @@ const carRequest = resource(carRequests)
 
 export const workOperations: readonly Operation[] = [
   ...resource(tasks).reads,
+  ...resource(shifts).reads,
   ...resource(places).reads,
   ...resource(trips).reads,
   ...carRequest.reads,
