@@ -103,6 +103,16 @@ export async function recordTasksRead(places: readonly LinkedPlace[], shownAt: D
     })),
   )
   await markKnown(db(), facts, shownAt)
+  // The list also has the answers to their problems, so nobody has to pass these on.
+  await db().handMessage.updateMany({
+    where: {
+      participationId: { in: places.map(({ participationId }) => participationId) },
+      kind: "problem",
+      toldAt: null,
+      createdAt: { lte: shownAt },
+    },
+    data: { toldAt: shownAt, how: "page" },
+  })
 }
 
 /** A unit has read the notice for its places without a name. Its page shows later changes only of a small meeting. */

@@ -166,7 +166,7 @@ test.each([true, false])(
     const task = phone.locator("section", { hasText: title })
     const send = async (buffer: Buffer) => {
       await phone.goto(`${path}/tasks`)
-      await task.locator("summary").click()
+      await task.locator("summary", { hasText: "办结" }).click()
       await task.getByLabel(/^照片/).setInputFiles({ name: "现场.png", mimeType: "image/png", buffer })
       await task.getByRole("button", { name: "办结" }).click()
     }

@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest"
+import { takeSeen } from "@/app/_link/home/seen"
 import { POST } from "@/app/p/[link]/forms/[form]/route"
 import { GET } from "@/app/p/[link]/tasks/route"
 import { clock } from "@/lib/platform/clock"
@@ -68,7 +69,7 @@ const mails = async () =>
 
 test("a problem that is sent twice reaches Today and the assigner once, and its answer reaches the reporter", async () => {
   const { eventId, owner, addTask, waiting, answer } = await staffed()
-  const colleague = await makeUser("other", "ORGANISER", eventId)
+  const colleague = await makeUser("other", "ORGANISER", { eventId })
   await db().user.update({ where: { id: colleague.id }, data: { email: "other@example.org" } })
   const fields = { taskId: await addTask("开门", { dueAt: "2027-01-12T08:00:00+08:00" }), text: "没有钥匙" }
   expect(await Promise.all([post(owner.link, fields), post(owner.link, fields)])).toEqual(
@@ -113,6 +114,17 @@ test("a task is handed on with the answer, which somebody who only had that task
   expect(await sheet(next.link)).not.toContain("发烧了")
 })
 
+test("an answer that no channel carries has to be passed on only until the reporter has read their page", async () => {
+  const { owner, addTask, answer } = await staffed()
+  await db().person.updateMany({ where: { name: "苏波" }, data: { email: "" } })
+  await post(owner.link, { taskId: await addTask("开门"), text: "没有钥匙" })
+  await answer({ answer: "在门卫处" })
+  const untold = () => db().handMessage.count({ where: { kind: "problem", toldAt: null } })
+  expect(await untold()).toBe(1)
+  await takeSeen(`/p/${owner.link}`, new Request("http://localhost", { method: "POST", body: "tab=tasks&age=0" }))
+  expect(await untold()).toBe(0)
+})
+
 test("a helper's part is handed on without changing the owner", async () => {
   const { owner, addTask, addStaff, answer } = await staffed()
   const [helper, next] = [await addStaff("郭勇"), await addStaff("何静")]
@@ -147,7 +159,7 @@ test("only those who have the work report, within the limits, and only planners 
   for (let count = 0; count < PROBLEM_LIMITS.perPerson; count += 1)
     accepted(await reportProblem(byLink, { eventId, taskId, text: `困难${count}` }, NOW))
   expect(await post(owner.link, { taskId, text: "还有" })).toBe("/tasks?refused=too_many_problems")
-  const checker = await makeUser("checker", "CHECKER", eventId)
+  const checker = await makeUser("checker", "CHECKER", { eventId })
   expect(await answer({ answer: "好" }, checker)).toBe("not_allowed")
   expect(await loadProblemDesk(checker, eventId, "tasks", NOW)).toBeNull()
   expect((await waitingFor(checker, NOW)).map(({ code }) => code)).not.toContain("problem_reported")
