@@ -94,6 +94,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/meals`]: "meals",
   [`${EVENT}/cars`]: "cars",
   [`${EVENT}/costs`]: "costs",
+  [`${EVENT}/shifts`]: "tasks",
   [`${EVENT}/command`]: "duty",
   [`${EVENT}/duty/**`]: "duty",
   [`${EVENT}/incidents`]: "duty",

@@ -82,6 +82,7 @@ export const EVENT_PAGES = {
   publish: { entry: "announce", path: "/publish", office: true },
   notices: { entry: "announce", path: "/notices", office: true, area: "notices" },
   tasks: { entry: "tasks", path: "/tasks", office: true },
+  shifts: { entry: "tasks", path: "/shifts", office: true },
   coverage: { entry: "logistics", path: "/coverage", office: true },
   buses: { entry: "logistics", path: "/buses", office: true },
   lodging: { entry: "logistics", path: "/lodging", office: true },

@@ -4,6 +4,8 @@ import { WORLD } from "./world"
 const { eventId, meetingId, staffId, personId } = WORLD
 const days = { from: "2027-01-12", to: "2027-01-14" }
 const shift = { eventId, shiftId: "shift" }
+const hours = { from: "2027-01-12T08:00", to: "2027-01-12T10:00" }
+const helper = { eventId, participationId: staffId }
 const people = { ownerId: staffId, backupId: null, phone: "5550100" }
 
 export const commandInputs: Record<string, Trial> = {
@@ -29,6 +31,20 @@ export const commandInputs: Record<string, Trial> = {
       holderId: staffId,
     },
   },
+  saveRotaShiftAction: { input: { eventId, post: "签到台", needed: 2, ...hours } },
+  deleteRotaShiftAction: { input: shift, mayRefuse: ["no_such_shift"] },
+  addHolderAction: { input: { ...shift, personId: staffId }, mayRefuse: ["no_such_shift"] },
+  removeHolderAction: { input: { ...shift, participationId: staffId }, mayRefuse: ["no_such_shift"] },
+  confirmForAction: { input: { ...shift, participationId: staffId }, mayRefuse: ["no_such_shift"] },
+  proposeFillAction: { input: { eventId } },
+  adoptFillAction: { input: { eventId, seen: "" }, mayRefuse: ["changed_meanwhile"] },
+  sendRotaAction: { input: { eventId }, mayRefuse: ["rota_empty"] },
+  allowSignUpAction: { input: { eventId, allowsSignUp: true } },
+  addHelpersAction: { input: { eventId, personIds: [staffId], lines: "何苗 hemiao@example.org" } },
+  removeHelperAction: { input: helper },
+  helperContactAction: { input: { ...helper, email: "", phone: "" }, mayRefuse: ["helper_details_elsewhere"] },
+  markAwayAction: { input: { ...helper, ...hours } },
+  endAwayAction: { input: { eventId, awayId: "away" }, mayRefuse: ["no_such_person"] },
   dutyLeaveAction: { input: { eventId, ...days, participationId: staffId } },
   endDutyLeaveAction: { input: { eventId, leaveId: "leave" }, mayRefuse: ["changed_meanwhile"] },
   askSwapAction: { input: { ...shift, otherId: "other" }, mayRefuse: ["no_such_shift"] },

@@ -80,13 +80,23 @@ export async function untoldFor(
   return { matters, people: peopleIn(matters.flatMap(({ open }) => open)) }
 }
 
-/** The people of an event whom the actor has yet to tell about their tasks. */
-export async function loadUntoldOwners(actor: Actor, now: Date, eventId: string): Promise<HandLine[]> {
+/** The kinds of the rounds that tell of tasks and of shifts. */
+const ROUNDS_OF_WORK = { tasks: "task", shifts: "shifts" } as const
+
+/** The people of an event whom the actor has yet to tell about their tasks, or their shifts. */
+export async function loadUntoldOwners(
+  actor: Actor,
+  now: Date,
+  eventId: string,
+  part: keyof typeof ROUNDS_OF_WORK = "tasks",
+): Promise<HandLine[]> {
   const scope = Prisma.sql`${await scopeOf(db(), actor)} AND e.id = ${eventId}`
-  const rounds = await waitingRounds(db(), Prisma.sql`${scope} AND m.kind = 'task'`, now)
+  const rounds = await waitingRounds(db(), Prisma.sql`${scope} AND m.kind = ${ROUNDS_OF_WORK[part]}`, now)
   return (await mattersIn(db(), scope, rounds, now))
     .flatMap(({ open }) => open)
-    .filter(({ news, kind }) => (news ? news.lines.some(({ factId }) => factId.startsWith("tasks ")) : kind === "task"))
+    .filter(({ news, kind }) =>
+      news ? news.lines.some(({ factId }) => factId.startsWith(`${part} `)) : kind === ROUNDS_OF_WORK[part],
+    )
 }
 
 /** One round, also when all of it is known. Null when it has nothing for this actor. */
