@@ -101,3 +101,20 @@ SELECT note_rows_of('ShiftHolder');
 SELECT note_rows_of('ShiftHelper');
 SELECT note_rows_of('Rota');
 SELECT note_rows_of('Problem');
+
+-- The API tells which shifts have changed. Those that are there already count as changed now.
+CREATE TRIGGER note_change_of_dutyshift
+  AFTER INSERT OR DELETE OR UPDATE OF role, "startsAt", "endsAt", "holderId", post, place, instructions, needed, "meetingId", cancelled
+  ON "DutyShift" FOR EACH ROW EXECUTE FUNCTION note_change('DutyShift', 'id');
+CREATE TRIGGER note_change_of_dutyshift AFTER INSERT OR DELETE OR UPDATE OF "shiftId", "participationId"
+  ON "ShiftHolder" FOR EACH ROW EXECUTE FUNCTION note_change('DutyShift', 'shiftId');
+
+CREATE FUNCTION note_change_of_holder() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM note_change_of('DutyShift', id, NEW."eventId") FROM "DutyShift" WHERE "holderId" = NEW.id;
+  PERFORM note_change_of('DutyShift', "shiftId", NEW."eventId") FROM "ShiftHolder" WHERE "participationId" = NEW.id;
+  RETURN NULL;
+END $$;
+CREATE TRIGGER note_change_of_holder AFTER UPDATE OF "personId" ON "Participation" FOR EACH ROW EXECUTE FUNCTION note_change_of_holder();
+
+INSERT INTO "ApiChange" (id, kind, "rowId", at) SELECT gen_random_uuid(), 'DutyShift', id, now() FROM "DutyShift";
