@@ -6,11 +6,11 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { MoreFields } from "@/components/ui/more-fields"
 import { Provisional } from "@/components/ui/provisional"
-import { DayField } from "@/components/ui/when-field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { ZonedTimeField } from "@/components/ui/zoned-time-field"
 import { leadDeadline, leadYears } from "@/lib/core/events/rules/lead-time"
 import { bareTime, formTime } from "@/lib/kernel/clock-change"
-import { dayOf } from "@/lib/kernel/zoned"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { leadTimeOf, MOST_LEAD, type SpokenLead, spokenLead } from "@/lib/session/tasks/rules/lead"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
@@ -28,6 +28,7 @@ export type TypedDeadline = {
   repetition?: string
   day?: string
   time?: string
+  startTime?: string
   amount?: number
 }
 
@@ -57,6 +58,7 @@ export function DeadlineFields({
   const due = given.dueAt ? new Date(given.dueAt) : null
   const [day, setDay] = useState(due ? dayOf(due, zone) : "")
   const [time, setTime] = useState(due ? formTime(due, zone) : USUAL_DUE_TIME)
+  const [startTime, setStartTime] = useState(given.startsAt ? timeOf(new Date(given.startsAt), zone) : "")
   const offered = meetings.filter(({ id, cancelled }) => !cancelled || id === given.meetingId)
   return (
     <>
@@ -105,6 +107,7 @@ export function DeadlineFields({
             onChange={({ target }) => setAmount(target.value)}
           />
         )}
+        <TimeField name="startTime" label={t("fields.startTime")} value={startTime} onChange={setStartTime} />
       </FieldGroup>
       <MoreFields>
         <FieldGroup least={230}>

@@ -89,7 +89,8 @@ export function QuickAdd({ scene, primary }: { scene: Scene; primary?: boolean }
       return id === task.ownerId ? person.name : [person.name, person.unit, person.post].filter(Boolean).join(" · ")
     },
     meeting: (id) => meetings.find((meeting) => meeting.id === id)?.title ?? t("wholeEvent"),
-    due: (dueAt) => dueText({ dueAt }, zone, locale) || t("noDue"),
+    due: (dueAt) =>
+      dueText({ dueAt, startsAt: dueAt === task.dueAt ? task.startsAt : null }, zone, locale) || t("noDue"),
   }
   const submit = (event: FormEvent) => {
     event.preventDefault()

@@ -8,13 +8,14 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { MoreFields } from "@/components/ui/more-fields"
 import { TickGroups } from "@/components/ui/tick-groups"
-import { isDayAndTime } from "@/lib/core/events/rules/lead-time"
+import { isDayAndTime, leadDeadline } from "@/lib/core/events/rules/lead-time"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { resolveLocalTime } from "@/lib/kernel/clock-change"
 import type { Editing } from "@/lib/kernel/editing"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { refuse } from "@/lib/kernel/outcome"
 import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
-import { blankTask } from "@/lib/session/tasks/rules/task"
+import { blankTask, startBefore } from "@/lib/session/tasks/rules/task"
 import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
 import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
 import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
@@ -58,7 +59,7 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
   const save = async (
-    { counting, day = "", time, repetition = "", amount = 0, ...typed }: Typed,
+    { counting, day = "", time, startTime, repetition = "", amount = 0, ...typed }: Typed,
     editing?: Editing,
   ) => {
     const due = day ? resolveLocalTime(day, (time || USUAL_DUE_TIME) + repetition, zone) : null
@@ -67,11 +68,16 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
     // A day with a time is shown as its date, and stays relative unless that is edited.
     const dated = isDayAndTime(given) && dueAt === given.dueAt ? undefined : { leadDays: null, leadMinutes: null }
     const lead = counting === "date" ? dated : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
+    const counted = lead && leadDeadline({ ...typed, ...lead, meetingId: typed.meetingId || null }, scene.leadGround)
+    const end = counted ?? (dueAt ? new Date(dueAt) : null)
+    const start = startTime && end ? startBefore(end, startTime, zone) : null
+    if (startTime && !start) return refuse({ code: "task_start_not_before_deadline" })
     const input = {
       ...typed,
       ...lead,
       priority: Number(typed.priority),
-      dueAt,
+      startsAt: start?.toISOString() ?? null,
+      dueAt: start && end ? end.toISOString() : dueAt,
     }
     return task
       ? actions.update({ ...input, taskId: task.id, revision: task.revision }, editing)

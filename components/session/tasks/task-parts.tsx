@@ -24,7 +24,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
         {t("overdue")}
       </Badge>
     )
-  if (!task.isMoot && isUnaccepted(task, midnightOf(now, zone), task.assembly))
+  if (!task.isMoot && isUnaccepted(task, midnightOf(now, zone)))
     return (
       <Badge tone="amber" mark>
         {t("unaccepted")}
@@ -32,7 +32,7 @@ export function TaskBadge({ task, zone, now }: { task: TaskDto; zone: Zone; now:
     )
   return (
     <Badge mark tone={task.status === "DONE" ? "pine" : task.status === "ACCEPTED" ? "blue" : "neutral"}>
-      {t(statusKey(task.status, task.assembly))}
+      {t(statusKey(task))}
     </Badge>
   )
 }

@@ -16,7 +16,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayLabel, dayOf, shortDay, type Zone } from "@/lib/kernel/zoned"
 import { criticalPath } from "@/lib/session/tasks/rules/dependencies"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, statusKey, tasksNeedAccepting, taskWeight } from "@/lib/session/tasks/rules/task"
+import { dueText, taskWeight } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { TASK_STATUSES } from "@/lib/session/tasks/schema/choices"
 import { WorkList } from "./task-parts"
@@ -48,18 +48,17 @@ function OpenTask({ task, scene, onEdit }: Omit<TaskViewProps, "shown"> & { task
 }
 
 /** One column for each state. A task moves on by its buttons. */
-export function StatusBoard({ scene: { assembly, zone, now, actions }, shown }: TaskViewProps) {
+export function StatusBoard({ scene: { zone, now, actions }, shown }: TaskViewProps) {
   const t = useTranslations("tasks")
   const [most, setMost] = useState(CARDS)
   return (
     <div className="grid gap-3 p-3 lg:grid-cols-3">
       {TASK_STATUSES.map((status) => {
         const own = shown.filter((task) => task.status === status)
-        if (status === "ACCEPTED" && own.length === 0 && !tasksNeedAccepting(assembly)) return null
         return (
           <div key={status} className="min-w-0 rounded-md border border-line">
             <h3 className="m-0 bg-paper-2 px-4 py-1 font-semibold text-[15px]">
-              {t(statusKey(status, assembly))} {own.length}
+              {t(`statuses.${status}`)} {own.length}
             </h3>
             <WorkList tasks={own.slice(0, most)} zone={zone} now={now} actions={actions} />
             {own.length > most ? (

@@ -26,8 +26,8 @@ import { midnightOf } from "@/lib/kernel/zoned"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
 import { dueOf } from "./rules/order"
 import { type OwnersPart, ownerNameIn } from "./rules/owner-name"
-import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS, taskAssembly } from "./rules/task"
-import type { TaskRecord } from "./schema"
+import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
+import type { CheckedTask, TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
 
@@ -64,9 +64,9 @@ type Part = PlanPart &
   EventPart &
   NowPart &
   EndedPart &
-  OwnersPart & { readonly work: readonly TaskRecord[] }
+  OwnersPart & { readonly work: readonly CheckedTask[] }
 /** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
-type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
+type Open = { readonly task: CheckedTask; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
 
 const openIn = oncePer(({ plan, work, closedIds = [], endedIds = closedIds }: Part): Open[] => {
   const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
@@ -203,7 +203,7 @@ const ofOwnerAndDeadline: DetailChecks<Part> = {
     ...amber,
     find: tasksThat(({ now, event }) => {
       const today = midnightOf(fromMinutes(now), event.zone)
-      return ({ task }) => isUnaccepted(task, today, taskAssembly(event))
+      return ({ task }) => isUnaccepted(task, today)
     }),
   },
 }

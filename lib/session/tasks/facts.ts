@@ -4,13 +4,17 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { Rows } from "@/lib/kernel/tables/table"
 import { soonestFirst } from "./rules/order"
 import type { OwnersPart } from "./rules/owner-name"
-import type { TaskRecord } from "./schema"
+import type { CheckedTask } from "./schema"
 import type { taskTables } from "./tables"
 
 type Source = Rows<typeof taskTables> & Rows<typeof peopleTables>
 const reads = {
-  Task: "all",
-  TaskHelper: "all",
+  Task: [
+    ...(["id", "kind", "title", "standard", "meetingId", "area", "stage", "proof", "priority", "position"] as const),
+    ...(["ownerId", "backupId", "leaderId", "afterIds", "status", "result", "needsAccepting"] as const),
+    ...(["startsAt", "dueAt", "leadDays", "leadMinutes", "assignedAt", "acceptedAt", "doneAt"] as const),
+  ],
+  TaskHelper: ["taskId", "participationId"],
   Participation: ["id", "personId", "tasksOnly"],
   Person: ["id", "name"],
 } as const satisfies Reads<Source>
@@ -24,11 +28,12 @@ function facts({
   TaskHelper,
   Participation,
   Person,
-}: RowsRead<Source, typeof reads>): Record<"tasks" | "work", readonly TaskRecord[]> & OwnersPart {
+}: RowsRead<Source, typeof reads>): Record<"tasks" | "work", readonly CheckedTask[]> & OwnersPart {
   const helpers = groupedBy(TaskHelper, ({ taskId }) => taskId)
   const work = soonestFirst(
     Task.map((task) => ({
       ...task,
+      startsAt: inUtc(task.startsAt),
       dueAt: inUtc(task.dueAt),
       assignedAt: inUtc(task.assignedAt),
       acceptedAt: inUtc(task.acceptedAt),

@@ -4,12 +4,15 @@ import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { taskChecks, workChecks } from "./checks"
 import { taskFacts } from "./facts"
 import { taskFaults } from "./rules/dependencies"
+import { withAnnouncementColumns, withMarks } from "./rules/in-file"
 import { taskTables } from "./tables"
 
 export const tasks = {
   name: "tasks",
   tables: taskTables,
   faultsInFile: taskFaults,
+  fromFile: withAnnouncementColumns,
+  toFile: withMarks,
   checks: [taskChecks, workChecks],
   facts: taskFacts,
   checkOrder: 80,
@@ -20,10 +23,11 @@ export const tasks = {
     { kinds: ["moved"], answeredBy: ["deadlines"] },
     { kinds: [...AWAY, "removed"], namedBy: ["task_owner_away", "task_unassigned", "task_without_backup"] },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
+    { kinds: GONE, tables: "LastReminder", followedBy: "lib/session/tasks/store/daily-reminder.ts" },
     { kinds: ["moved", "lengthened"], tables: "Task", followedBy: "lib/core/meetings/store/keep-distance.ts" },
     { kinds: ["cancelled"], followedBy: "lib/session/tasks/rules/task.ts" },
     { kinds: DAYS, followedBy: "lib/core/events/store/lead-times.ts" },
-    { kinds: ["relocated", "roomLost"], namedBy: ["task_owner_busy"] },
+    { kinds: ["relocated", "roomLost"], tables: "Task", namedBy: ["task_owner_busy"] },
     { kinds: ["agendaChanged", ...OF_FLEET], notConcerned: "A task names no item of an agenda, and no car." },
   ],
 } satisfies Noun

@@ -42,6 +42,8 @@ const details = z.object({
   leaderId: someId,
   /** 前置任务. */
   afterIds: z.array(idInput).max(50),
+  /** Work that takes a span of time begins here, and ends at its deadline. */
+  startsAt: instant,
   /** Its place among tasks that are due at the same time. */
   position: z.number().int().min(0).max(1e6),
 })
@@ -62,6 +64,7 @@ export const taskRecord = z.object({
   kind: z.enum(TASK_KINDS),
   leadDays,
   leadMinutes: leadMinutes.default(null),
+  startsAt: instant.default(null),
   status: z.enum(TASK_STATUSES),
   result: z.string(),
   assignedAt: instant,
@@ -69,6 +72,7 @@ export const taskRecord = z.object({
   doneAt: instant,
 })
 export type TaskRecord = z.output<typeof taskRecord>
+export type CheckedTask = TaskRecord & { readonly needsAccepting: boolean }
 
 /** With a lead time the deadline is counted, whatever `dueAt` says. */
 const taskFields = { ...basics.shape, ...details.extend({ leadDays, leadMinutes }).partial().shape }
@@ -163,6 +167,7 @@ export type TaskDto = TaskRecord & {
   helpers: readonly { id: string; name: string }[]
   files: readonly { id: string; name: string }[]
   doneBy: string
+  needsAccepting: boolean
   revision: number
   /** Unfinished, but nobody has to do it: see `loadIdleTasks`. */
   isMoot?: boolean

@@ -6,12 +6,16 @@ import {
   cascading,
   choice,
   code,
+  day,
   flag,
   id,
   inEvent,
+  instant,
   instantOf,
+  moment,
   named,
   of,
+  once,
   perhaps,
   personal,
   prose,
@@ -19,8 +23,12 @@ import {
 } from "@/lib/kernel/tables/columns"
 import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
 import { taskRecord } from "./schema"
+import { announcement } from "./schema/announcement"
 
 const task = taskRecord.shape
+const sentAt = thisTimeOnly(moment)
+/** The id of a row that may be gone, or null. */
+const formerly = (table: string) => thisTimeOnly({ ...perhaps(table), loose: true })
 const leads = {
   ownerId: perhaps("Participation"),
   backupId: perhaps("Participation"),
@@ -35,6 +43,7 @@ export const taskTables = {
       standard: prose(task.standard),
       meetingId: cascading(perhaps("Meeting")),
       ...leads,
+      startsAt: instantOf(task.startsAt),
       dueAt: instantOf(task.dueAt),
       priority: code(task.priority),
       area: code(task.area),
@@ -51,21 +60,46 @@ export const taskTables = {
       acceptedAt: thisTimeOnly(instantOf(task.acceptedAt)),
       doneAt: thisTimeOnly(instantOf(task.doneAt)),
       doneBy: thisTimeOnly(personal()),
-      told: thisTimeOnly(code(z.record(z.string(), z.number()).default({}))),
+      needsAccepting: code(z.boolean().default(true)),
+      announcedToId: formerly("Participation"),
+      announcedAssignedAt: sentAt,
+      announcedAt: sentAt,
+      announcedStartsAt: sentAt,
+      announcedDueAt: sentAt,
+      announcedCalledOff: thisTimeOnly(flag),
+      announcedMeetingId: formerly("Meeting"),
+      announcedMeetingStart: sentAt,
+      announcedRoomId: formerly("Room"),
+      announcedFirstDay: thisTimeOnly(day(announcement.shape.announcedFirstDay)),
+      dueSoonRemindedAt: sentAt,
+      unacceptedRemindedAt: sentAt,
+      overdueRemindedAt: sentAt,
+      escalatedToId: formerly("Participation"),
+      unacceptedEscalatedAt: sentAt,
+      overdueEscalatedAt: sentAt,
+      formerRoomId: formerly("Room"),
+      formerDoneAt: sentAt,
+      movedAfterFinishAt: sentAt,
       oneOff: flag,
     },
     {
       internal: "createdAt revision",
+      onlyInFile: { told: z.record(z.string(), z.number()).default({}) },
       staysBehind: ({ oneOff }) => oneOff,
-      nextTime: ({ ownerId }, { now }) => ({ status: "OPEN" as const, assignedAt: ownerId && now.toISOString() }),
+      nextTime: ({ ownerId }, { now }) => ({
+        status: "OPEN" as const,
+        needsAccepting: true,
+        assignedAt: ownerId && now.toISOString(),
+      }),
     },
   ),
   TaskHelper: planTable(
-    { taskId: of("Task"), participationId: of("Participation") },
+    { taskId: of("Task"), participationId: of("Participation"), announcedAt: sentAt },
     { key: ["taskId", "participationId"] },
   ),
   TaskFile: recordTable({ id, taskId: of("Task"), name: prose(named), bytes: code(binary) }, { internal: "sender" }),
   AreaLead: planTable({ eventId: of("Event"), area: choice(WORK_AREAS), ...leads }, { key: ["eventId", "area"] }),
+  LastReminder: localTable({ personId: once("Person"), at: instant }, { belongsTo: "office", key: ["personId"] }),
   TaskTemplate: localTable(
     { name: prose(), rows: prose(), keptColumns: personal(z.array(keptColumns)) },
     { belongsTo: "office", key: ["name"] },

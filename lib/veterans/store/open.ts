@@ -7,6 +7,7 @@ import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { ANNOUNCEMENT_COLUMNS } from "@/lib/session/tasks/schema/announcement"
 import { veteranOf } from "../queries/roll"
 import { type RoundPageData, roundPageData } from "../queries/round"
 import { isAway } from "../rules/way"
@@ -46,7 +47,14 @@ export const VETERAN_STEPS: StepRules = {
   ],
   except: ["HealthRemark", "HealthReader"],
   // Whoever has become staff for one task may own others by now.
-  spared: { RoundStop: ["asked"], RoundTeam: ["printed"], Task: ["told"], Participation: ["category"] },
+  spared: {
+    RoundStop: ["asked"],
+    RoundTeam: ["printed"],
+    // Steps of releases up to 0.6 have `told`.
+    Task: [...ANNOUNCEMENT_COLUMNS, "told"],
+    TaskHelper: ["announcedAt"],
+    Participation: ["category"],
+  },
 }
 
 /** Locks the roll's body. Refuses no_such_roll, also when the actor does not keep it. */

@@ -52,6 +52,8 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
     "HandMessage.words": `words - 'isDerived' - 'fullText' - CASE WHEN words->'body' IS NULL THEN 'topic' ELSE '' END`,
     "OutboxMessage.payload": "payload - 'derived'",
   },
+  // The marks have become columns, which tests/store/session/tasks/upgrade.test.ts compares.
+  "0132": { "Task.told": null },
 }
 
 /** What the migrations after a back-up's schema have changed. Of two entries for one column the earlier counts, so it undoes both. */

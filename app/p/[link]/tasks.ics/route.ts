@@ -6,7 +6,7 @@ import { route } from "@/lib/platform/route"
 import { loadShiftEntries } from "@/lib/session/shifts/queries/own"
 import { loadTaskCalendar } from "@/lib/session/tasks/queries/own-sheet"
 
-/** A task stands in the calendar for so many minutes before its deadline. */
+/** A task without a start stands in the calendar for so many minutes before its deadline. */
 const MINUTES = 15
 
 /** Somebody's shifts, and the deadlines of what they own or help with, as a calendar. Finished tasks leave it; those of a cancelled meeting are cancelled. */
@@ -19,7 +19,8 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
   const entries = tasks.flatMap((task): IcsEntry[] => {
     if (!task.dueAt || task.status === "DONE" || task.backupId === participationId) return []
     const end = new Date(task.dueAt)
-    const times = { start: new Date(end.getTime() - MINUTES * 60_000), end, stamp: clock.now(), alarmMinutes: MINUTES }
+    const start = new Date(task.startsAt ?? end.getTime() - MINUTES * 60_000)
+    const times = { start, end, stamp: clock.now(), alarmMinutes: MINUTES }
     return [
       {
         ...times,

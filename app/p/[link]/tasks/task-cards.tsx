@@ -82,7 +82,9 @@ function TaskCard({ task, cards, link, words, zone, problems }: CardProps): Reac
       </h2>
       <p className="mt-0 mb-2 text-[0.9em] text-ink-2">
         {[
-          task.dueAt && t("mine.due", { due: dueText(task, zone, locale) }),
+          task.startsAt
+            ? dueText(task, zone, locale)
+            : task.dueAt && t("mine.due", { due: dueText(task, zone, locale) }),
           task.meetingTitle,
           task.meetingStart && t("mine.starts", { start: dayAndTime(task.meetingStart, zone, locale) }),
           task.room,
@@ -117,7 +119,7 @@ function TaskCard({ task, cards, link, words, zone, problems }: CardProps): Reac
 export async function loadTaskItems(eventId: string, tasks: readonly SheetTask[], sheet: Sheet): Promise<SheetItem[]> {
   const cards = await loadCardLists(eventId, tasks)
   return tasks.map((task) => ({
-    at: minutesOrNull(task.dueAt),
+    at: minutesOrNull(task.startsAt ?? task.dueAt),
     node: <TaskCard key={task.id} task={task} cards={cards.get(task.id)} {...sheet} />,
   }))
 }

@@ -20,7 +20,7 @@ export type AssemblyTraits = {
   readonly hasShortMenu: boolean
   /** Sessions are expected within working days and office hours, also during the event. */
   readonly keepsOfficeHours: boolean
-  /** A secretariat prepares it: owners accept their tasks and report results, and every plenary needs the key tasks. */
+  /** A secretariat prepares it: owners report results, and every plenary needs the key tasks. */
   readonly hasSecretariat: boolean
   /** A session without assigned attendees is open to all. */
   readonly hasOpenSessions: boolean

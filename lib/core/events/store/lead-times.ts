@@ -20,14 +20,15 @@ export async function recountLeadTimes(
   await storeDeadlines(tx, movedDeadlines(tasks, earlier, await leadContextOf(event, tx, now)))
 }
 
-/** Gives these tasks their new deadlines, in one statement. */
+/** Gives these tasks their new deadlines, in one statement. A start keeps its distance. */
 export async function storeDeadlines(
   tx: Tx,
   moved: readonly { readonly id: string; readonly dueAt: Date }[],
 ): Promise<void> {
   if (moved.length === 0) return
   await tx.$executeRaw`
-    UPDATE "Task" SET "dueAt" = due.at, revision = revision + 1
+    UPDATE "Task" SET "dueAt" = due.at, "startsAt" = due.at - extract(epoch FROM "dueAt" - "startsAt") * interval '1 second',
+      revision = revision + 1
     FROM unnest(${moved.map(({ id }) => id)}::text[], ${moved.map(({ dueAt }) => dueAt.toISOString())}::timestamptz[]) AS due (id, at)
     WHERE "Task".id = due.id`
 }

@@ -2,26 +2,52 @@ import { closedOf } from "@/lib/core/events/queries/closed"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 import type { FactSource } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { presentAnnouncement, type TaskState } from "../rules/announced"
 import { type Occasion, publishedDeadlines, publishedOccasion } from "../rules/as-published"
-import { type TaskState, taskNews } from "../rules/reminders"
-import { hasLapsed, isCalledOff } from "../rules/task"
+import { taskNews } from "../rules/news"
+import { keyOfOccasion } from "../rules/occasion"
+import { hasLapsed, isCalledOff, movedTimes } from "../rules/task"
+import { ANNOUNCEMENT_COLUMNS, announcement } from "../schema/announcement"
+import { loadIdleTasks } from "./idle"
 import { taskRecords } from "./tasks"
 
-type Row = Pick<TaskState, "id" | "marks" | "ownerName"> &
+type Place = { venueName: string; name: string } | null
+type Row = Pick<TaskState, "id" | "ownerName" | "announcedHelperIds"> &
   Omit<Occasion, "room"> & {
+    announced: unknown
     oneOff: boolean
-    place: { venueName: string; name: string } | null
+    place: Place
+    announcedPlace: Place
+    /** Whether a notice has gone out for the meeting, or for the plan. */
+    hasNotice: boolean
     /** Whether the event has a published version that the draft has left behind. */
     isAhead: boolean
   }
 
-const keyOfOccasion = ({ meetingId, start, roomId, firstDay }: Occasion): string =>
-  meetingId === null
-    ? `event ${firstDay}`
-    : [meetingId, start && Math.round(start.getTime() / 1000), roomId].filter((part) => part !== null).join(" ")
+const ANNOUNCED = Prisma.raw(ANNOUNCEMENT_COLUMNS.map((name) => `'${name}', task."${name}"`).join(", "))
+const placeOf = (roomId: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  SELECT jsonb_build_object('venueName', venue.name, 'name', room.name)
+  FROM "Room" room JOIN "Venue" venue ON venue.id = room."venueId" WHERE room.id = ${roomId}`
+
+const loadRows = (tx: Tx, eventId: string, ids: readonly string[]): Promise<Row[]> => tx.$queryRaw`
+  SELECT task.id, json_build_object(${ANNOUNCED}) AS announced, task."oneOff", coalesce(person.name, '') AS "ownerName",
+    ARRAY(SELECT "participationId" FROM "TaskHelper" WHERE "taskId" = task.id AND "announcedAt" IS NOT NULL) AS "announcedHelperIds",
+    m.id AS "meetingId", m.title, m."cancelledAt" IS NOT NULL AS cancelled, m."startsAt" AS start, m."roomId",
+    e."startsOn" AS "firstDay",
+    (${placeOf(Prisma.sql`m."roomId"`)}) AS place, (${placeOf(Prisma.sql`task."announcedRoomId"`)}) AS "announcedPlace",
+    task.kind = 'NOTICE' AND EXISTS (
+      SELECT FROM "Notice" WHERE "eventId" = e.id AND ("meetingId" = m.id OR "versionId" IS NOT NULL)) AS "hasNotice",
+    coalesce((SELECT v."draftRevision" FROM "PlanVersion" v WHERE v."eventId" = ${eventId} AND v.status = 'PUBLISHED'
+      ORDER BY v.number DESC LIMIT 1) <> e."draftRevision", false) AS "isAhead"
+  FROM "Task" task JOIN "Event" e ON e.id = task."eventId"
+    LEFT JOIN "Meeting" m ON m.id = coalesce(task."meetingId",
+      (SELECT id FROM "Meeting" WHERE "eventId" = e.id AND e.kind = 'meeting' AND "cancelledAt" IS NULL LIMIT 1))
+    LEFT JOIN "Participation" place ON place.id = task."ownerId" LEFT JOIN "Person" person ON person.id = place."personId"
+  WHERE task.id = ANY(${ids})`
 
 /**
  * These tasks of an event, or all, by id and soonest first, as their owners may hear of them: with the published title, time and
@@ -35,18 +61,11 @@ export async function loadTaskStates(
   const states = new Map<string, TaskState>()
   const tasks = await taskRecords(eventId, tx, ids)
   if (tasks.length === 0) return states
-  const rows = await tx.$queryRaw<Row[]>`
-    SELECT task.id, task.told AS marks, task."oneOff", coalesce(person.name, '') AS "ownerName",
-      m.id AS "meetingId", m.title, m."cancelledAt" IS NOT NULL AS cancelled, m."startsAt" AS start, m."roomId", e."startsOn" AS "firstDay",
-      (SELECT jsonb_build_object('venueName', venue.name, 'name', room.name)
-        FROM "Room" room JOIN "Venue" venue ON venue.id = room."venueId" WHERE room.id = m."roomId") AS place,
-      coalesce((SELECT v."draftRevision" FROM "PlanVersion" v WHERE v."eventId" = ${eventId} AND v.status = 'PUBLISHED'
-        ORDER BY v.number DESC LIMIT 1) <> e."draftRevision", false) AS "isAhead"
-    FROM "Task" task JOIN "Event" e ON e.id = task."eventId"
-      LEFT JOIN "Meeting" m ON m.id = coalesce(task."meetingId",
-        (SELECT id FROM "Meeting" WHERE "eventId" = e.id AND e.kind = 'meeting' AND "cancelledAt" IS NULL LIMIT 1))
-      LEFT JOIN "Participation" place ON place.id = task."ownerId" LEFT JOIN "Person" person ON person.id = place."personId"
-    WHERE task.id = ANY(${tasks.map(({ id }) => id)})`
+  const rows = await loadRows(
+    tx,
+    eventId,
+    tasks.map(({ id }) => id),
+  )
   const rowOf = new Map(rows.map((row) => [row.id, row]))
   const { closedIds } = await closedOf(eventId, tx)
   const plan = rows[0]?.isAhead ? (await latestPublished(tx, eventId))?.snapshot : undefined
@@ -61,8 +80,11 @@ export async function loadTaskStates(
     const purpose = eventId === OFFICE_ID ? task.standard : occasion.title
     states.set(task.id, {
       ...task,
-      dueAt: deadlines?.get(task.id) ?? task.dueAt,
-      marks: row.marks,
+      ...movedTimes(task, deadlines?.get(task.id) ?? task.dueAt),
+      announced: presentAnnouncement(task, announcement.parse(row.announced)),
+      announcedRoom: row.announcedPlace ? roomTitle(row.announcedPlace) : "",
+      announcedHelperIds: row.announcedHelperIds,
+      isNoticeOut: row.hasNotice && (plan?.meetings.some(({ id }) => id === row.meetingId) ?? true),
       ownerName: row.ownerName,
       label: purpose && !task.title.includes(purpose) ? `${task.title} · ${purpose}` : task.title,
       occasion: keyOfOccasion(occasion),
@@ -78,11 +100,24 @@ export async function loadTaskStates(
   return states
 }
 
+/** `loadTaskStates`, which also says whether a task `isIdle` at present. Callers check permissions. */
+export async function loadTaskStatesAt(
+  tx: Tx,
+  eventId: string,
+  now: Date,
+  ids?: readonly string[],
+): Promise<Map<string, TaskState>> {
+  const states = await loadTaskStates(tx, eventId, ids)
+  if (states.size === 0) return states
+  const { moot, deferred } = await loadIdleTasks([eventId], now, tx)
+  return new Map(Array.from(states, ([id, task]) => [id, { ...task, isIdle: moot.has(id) || deferred.has(id) }]))
+}
+
 export const factSource: FactSource = {
   noun: "tasks",
   async compare({ tx, event, now }, heard) {
     const ids = [...heard.values()].flatMap((values) => [...values.keys()])
-    const tasks = await loadTaskStates(tx, event.id, ids)
+    const tasks = await loadTaskStatesAt(tx, event.id, now, ids)
     return new Map(
       Array.from(heard, ([id, values]) => [
         id,

@@ -3,7 +3,8 @@ import { closedOf } from "@/lib/core/events/queries/closed"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { senderAddress } from "@/lib/platform/mail"
-import { hasNewDeadline, type TaskState } from "../rules/reminders"
+import type { TaskState } from "../rules/announced"
+import { hasNewDeadline } from "../rules/news"
 import { mayTakeBack, worksOn } from "../rules/task"
 import type { TaskDto } from "../schema"
 import { loadTaskStates } from "./fact-source"
@@ -33,7 +34,8 @@ export async function loadOwnSheet({ eventId, participationId, name }: DelegateA
       const heard = facts.filter(({ key }) => key === task.id).map(({ value }) => value)
       return {
         ...task,
-        dueAt: state ? state.dueAt : task.dueAt,
+        startsAt: (state ?? task).startsAt,
+        dueAt: (state ?? task).dueAt,
         meetingTitle: task.meetingTitle && (state?.meetingTitle ?? task.meetingTitle),
         meetingStart: state?.meetingStart ?? null,
         room: state?.room ?? "",

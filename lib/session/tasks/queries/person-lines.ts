@@ -6,6 +6,7 @@ import { inMinutes } from "@/lib/platform/sql-minutes"
 const tasks = z.array(
   z.object({
     title: z.string(),
+    start: z.number().nullable(),
     due: z.number().nullable(),
     urgent: z.boolean(),
     freed: z.boolean(),
@@ -18,32 +19,36 @@ const PRESSING = 60
 
 /**
  * The person's most pressing task: an urgent one that is due about now, then one that waited for the end of a meeting that is
- * closed (`freed`), then the earliest. In a published event it has the deadline that was announced (see `deadlineMark`), because the
+ * closed (`freed`), then the earliest. In a published event it has the deadline that was announced, because the
  * stored one follows the draft.
  */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
-  SELECT task.title, ${inMinutes(Prisma.sql`deadline.at`)} AS due, count(*) OVER ()::int AS count,
+  SELECT task.title, ${inMinutes(Prisma.sql`deadline.at`)} AS due, ${inMinutes(Prisma.sql`deadline.start`)} AS start,
+    count(*) OVER ()::int AS count,
     coalesce(task.priority = 1 AND abs(extract(epoch FROM deadline.at - ${now}::timestamptz)) <= ${PRESSING * 60}::int, false) AS urgent,
     coalesce(task.stage = 'after' AND state.phase = 'closed', false) AS freed
   FROM "Task" task LEFT JOIN "Meeting" meeting ON meeting.id = task."meetingId"
   LEFT JOIN "MeetingState" state ON state."meetingId" = task."meetingId"
-  LEFT JOIN LATERAL (
-    SELECT split_part(key, ' ', 4) AS due FROM jsonb_each(task.told) WHERE key LIKE 'due ' || place.id || ' %'
-      AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = task."eventId" AND status = 'PUBLISHED')
-    ORDER BY value DESC LIMIT 1) announced ON true
   CROSS JOIN LATERAL (
-    SELECT CASE WHEN announced.due ~ '^[0-9]' THEN announced.due::timestamptz ELSE task."dueAt" END AS at) deadline
-  WHERE task."ownerId" = place.id AND task.status <> 'DONE' AND coalesce(announced.due <> 'off', meeting."cancelledAt" IS NULL)
+    SELECT task."announcedToId" = place.id AND task."announcedAt" IS NOT NULL
+      AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = task."eventId" AND status = 'PUBLISHED') AS counts) announced
+  CROSS JOIN LATERAL (
+    SELECT CASE WHEN announced.counts THEN coalesce(task."announcedDueAt", task."dueAt") ELSE task."dueAt" END AS at,
+      CASE WHEN announced.counts THEN task."announcedStartsAt" ELSE task."startsAt" END AS start) deadline
+  WHERE task."ownerId" = place.id AND task.status <> 'DONE'
+    AND CASE WHEN announced.counts THEN NOT task."announcedCalledOff" ELSE meeting."cancelledAt" IS NULL END
     AND (task.stage = 'after' OR state.phase IS DISTINCT FROM 'closed')
-  ORDER BY urgent DESC, freed DESC, deadline.at, task.position, task.id LIMIT 1`
+  ORDER BY urgent DESC, freed DESC, coalesce(deadline.start, deadline.at), task.position, task.id LIMIT 1`
 
 export const lines: PersonLines["lines"] = (found, { now }) =>
-  tasks.parse(found).map(({ title, due, urgent, freed, count }): PersonLine => {
+  tasks.parse(found).map(({ title, start, due, urgent, freed, count }): PersonLine => {
     const late = due !== null && due < now
     const why = late ? "late" : freed ? "freed" : "open"
-    const values = { title, why, more: count - 1, dated: String(due !== null), due: { dayAndTime: due ?? now } }
+    const span = start !== null && due !== null ? { from: start, to: due } : null
+    const dated = span ? "span" : String(due !== null)
+    const values = { title, why, more: count - 1, dated, due: span ?? { dayAndTime: due ?? now } }
     return {
-      at: freed ? Math.min(now, due ?? now) : due,
+      at: freed ? Math.min(now, due ?? now) : (start ?? due),
       section: "toDo",
       urgency: urgent ? "now" : late ? "late" : "planned",
       sentence: { key: "personLines.task", values },

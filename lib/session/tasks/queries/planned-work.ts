@@ -9,7 +9,6 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "../policy"
 import { ATTENTION_REASONS, dueSoonLimit, findAttentionReason } from "../rules/attention"
 import { loadIdleTasks } from "./idle"
-import { loadTaskAssembly } from "./staff"
 import { STILL_TO_DO, taskRecords } from "./tasks"
 
 /** A row names so many tasks, and counts the rest. */
@@ -21,8 +20,8 @@ async function loadRows(
   { id: eventId, zone }: CurrentEvent,
   ids: readonly string[],
 ): Promise<WaitingItem[]> {
-  const [records, assembly] = await Promise.all([taskRecords(eventId, db(), ids), loadTaskAssembly(eventId)])
-  const byReason = groupedBy(records, (task) => findAttentionReason({ ...task, assembly }, now, zone))
+  const records = await taskRecords(eventId, db(), ids)
+  const byReason = groupedBy(records, (task) => findAttentionReason(task, now, zone))
   byReason.delete(null)
   if (byReason.size === 0) return []
   const places = await db().participation.findMany({
@@ -72,7 +71,7 @@ export const plannedWork: Waiting = async (input) => {
       OR: [
         { dueAt: { lt: now } },
         { ownerId: null, dueAt: { lte: latest(dueSoonLimit) } },
-        { status: "OPEN", assignedAt: { lt: latest(midnightOf) } },
+        { status: "OPEN", needsAccepting: true, assignedAt: { lt: latest(midnightOf) } },
       ],
     },
     select: { id: true, eventId: true },

@@ -24,7 +24,7 @@ export const STILL_TO_DO = {
   meeting: { isNot: { cancelledAt: { not: null } } },
 } satisfies Prisma.TaskWhereInput
 
-type StoredTask = TaskRecord & { revision: number; doneBy: string }
+type StoredTask = TaskRecord & { revision: number; doneBy: string; needsAccepting: boolean }
 
 /** All tasks of an event, soonest first. Read as one JSON value, which the client takes less time for than for thousands of rows. Callers check permissions. */
 export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonly string[]): Promise<StoredTask[]> {
@@ -32,7 +32,8 @@ export async function taskRecords(eventId: string, tx: Tx = db(), only?: readonl
   const [row] = await tx.$queryRaw<{ tasks: string }[]>`
     ${PREPARED} SELECT coalesce(json_agg(task ORDER BY "dueAt", position, priority, id), '[]')::text AS tasks FROM (
       SELECT id, "meetingId", kind, title, standard, area, stage, proof, "ownerId", "backupId", "leaderId", "afterIds", "leadDays",
-        "leadMinutes", priority, position, status, result, revision, "doneBy", ${Prisma.join(["dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
+        "leadMinutes", priority, position, status, result, revision, "doneBy", "needsAccepting",
+        ${Prisma.join(["startsAt", "dueAt", "assignedAt", "acceptedAt", "doneAt"].map(iso))},
         coalesce(helpers.ids, '{}') AS "helperIds"
       FROM "Task" LEFT JOIN (
         SELECT "taskId", array_agg("participationId" ORDER BY "participationId") AS ids

@@ -5,11 +5,9 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "../policy"
 import { dueSoonLimit } from "../rules/attention"
-import { tasksNeedAccepting } from "../rules/task"
 import { acceptOwnTasks } from "../store/work"
 import { loadIdleTasks } from "./idle"
 import { NAMED, plannedWork } from "./planned-work"
-import { loadTaskAssembly } from "./staff"
 import { STILL_TO_DO } from "./tasks"
 
 /** The user's own tasks that are due soon, and those that they have yet to accept. */
@@ -31,6 +29,7 @@ const ownWork: Waiting = async ({ actor, now, locale, zone, personId, events }) 
       title: true,
       standard: true,
       status: true,
+      needsAccepting: true,
       dueAt: true,
       event: { select: { shortTitle: true } },
     },
@@ -57,11 +56,9 @@ const ownWork: Waiting = async ({ actor, now, locale, zone, personId, events }) 
     return [{ ...row, code: "tasks_due", id: eventId, due: own[0]?.dueAt ?? null, sentence, detail }]
   })
   const assigned = groupedBy(
-    tasks.filter(({ status }) => status === "OPEN"),
+    tasks.filter(({ status, needsAccepting }) => status === "OPEN" && needsAccepting),
     ({ eventId }) => eventId,
   )
-  for (const eventId of assigned.keys())
-    if (!tasksNeedAccepting(await loadTaskAssembly(eventId))) assigned.delete(eventId)
   const toAccept = [...assigned].map(
     ([eventId, open]): WaitingItem => ({
       ...common,

@@ -106,6 +106,7 @@ export function tasksOfTemplate(
         ...blankTask(context.makeId(), item.kind),
         ...pick(item, ["area", "title", "standard", "proof", "priority"]),
         ...pick(deadline, ["stage", "leadDays", "leadMinutes", "dueAt"]),
+        startsAt: deadline.startsAt ?? null,
         meetingId,
         position,
       }

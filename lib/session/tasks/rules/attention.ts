@@ -1,6 +1,5 @@
-import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { daysLater, midnightOf, type Zone } from "@/lib/kernel/zoned"
-import type { TaskRecord } from "../schema"
+import type { CheckedTask } from "../schema"
 import { isOverdue } from "./key-tasks"
 import { isUnaccepted } from "./task"
 
@@ -15,12 +14,12 @@ export const dueSoonLimit = (now: Date, zone: Zone): Date => daysLater(now, DAYS
 
 /** The most pressing reason, so that no task is counted twice. */
 export function findAttentionReason(
-  task: TaskRecord & { readonly isMoot?: boolean; readonly assembly?: Assembly },
+  task: CheckedTask & { readonly isMoot?: boolean },
   now: Date,
   zone: Zone,
 ): AttentionReason | null {
   if (task.status === "DONE" || task.isMoot) return null
   if (isOverdue(task, now)) return "overdue"
   if (task.ownerId === null) return task.dueAt && new Date(task.dueAt) <= dueSoonLimit(now, zone) ? "unownedSoon" : null
-  return isUnaccepted(task, midnightOf(now, zone), task.assembly) ? "unconfirmed" : null
+  return isUnaccepted(task, midnightOf(now, zone)) ? "unconfirmed" : null
 }

@@ -1,4 +1,4 @@
-/** Something to tell about a task or a follow-up item. Its `mark` is kept with the work, so that nothing is said twice. */
+/** Something to tell about a piece of work. Its `mark` is kept with the work, so that nothing is said twice. */
 export type Reminder<Why extends string> = { readonly to: string; readonly why: Why; readonly mark: string }
 
 /** The marks of earlier reminders, with their times in milliseconds. */
@@ -6,6 +6,9 @@ export type ToldAt = Readonly<Record<string, number>>
 
 /** Milliseconds after the owner was reminded until their superior is told. */
 const ESCALATE = 2 * 3_600_000
+
+/** `remindedAt`: in milliseconds; NaN if the owner has not been reminded. */
+export const isTimeToEscalate = (remindedAt: number, now: Date): boolean => now.getTime() - remindedAt >= ESCALATE
 
 type Chase<Why extends string> = {
   /** What only the owner hears, such as that the deadline is near. */
@@ -16,7 +19,7 @@ type Chase<Why extends string> = {
 }
 
 /** The same lapse as the owner's superior hears it. */
-export const escalated = <Why extends string>({ why, mark }: Reminder<Why>, superior: string): Reminder<Why> => ({
+const escalated = <Why extends string>({ why, mark }: Reminder<Why>, superior: string): Reminder<Why> => ({
   to: superior,
   why,
   mark: `${mark} ${superior}`,
@@ -29,7 +32,7 @@ export function chase<Why extends string>(
   now: Date,
 ): Reminder<Why>[] {
   const upwards = lapses.flatMap(({ to, why, mark }) =>
-    superior && superior !== to && now.getTime() - (toldAt[mark] ?? now.getTime()) >= ESCALATE
+    superior && superior !== to && isTimeToEscalate(toldAt[mark] ?? Number.NaN, now)
       ? escalated({ to, why, mark }, superior)
       : [],
   )

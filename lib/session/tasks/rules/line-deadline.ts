@@ -88,12 +88,14 @@ const EARLIEST_USUAL_TIME = "08:00"
 export function preferDaytime(deadlines: readonly LineDeadline[], now: Date, zone: Zone): LineDeadline[] {
   const isDaytime = (due: Date): boolean =>
     timeOf(due, zone) >= EARLIEST_USUAL_TIME && timeOf(due, zone) <= USUAL_DUE_TIME
+  const writtenTime = ({ startsAt, dueAt }: LineDeadline): Date => new Date(startsAt ?? dueAt ?? now)
   const settledDays = deadlines
-    .flatMap(({ dueAt, time }) => (dueAt && time.phrase.from.time?.clock ? new Date(dueAt) : []))
-    .filter((due) => due >= now && isDaytime(due))
-    .map((due) => dayOf(due, zone))
+    .filter(({ dueAt, time }) => dueAt && new Date(dueAt) >= now && time.phrase.from.time?.clock)
+    .map(writtenTime)
+    .filter(isDaytime)
+    .map((at) => dayOf(at, zone))
   return deadlines.filter(
-    ({ dueAt }) => !dueAt || isDaytime(new Date(dueAt)) || !settledDays.includes(dayOf(new Date(dueAt), zone)),
+    (each) => !each.dueAt || isDaytime(writtenTime(each)) || !settledDays.includes(dayOf(writtenTime(each), zone)),
   )
 }
 

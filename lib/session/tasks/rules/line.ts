@@ -32,7 +32,10 @@ export type LineChoices = Partial<Record<LinePart, string>> & {
 }
 
 export type ReadLine = {
-  readonly task: Pick<TaskRecord, "title" | "meetingId" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area"> &
+  readonly task: Pick<
+    TaskRecord,
+    "title" | "meetingId" | "startsAt" | "dueAt" | "ownerId" | "helperIds" | "priority" | "area"
+  > &
     LeadTime
   /** What is written behind the name of a new owner. */
   readonly ownerContact?: OwnerContact
@@ -189,7 +192,6 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
   const due = deadlines.find((deadline) => deadline.dueAt === dueAt && (sure || dueAt !== null))
   const taken = (due ?? (sure ? deadlines[0] : undefined))?.time
   const cut = taken?.places ?? []
-  const uncut = line
   for (const { at, end } of [...cut].sort((a, b) => b.at - a.at)) line = line.slice(0, at) + CUT + line.slice(end)
 
   const choose: ChooseOwner = (ids) => settle("owner", ids)
@@ -216,8 +218,9 @@ function readParts(typed: string, context: Ground, chosen: LineChoices): ReadLin
     provisionalYears: due?.provisionalYears ?? [],
     dueSteps: due?.steps ?? [],
     task: {
-      title: taken ? titleWithSpan(title, taken, uncut) : title,
+      title: taken ? titleWithSpan(title, taken) : title,
       meetingId,
+      startsAt: due?.startsAt ?? null,
       dueAt,
       ...lead,
       stage: meeting ? stageAtMeeting(deadline, meeting) : lead.stage,

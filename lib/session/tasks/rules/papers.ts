@@ -41,7 +41,9 @@ function signedTable(title: string, tasks: readonly TaskDto[], { t, locale, zone
       task.helpers.map(({ name }) => name),
       locale,
     ),
-    isWorkbook || !task.dueAt ? dueText(task, zone, locale) : officialDateAndClock(new Date(task.dueAt), zone, locale),
+    isWorkbook || task.startsAt || !task.dueAt
+      ? dueText(task, zone, locale)
+      : officialDateAndClock(new Date(task.dueAt), zone, locale),
     "",
   ])
   return reportTable(

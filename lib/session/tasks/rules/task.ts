@@ -2,8 +2,9 @@ import { type Assembly, assemblyOf, traitsOf, usualEventType } from "@/lib/core/
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { dayAndTime, type Zone } from "@/lib/kernel/zoned"
-import type { AreaLeadRow, TaskKind, TaskRecord } from "../schema"
+import { dayAfter } from "@/lib/kernel/when/days"
+import { dayAndTime, dayOf, instantOf, periodLabel, type Zone } from "@/lib/kernel/zoned"
+import type { AreaLeadRow, TaskDto, TaskKind, TaskRecord } from "../schema"
 
 type People = Pick<TaskRecord, "ownerId" | "backupId" | "helperIds">
 
@@ -60,15 +61,12 @@ export const taskAssembly = (event: Pick<EventHead, "kind" | "settings">): Assem
 export const usualProof = (assembly?: Assembly): TaskRecord["proof"] =>
   traitsOf(assembly).hasSecretariat ? "words" : "tick"
 
-/** Only in a secretariat does an owner accept a task before doing it. */
-export const tasksNeedAccepting = (assembly?: Assembly): boolean => traitsOf(assembly).hasSecretariat
-
-/** The message key of a status. */
-export const statusKey = (
-  status: TaskRecord["status"],
-  assembly?: Assembly,
-): `statuses.${TaskRecord["status"]}` | "toDo" =>
-  status === "OPEN" && !tasksNeedAccepting(assembly) ? "toDo" : `statuses.${status}`
+/** The message key of a status. A task that nobody has to accept is simply to do. */
+export const statusKey = ({
+  status,
+  needsAccepting,
+}: Pick<TaskDto, "status" | "needsAccepting">): `statuses.${TaskRecord["status"]}` | "toDo" =>
+  status === "OPEN" && !needsAccepting ? "toDo" : `statuses.${status}`
 
 /** A task that nobody has yet. */
 export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => ({
@@ -85,6 +83,7 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
   leaderId: null,
   helperIds: [],
   afterIds: [],
+  startsAt: null,
   dueAt: null,
   leadDays: null,
   leadMinutes: null,
@@ -96,6 +95,24 @@ export const blankTask = (id: string, kind: TaskKind = "OTHER"): TaskRecord => (
   acceptedAt: null,
   doneAt: null,
 })
+
+type Times = Pick<TaskRecord, "startsAt" | "dueAt">
+
+/** The times of a task whose deadline moves. Its start keeps its distance. */
+export function movedTimes({ startsAt, dueAt }: Times, to: string | null): Times {
+  const start = startsAt && dueAt && to ? Date.parse(to) - Date.parse(dueAt) + Date.parse(startsAt) : null
+  return { startsAt: start === null ? null : new Date(start).toISOString(), dueAt: to }
+}
+
+/** Milliseconds that work may last if it begins on the day before its deadline. */
+const LONGEST_NIGHT = 16 * 3_600_000
+
+/** The start that a time of day means: on the day of the deadline, or on the evening before. */
+export function startBefore(due: Date, time: string, zone: Zone): Date | null {
+  const day = dayOf(due, zone)
+  const [eve, sameDay = null] = [dayAfter(day, -1), day].map((each) => instantOf(each, time, zone))
+  return eve && due.getTime() - eve.getTime() <= LONGEST_NIGHT ? eve : sameDay
+}
 
 /**
  * A task after a change; undefined fields stay. A new owner has to accept it, and is neither backup nor helper. A deadline set by
@@ -112,6 +129,7 @@ export function changedTask(task: TaskRecord, change: Partial<TaskRecord>, now: 
   const { leadDays = null, leadMinutes = null } = change
   if (byHand || change.leadDays !== undefined || change.leadMinutes !== undefined)
     Object.assign(next, { leadDays, leadMinutes })
+  if (change.startsAt === undefined) Object.assign(next, movedTimes(task, next.dueAt))
   if (next.backupId === next.ownerId) next.backupId = null
   return { ...next, helperIds: [...new Set(next.helperIds)].filter((id) => id !== next.ownerId).sort() }
 }
@@ -133,8 +151,16 @@ export function withAreaLead(task: TaskRecord, leads: readonly AreaLeadRow[], no
 }
 
 /** 即交即办: true when the day on which it was given has passed and the owner has not accepted it. */
-export const isUnaccepted = ({ status, ownerId, assignedAt }: TaskRecord, today: Date, assembly?: Assembly): boolean =>
-  tasksNeedAccepting(assembly) &&
+export const isUnaccepted = (
+  {
+    status,
+    ownerId,
+    assignedAt,
+    needsAccepting,
+  }: Pick<TaskDto, "status" | "ownerId" | "assignedAt" | "needsAccepting">,
+  today: Date,
+): boolean =>
+  needsAccepting &&
   status === "OPEN" &&
   ownerId !== null &&
   assignedAt !== null &&
@@ -161,6 +187,13 @@ export function pictureType(bytes: Uint8Array): string | null {
       : null
 }
 
-/** "1月12日 周二 17:30"; "" without a deadline. */
-export const dueText = ({ dueAt }: Pick<TaskRecord, "dueAt">, zone: Zone, locale: Locale): string =>
-  dueAt ? dayAndTime(new Date(dueAt), zone, locale) : ""
+/** "1月12日 周二 17:30", or with a start "1月12日 周二 07:30–10:00"; "" without a deadline. */
+export function dueText(
+  { startsAt, dueAt }: Pick<Times, "dueAt"> & Partial<Times>,
+  zone: Zone,
+  locale: Locale,
+): string {
+  if (!dueAt) return ""
+  const end = new Date(dueAt)
+  return startsAt ? periodLabel(new Date(startsAt), end, zone, locale) : dayAndTime(end, zone, locale)
+}

@@ -140,7 +140,7 @@ export function itemOf(row: readonly string[], assembly?: Assembly): TemplateIte
   if (!area) return "板块"
   const words = due.trim()
   const phrase = phraseOf(words, { anchors: meetingAnchors([]) })
-  const fullTitle = phrase ? titleWithSpan(title, { phrase, words }, words) : title
+  const fullTitle = phrase ? titleWithSpan(title, { phrase, words }) : title
   if (title === "" || fullTitle.length > 200) return "任务"
   if (standard.length > 1000) return "标准"
   const lead = leadOfCell(due)

@@ -15,7 +15,7 @@ import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { withRemark } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { type Moment, readingsOf } from "@/lib/kernel/when/meaning"
+import { type Moment, minutesMeant, readingsOf } from "@/lib/kernel/when/meaning"
 import type { Phrase } from "@/lib/kernel/when/phrase"
 import type { DayTime } from "@/lib/kernel/when/time-words"
 import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
@@ -28,6 +28,8 @@ export type WrittenDeadline = { readonly phrase: Phrase; readonly words: string 
 /** `dueAt` is null for a lead time whose meeting has no time. `provisionalYears`: those without a notice whose working days were counted. */
 export type Deadline = LeadTime & {
   readonly dueAt: string | null
+  /** Of hours from one time of day to another. */
+  readonly startsAt?: string
   readonly provisionalYears: readonly number[]
   /** How it was counted, where it is the end of a period that begins today. */
   readonly steps?: readonly CountStep[]
@@ -85,9 +87,9 @@ function spanOf(meetingId: string | null, context: LeadContext): { start: Date; 
 type Input = { readonly meetingId: string | null; readonly countedFrom: string | null; readonly now: Date }
 
 /**
- * The deadlines that a phrase can mean, earliest first; of a shift its start, and of a span of days its last day.
- * What is counted from the task's own meeting becomes a
- * lead time where it can. None when there is no such time, or when the phrase gives a beginning (3点以后).
+ * The deadlines that a phrase can mean, earliest first; of a span its end.
+ * What is counted from the task's own meeting becomes a lead time where it can.
+ * None when there is no such time, or when the phrase gives a beginning (3点以后).
  */
 export function deadlinesOf(
   { phrase, words }: WrittenDeadline,
@@ -125,19 +127,36 @@ export function deadlinesOf(
   const isDistance = !time && !shift?.wholeDay && (shift?.period?.unit ?? "minutes") === "minutes"
   const leadFor = (due: Date): LeadTime | null =>
     isRelative ? leadGiving(due, { ...fixed, meetingId }, isDistance ? "minutes" : "dayAndTime", context) : null
-  return readings
-    .flatMap(({ from, to }) => instantOfMoment(to ?? from, event.zone) ?? [])
-    .map((due) => ({ ...(leadFor(due) ?? fixed), dueAt: due.toISOString(), provisionalYears: years }))
+  const deadlineOf = (due: Date, start?: Date): Deadline => ({
+    ...(leadFor(due) ?? fixed),
+    dueAt: due.toISOString(),
+    ...(start && { startsAt: start.toISOString() }),
+    provisionalYears: years,
+  })
+  return readings.flatMap(({ from, to }) => {
+    const at = instantOfMoment(to ?? from, event.zone)
+    if (!at || !isHours(phrase)) return at ? deadlineOf(at) : []
+    const end = endOfHours(phrase, from, event.zone)
+    return end && end > at ? deadlineOf(end, at) : []
+  })
 }
 
-/**
- * Adds a span to a title, because a deadline holds only one of its ends. Hours within one day are added without that day, so that no
- * "tomorrow" goes stale. `text`: what the phrase was read from.
- */
-export function titleWithSpan(title: string, { phrase: { from, to }, words }: WrittenDeadline, text: string): string {
-  if (!to || title === "") return title
-  const isHours = from.time?.clock && to.origin === null && to.shift === null
-  const span =
-    isHours && from.places.time && to.places.time ? text.slice(from.places.time.at, to.places.time.end) : words
-  return withRemark(title, isHours ? span.replace(/ and /i, "–") : span, isAlphabetic(title) ? "en" : "zh-CN")
+/** True for a span from one time of day to another: 7:30–10:00, 下午2点到4点. */
+const isHours = ({ from, to }: Phrase): boolean =>
+  Boolean(from.time?.clock && to?.time?.clock) && to?.origin === null && to.shift === null
+
+/** The first time after `start` that the end of the hours can mean, which may be on the next day. */
+function endOfHours({ to }: Phrase, start: Moment, zone: Zone): Date | null {
+  if (!to?.time?.clock) return null
+  const { hour, minute: past } = to.time.clock
+  const hours = hour <= 12 ? [hour % 12, (hour % 12) + 12] : [hour]
+  const written = to.time.part ? minutesMeant(to.time) : hours.map((each) => each * 60 + past)
+  const minute = [...written, ...written.map((each) => each + DAY)].find((each) => each > (start.minute ?? 0))
+  return minute === undefined ? null : instantOfMoment({ ...start, minute }, zone)
+}
+
+/** Adds a span of days to a title, because a task holds only its end. Hours are the task's start and deadline. */
+export function titleWithSpan(title: string, { phrase, words }: WrittenDeadline): string {
+  if (!phrase.to || isHours(phrase) || title === "") return title
+  return withRemark(title, words, isAlphabetic(title) ? "en" : "zh-CN")
 }

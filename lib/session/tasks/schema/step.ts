@@ -31,6 +31,7 @@ const taskV1 = z.object({
   leaderId: perhaps,
   helperIds: z.array(z.string()),
   afterIds: z.array(z.string()),
+  startsAt: perhaps.default(null),
   dueAt: perhaps,
   leadDays: z.number().nullable(),
   leadMinutes: z.number().nullable().default(null),

@@ -3,16 +3,9 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { midnightOf } from "@/lib/kernel/zoned"
 import { loadTaskStates } from "../queries/fact-source"
-import type { ToldAt } from "../rules/chase"
-import { compareOccasions, parseOccasion } from "../rules/occasion"
-import {
-  announcedOccasion,
-  movedMark,
-  redoMark,
-  type TaskState,
-  withDeadlineMark,
-  withFinishMark,
-} from "../rules/reminders"
+import { asAnnounced, finishedAnnouncement, type TaskState } from "../rules/announced"
+import { announcedOccasion, compareOccasions, parseOccasion } from "../rules/occasion"
+import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
 
 /** The areas whose work stays behind in the room. */
 const ROOM_AREAS: readonly TaskState["area"][] = ["cards", "equipment", "venue"]
@@ -37,28 +30,31 @@ async function reopen(writing: Writing, task: TaskState, start: Date): Promise<v
   const { id } = task
   await writeStatus(writing, task, null)
   await recountLeadTimes(tx, event, { only: new Set([id]) })
-  const { dueAt } = await tx.task.update({ where: { id }, data: { assignedAt: now, acceptedAt: null } })
+  const { dueAt } = await tx.task.update({
+    where: { id },
+    data: { assignedAt: now, acceptedAt: null, needsAccepting: true },
+  })
   if (dueAt && (dueAt < now || dueAt > start))
-    await tx.task.update({ where: { id }, data: { dueAt: start, leadDays: null, leadMinutes: 0 } })
+    await tx.task.update({ where: { id }, data: { startsAt: null, dueAt: start, leadDays: null, leadMinutes: 0 } })
 }
 
-/** Returns the task's new marks, or null if no move concerns it. */
-async function applyMove(writing: Writing, task: TaskState, start: Date): Promise<ToldAt | null> {
+/** Returns the task's new announcement, or null if no move concerns it. */
+async function applyMove(writing: Writing, task: TaskState, start: Date): Promise<Announcement | null> {
   const { event, now } = writing
   const { roomId } = parseOccasion(task.occasion)
-  const finishedAt = roomId && task.marks[redoMark(task, roomId)]
-  if (task.status === "OPEN" && finishedAt) {
-    await writeStatus(writing, task, new Date(finishedAt))
-    return withFinishMark(task, now)
+  const { formerRoomId, formerDoneAt } = task.announced
+  if (task.status === "OPEN" && formerDoneAt && formerRoomId === roomId) {
+    await writeStatus(writing, task, new Date(formerDoneAt))
+    return finishedAnnouncement(task)
   }
-  const former = announcedOccasion(task)
+  const former = announcedOccasion(task.announced)
   const move = task.status === "DONE" && compareOccasions(former, task.occasion, event.zone)
   if (!move) return null
   const leftRoomId = move === "room" && parseOccasion(former).roomId
   if (!leftRoomId || task.stage !== "before" || !ROOM_AREAS.includes(task.area))
-    return { ...task.marks, [movedMark(task)]: now.getTime() }
+    return { ...task.announced, movedAfterFinishAt: now.toISOString() }
   await reopen(writing, task, start)
-  return { [redoMark(task, leftRoomId)]: new Date(task.doneAt ?? now).getTime() }
+  return { ...NOTHING_ANNOUNCED, formerRoomId: leftRoomId, formerDoneAt: task.doneAt ?? now.toISOString() }
 }
 
 /**
@@ -69,8 +65,8 @@ export async function followFinishedWork(writing: Writing, task: TaskState): Pro
   const { tx, event, now } = writing
   const { id, meetingStart: start } = task
   if (!task.followsMeeting || !start || start < midnightOf(now, event.zone)) return null
-  const marks = await applyMove(writing, task, start)
-  if (!marks) return null
+  const announced = await applyMove(writing, task, start)
+  if (!announced) return null
   const written = (await loadTaskStates(tx, event.id, [id])).get(id)
-  return written ? { ...written, marks: withDeadlineMark({ ...written, marks }, now) } : null
+  return written ? asAnnounced({ ...written, announced }, now) : null
 }

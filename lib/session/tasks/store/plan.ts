@@ -12,7 +12,7 @@ import { daysLater } from "@/lib/kernel/zoned"
 import { newId } from "@/lib/platform/new-id"
 import { areaLeadsOf } from "../queries/tasks"
 import { leadOnEarlierDay, missingKeyTasks } from "../rules/key-tasks"
-import { blankTask, changedTask, peopleOfLead, withAreaLead, worksOn } from "../rules/task"
+import { blankTask, changedTask, movedTimes, peopleOfLead, withAreaLead, worksOn } from "../rules/task"
 import {
   type AssignOwnerInput,
   type areaLeadsInput,
@@ -39,7 +39,7 @@ function tasksAmong({ tasks }: OpenTasks, ids: readonly string[]) {
 /** An unfinished task with the deadline that its lead time gives: none while its meeting has no time. */
 async function counted({ tx, event }: OpenTasks, task: TaskRecord): Promise<TaskRecord> {
   if (task.status === "DONE" || !hasLeadTime(task)) return task
-  return { ...task, dueAt: leadDeadline(task, await leadContextOf(event, tx))?.toISOString() ?? null }
+  return { ...task, ...movedTimes(task, leadDeadline(task, await leadContextOf(event, tx))?.toISOString() ?? null) }
 }
 
 /** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */

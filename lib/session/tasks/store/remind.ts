@@ -7,9 +7,11 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayPlanTasks } from "../policy"
-import { loadTaskStates } from "../queries/fact-source"
+import { loadTaskStatesAt } from "../queries/fact-source"
 import { loadEventsWithNewTasks, loadUnaddressedTaskIds } from "../queries/unaddressed"
-import { isAnnounced, type TaskState, withDueMarks } from "../rules/reminders"
+import { isAnnounced, type TaskState } from "../rules/announced"
+import { dueMessages, withReminders } from "../rules/reminders"
+import { claimDailyReminder, forgetPastReminders } from "./daily-reminder"
 import { announceTasks } from "./tell"
 
 /** Days after an event for which its tasks are followed up. */
@@ -28,11 +30,17 @@ function withoutWaiting(tasks: readonly TaskState[], now: Date, wait: number): T
 }
 
 async function remindIn(tx: Tx, event: EventHead, now: Date, wait: number, taskIds?: string[]): Promise<number> {
-  const tasks = [...(await loadTaskStates(tx, event.id, taskIds)).values()]
-  const steps = withoutWaiting(tasks, now, wait).flatMap((was) => {
-    const is = withDueMarks(was, event, now)
-    return is ? { was, is } : []
+  const tasks = [...(await loadTaskStatesAt(tx, event.id, now, taskIds)).values()]
+  const due = withoutWaiting(tasks, now, wait).flatMap((was) => {
+    const messages = dueMessages(was, event, now)
+    return messages ? { was, ...messages } : []
   })
+  const readerIds = due.flatMap(({ reminders }) => reminders.map(({ to }) => to))
+  const allowed = await claimDailyReminder(tx, readerIds, event.zone, now)
+  const steps = due
+    .map((step) => ({ ...step, reminders: step.reminders.filter(({ to }) => allowed.has(to)) }))
+    .filter(({ hasNews, reminders }) => hasNews || reminders.length > 0)
+    .map(({ was, is, reminders }) => ({ was, is: withReminders(is, reminders, now) }))
   return announceTasks({ tx, actor: THE_PROGRAM, event, now }, steps)
 }
 
@@ -49,8 +57,9 @@ export async function remindOfTasks(now: Date, wait = 0): Promise<number> {
     OR: [{ kind: "office" }, { endsOn: { gte: dayAfter(dayOf(now, "UTC"), -FOLLOWED) } }],
     tasks: { some: { status: { not: "DONE" as const }, ownerId: { not: null } } },
   }
+  await forgetPastReminders(now)
   let mails = 0
-  for (const { id } of await db().event.findMany({ where, select: { id: true } })) {
+  for (const { id } of await db().event.findMany({ where, select: { id: true }, orderBy: { startsOn: "asc" } })) {
     const done = await inEventAs(THE_PROGRAM, id, mayPlanTasks, async (tx, event) =>
       accept(await remindIn(tx, event, now, wait)),
     )

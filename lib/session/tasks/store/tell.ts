@@ -3,24 +3,29 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { actorId } from "@/lib/kernel/actor"
 import { officeLocale } from "@/lib/kernel/office-profile"
+import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { differenceMessage } from "@/lib/session/itineraries/queries/difference-message"
 import type { Difference } from "@/lib/session/itineraries/rules/arrangements"
 import { loadTaskStates } from "../queries/fact-source"
-import { heardOfTask, isAnnounced, isUpToDate, type TaskState, taskNews, withDeadlineMark } from "../rules/reminders"
+import { asAnnounced, isAnnounced, isUpToDate, type TaskState } from "../rules/announced"
+import { heardOfTask, taskNews } from "../rules/news"
+import { storeAnnouncements } from "./announcements"
 import { followFinishedWork } from "./finished-work"
 
-/** A task before, and with its new marks. One of the two is missing for a new or a deleted task. */
+/** A task before, and as it is announced. One of the two is missing for a new or a deleted task. */
 type TaskStep = { readonly was?: TaskState; readonly is?: TaskState }
 
-/** Stores the new marks, and gives one message to each person for whom they are news. Returns the number of those in the outbox. */
+/** Stores what is announced, and gives one message to each person for whom it is news. Returns the number of those in the outbox. */
 export async function announceTasks({ tx, actor, event, now }: Writing, steps: readonly TaskStep[]): Promise<number> {
   if (steps.length === 0) return 0
-  const marks = JSON.stringify(Object.fromEntries(steps.flatMap(({ is }) => (is ? [[is.id, is.marks]] : []))))
-  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${marks}::jsonb) WHERE id = key`
+  await storeAnnouncements(
+    tx,
+    steps.flatMap(({ is }) => is ?? []),
+    now,
+  )
   const news = new Map<string, Difference[]>()
   for (const { was, is } of steps)
     for (const id of new Set(
@@ -40,6 +45,8 @@ export async function announceTasks({ tx, actor, event, now }: Writing, steps: r
   return (await tellPeople(tx, { ...event, shortTitle }, telling, now)).mails
 }
 
+const NEWS = ["ownerId", "startsAt", "dueAt", "helperIds"] as const
+
 /**
  * Announces the new owners, helpers and deadlines of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
  * knows of waits for the job, which gathers an owner's tasks into one message. The actor's own count as announced.
@@ -57,11 +64,9 @@ export async function announceWritten(
   const steps = ids
     .map((id) => ({ was: before.get(id), is: after.get(id) }))
     .filter(({ was, is }) => !(is ?? was)?.isOver)
-    .filter(
-      ({ was, is }) => !isSame([was?.ownerId, was?.dueAt, was?.helperIds], [is?.ownerId, is?.dueAt, is?.helperIds]),
-    )
+    .filter(({ was, is }) => !isSame(was && pick(was, NEWS), is && pick(is, NEWS)))
     .filter(({ was, is }) => isUrgent || (was && isAnnounced(was)) || (own && is?.ownerId === own.id))
-    .map(({ was, is }) => ({ was, is: is && { ...is, marks: withDeadlineMark(is, now) } }))
+    .map(({ was, is }) => ({ was, is: is && asAnnounced(is, now) }))
   await announceTasks(writing, steps)
 }
 
@@ -71,8 +76,7 @@ export async function announceMeetingChange(writing: Writing): Promise<void> {
   for (const was of (await loadTaskStates(writing.tx, writing.event.id)).values()) {
     const followed = await followFinishedWork(writing, was)
     if (followed) steps.push({ was, is: followed })
-    else if (!was.isOver && isAnnounced(was) && !isUpToDate(was))
-      steps.push({ was, is: { ...was, marks: withDeadlineMark(was, writing.now) } })
+    else if (!was.isOver && isAnnounced(was) && !isUpToDate(was)) steps.push({ was, is: asAnnounced(was, writing.now) })
   }
   await announceTasks(writing, steps)
 }
@@ -88,7 +92,3 @@ export async function watchLostTasks(writing: Writing): Promise<() => Promise<vo
     if (lost.length > 0) await announceWritten(writing, before, lost, false)
   }
 }
-
-/** For tasks that come back with a deleted meeting, which the job then announces anew. */
-export const forgetAnnouncements = (tx: Tx, ids: readonly string[]): Promise<unknown> =>
-  tx.task.updateMany({ where: { id: { in: [...ids] } }, data: { told: {} } })

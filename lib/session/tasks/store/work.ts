@@ -14,14 +14,15 @@ import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { loadTaskStates } from "../queries/fact-source"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
+import { asAnnounced, finishedAnnouncement } from "../rules/announced"
 import { checkEvidence } from "../rules/evidence"
-import { announcedHelpers, withDeadlineMark, withFinishMark } from "../rules/reminders"
 import { checkResult, mayTakeBack, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
+import { storeAnnouncements } from "./announcements"
 import { taskWorkerIn } from "./worker"
 
-type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy" | "told">
+type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 
 /** A task for its owner, backup or helpers, or for those who plan tasks. Refusals: no_such_task, not_allowed, task_without_owner. */
 async function openTask(
@@ -83,12 +84,10 @@ async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now:
     eventId,
     tasks.map(({ id }) => id),
   )
-  const marks = Array.from(states, ([id, task]) => [
-    id,
-    withDeadlineMark({ ...task, helperIds: announcedHelpers(task) }, now),
-  ])
-  const json = JSON.stringify(Object.fromEntries(marks))
-  await tx.$executeRaw`UPDATE "Task" SET told = value FROM jsonb_each(${json}::jsonb) WHERE id = key`
+  const known = [...states.values()].map((task) =>
+    asAnnounced({ ...task, helperIds: [...task.announcedHelperIds] }, now),
+  )
+  await storeAnnouncements(tx, known, now)
 }
 
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
@@ -165,13 +164,8 @@ export async function finishTask(
     if (kept && !kept.ok) return kept
     if (isOwner) await markKnownToOwner(tx, [task], now)
     const state = (await loadTaskStates(tx, task.eventId, [task.id])).get(task.id)
-    return accept({
-      status: "DONE",
-      doneAt: now,
-      doneBy: actor.name,
-      result,
-      told: state && withFinishMark(state, now),
-    })
+    if (state) await storeAnnouncements(tx, [{ ...state, announced: finishedAnnouncement(state) }], now)
+    return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })
 }
 

@@ -6,7 +6,7 @@ import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import { removeRows } from "@/lib/core/undo-steps/store/remove-rows"
 import { Prisma } from "@/lib/generated/prisma/client"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
@@ -19,6 +19,7 @@ import { circleAmong } from "../rules/dependencies"
 import { peopleOfTask } from "../rules/task"
 import { type TaskRecord, type TypedDue, taskRecord } from "../schema"
 import { taskStepFormat } from "../schema/step"
+import { forgetAnnouncements } from "./announcements"
 import { resolveOwners } from "./owners"
 import { announceWritten } from "./tell"
 
@@ -42,7 +43,7 @@ export type OpenTasks = {
   readonly now: Date
 }
 export type TaskRefusal =
-  | { readonly code: "no_such_meeting" | "no_such_person" | "no_such_task" }
+  | { readonly code: "no_such_meeting" | "no_such_person" | "no_such_task" | "task_start_not_before_deadline" }
   | { readonly code: "tasks_in_circle"; readonly names: readonly string[] }
   | { readonly code: "too_many_tasks"; readonly most: number }
 
@@ -57,6 +58,7 @@ const AUDITED = [
   "backupId",
   "leaderId",
   "helperIds",
+  "startsAt",
   "dueAt",
   "priority",
   "area",
@@ -79,6 +81,8 @@ async function checkChange(
   { tx, event, tasks }: OpenTasks,
   after: readonly TaskRecord[],
 ): Promise<Outcome<null, TaskRefusal>> {
+  if (after.some(({ startsAt, dueAt }) => startsAt && !(dueAt && startsAt < dueAt)))
+    return refuse({ code: "task_start_not_before_deadline" })
   const meetingIds = [...new Set(after.flatMap(({ meetingId }) => meetingId ?? []))]
   if ((await tx.meeting.count({ where: { id: { in: meetingIds }, eventId: event.id } })) < meetingIds.length)
     return refuse({ code: "no_such_meeting" })
@@ -103,6 +107,27 @@ async function withSmallMeeting(
   })
 }
 
+/** Helpers who stay keep their rows, which say whether they know of the task. */
+async function writeHelpers(tx: Tx, tasks: readonly TaskRecord[]): Promise<void> {
+  const helpers = JSON.stringify(Object.fromEntries(tasks.map(({ id, helperIds }) => [id, helperIds])))
+  await tx.$executeRaw`
+    DELETE FROM "TaskHelper" USING jsonb_each(${helpers}::jsonb) WHERE "taskId" = key AND NOT value ? "participationId"`
+  await tx.taskHelper.createMany({
+    data: tasks.flatMap(({ id, helperIds }) => helperIds.map((participationId) => ({ taskId: id, participationId }))),
+    skipDuplicates: true,
+  })
+}
+
+/** The new owners of these tasks have to accept them, except for the actor. */
+async function askToAccept(tx: Tx, actor: Actor, tasks: readonly TaskRecord[]): Promise<void> {
+  if (tasks.length === 0) return
+  await tx.$executeRaw`
+    UPDATE "Task" task SET "needsAccepting" = NOT EXISTS (
+      SELECT FROM "User" account JOIN "Participation" place USING ("personId")
+      WHERE account.id = ${actorId(actor)} AND place.id = task."ownerId")
+    WHERE task.id = ANY(${tasks.map(({ id }) => id)})`
+}
+
 /** Every change to the plan of tasks is written here, with its audit rows and its step for undo. Returns how many tasks changed. */
 export async function writeTasks(
   open: OpenTasks,
@@ -124,21 +149,25 @@ export async function writeTasks(
   if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
   const announced = await loadTaskStates(tx, eventId, ids)
   for (const id of cards?.keys() ?? []) announced.delete(id)
-  // A deleted task that an undo brings back is announced anew.
-  if (drop.length > 0) await tx.task.updateMany({ where: { eventId, id: { in: [...drop] } }, data: { told: {} } })
+  await forgetAnnouncements(
+    tx,
+    drop.filter((id) => old.has(id)),
+  )
   await removeRows(
     tx,
     "Task",
     drop.filter((id) => old.has(id)),
   )
-  await tx.taskHelper.deleteMany({ where: { taskId: { in: ids } } })
   await tx.$executeRaw`
     INSERT INTO "Task" AS old ("eventId", "createdAt", ${columnsOf("")})
     SELECT ${eventId}, ${open.now}::timestamptz, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
-  await tx.taskHelper.createMany({
-    data: after.flatMap(({ id, helperIds }) => helperIds.map((participationId) => ({ taskId: id, participationId }))),
-  })
+  await writeHelpers(tx, after)
+  await askToAccept(
+    tx,
+    actor,
+    after.filter(({ id, ownerId }) => ownerId && ownerId !== announced.get(id)?.ownerId),
+  )
   await announceWritten({ ...open, actor }, announced, ids, isUrgent)
   const records = ids.map((id, at): AuditRecord => {
     const was = old.get(id)

@@ -34,7 +34,7 @@ const task = z.object({
   eventId: z.string(),
   meetingId: nullable,
   ownerId: nullable,
-  told: z.unknown(),
+  announcedToId: nullable,
 })
 
 type Answer = z.output<typeof answer>
@@ -110,6 +110,6 @@ export function findChanges(noted: readonly RowChange[], singleMeetings: Readonl
     ),
     awayEnded: holds.flatMap(({ was, is }) => (was && !is ? was.id : [])),
     assignedIn: [...new Set(tasks.flatMap(({ is }) => (is?.ownerId ? is.eventId : [])))],
-    restoredTasks: tasks.flatMap(({ was, is }) => (is && !was && Object.keys(is.told ?? {}).length > 0 ? is : [])),
+    restoredTasks: tasks.flatMap(({ was, is }) => (is?.announcedToId && !was ? is : [])),
   }
 }

@@ -6,8 +6,9 @@ import { supposePresent } from "@/lib/schedule/bookings/store/time-away"
 import { seatsByGivenRank } from "@/lib/seating/rules/top-table"
 import { fillInSeats } from "@/lib/seating/store/seat-everybody"
 import { followMeetingChanges } from "@/lib/session/shifts/store/write"
+import { forgetAnnouncements } from "@/lib/session/tasks/store/announcements"
 import { listUnaddressedOwners } from "@/lib/session/tasks/store/remind"
-import { forgetAnnouncements, watchLostTasks } from "@/lib/session/tasks/store/tell"
+import { watchLostTasks } from "@/lib/session/tasks/store/tell"
 import {
   cameBack,
   leaveBegan,

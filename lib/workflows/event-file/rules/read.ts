@@ -79,6 +79,11 @@ function impossible(tables: FileTables): string | undefined {
   )[0]
 }
 
+function asNounsReadIt(file: EventFile, written: unknown): EventFile {
+  const own = NOUNS.map(({ fromFile }) => fromFile?.(file.tables as never, Object(written)))
+  return { ...file, tables: Object.assign({}, file.tables, ...own) }
+}
+
 /** From so many rows on, compiling the schema of a table takes less time than it saves. */
 const MANY_ROWS = 500
 const compiled = oncePer((schema: z.ZodType) => z.compile(schema))
@@ -133,5 +138,5 @@ export function parseEventFile(text: string, limits: JsonLimits = COMMAND_LIMITS
   const wrong = badCharacter ?? repeatedKey(read.data.tables) ?? impossible(read.data.tables)
   return wrong
     ? refuse({ code: "event_file_wrong", at: `tables.${wrong}` })
-    : accept(withFreeSeating(read.data, heading.tables))
+    : accept(asNounsReadIt(withFreeSeating(read.data, heading.tables), heading.tables))
 }

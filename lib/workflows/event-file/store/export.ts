@@ -11,6 +11,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
+import { NOUNS } from "@/lib/workflows/nouns/list"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { loadAllFindings } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
@@ -33,13 +34,14 @@ async function signedOf(event: EventHead, read: FileTables) {
 export async function eventFileOf(event: EventHead, personalData: boolean, now: Date): Promise<EventFile> {
   const [read, office] = await Promise.all([readEventRows(TABLES, event.id), officeSettingsOf()])
   const whole = read.Waiver.length + read.GateClosing.length > 0 ? { ...read, ...(await signedOf(event, read)) } : read
+  const tables = personalData ? whole : withoutPersonalData(TABLES, whole)
   return {
     format: "huiwu-event",
     version: FILE_VERSION,
     exportedAt: now.toISOString(),
     personalData,
     office: pick(office, ["ownDays", "severities"]),
-    tables: personalData ? whole : withoutPersonalData(TABLES, whole),
+    tables: Object.assign({}, tables, ...NOUNS.map(({ toFile }) => toFile?.(tables as never))),
   }
 }
 

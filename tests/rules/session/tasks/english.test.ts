@@ -23,12 +23,6 @@ test.each([
   ["Order tomatoes 2 days before the event", "Order tomatoes", null, "03-25T09:00"],
   ["Tom and Zoe test mics an hour before the keynote", "Test mics", "Tom Reyes", "03-27T08:00"],
   ["Tom, mark the exits by 5 pm on Friday", "Mark the exits", "Tom Reyes", "03-12T17:00"],
-  ["Tom staff the desk 19 Mar 6pm-10pm", "Staff the desk (6pm-10pm)", "Tom Reyes", "03-19T18:00"],
-  ["Tom staff the desk 19 Mar 08:00-10:00", "Staff the desk (08:00-10:00)", "Tom Reyes", "03-19T08:00"],
-  ["Tom staff the desk on 19 Mar from 8am to 10am", "Staff the desk (8am to 10am)", "Tom Reyes", "03-19T08:00"],
-  ["Tom staff the desk from 8am until 10am on 19 Mar", "Staff the desk (8am until 10am)", "Tom Reyes", "03-19T08:00"],
-  ["Tom staff the desk 19 Mar 6-10pm", "Staff the desk (6-10pm)", "Tom Reyes", "03-19T18:00"],
-  ["Tom staff the desk 19 Mar between 11 and 1pm", "Staff the desk (11–1pm)", "Tom Reyes", "03-19T11:00"],
   ["Tom book the hall 2pm-4pm by Friday", "Book the hall 2pm-4pm", "Tom Reyes", "03-12T18:00"],
   ["May to call the venue in 3 days", "Call the venue", "May Lee", "03-12"],
 ])("%s is read without a question", (line, title, ownerId, due) => {
@@ -64,4 +58,22 @@ test.each([LONDON, CHINESE_COMPANY])("the templates in $language are imported un
         .map((line) => [...line.split("|"), ""]),
     )
   }
+})
+
+test.each([
+  ["Tom staff the desk 19 Mar 6pm-10pm", "19T18:00", "19T22:00"],
+  ["Tom staff the desk 19 Mar 08:00-10:00", "19T08:00", "19T10:00"],
+  ["Tom staff the desk on 19 Mar from 8am to 10am", "19T08:00", "19T10:00"],
+  ["Tom staff the desk from 8am until 10am on 19 Mar", "19T08:00", "19T10:00"],
+  ["Tom staff the desk 19 Mar 6-10pm", "19T18:00", "19T22:00"],
+  ["Tom staff the desk 19 Mar between 11 and 1pm", "19T11:00", "19T13:00"],
+  ["Tom staff the desk 19 Mar 10pm-2am", "19T22:00", "20T02:00"],
+  ["Staff the desk 10:30–12:00 Tom", "09T10:30", "09T12:00"],
+])("%s has a start, and is due at its end", (line, start, end) => {
+  pretendProfile(LONDON)
+  expect(readTaskLine(line, context)).toMatchObject({
+    questions: [],
+    unknown: [],
+    task: { title: "Staff the desk", startsAt: `2027-03-${start}:00.000Z`, dueAt: `2027-03-${end}:00.000Z` },
+  })
 })

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { readTaskLine } from "@/lib/session/tasks/rules/line"
+import { dueText } from "@/lib/session/tasks/rules/task"
 import { itemOf } from "@/lib/session/tasks/rules/template-table"
 import { dueOfLine, lineGround } from "@/tests/support/task-line"
 
@@ -146,10 +147,6 @@ test.each([
   ["周四至周五", "01-08 18:00", "周四至周五"],
   ["下周一到周三", "01-13 18:00", "下周一到周三"],
   ["明天到后天", "01-08 18:00", "明天到后天"],
-  ["明天下午2点到4点", "01-07 14:00", "下午2点到4点"],
-  ["明天从下午两点到四点", "01-07 14:00", "下午两点到四点"],
-  ["明天9:00-11:30", "01-07 09:00", "9:00-11:30"],
-  ["明天22:00-02:00", "01-07 22:00", "22:00-02:00"],
 ])("the span %s is due at %s and stays in the title", (span, due, kept) => {
   for (const line of [`${span} 苏波 值守`, `苏波 值守 ${span}`]) {
     const read = readTaskLine(line, context)
@@ -157,8 +154,18 @@ test.each([
   }
 })
 
-test("a span in a template's deadline stays in the title", () => {
-  expect(itemOf(["1", "活动", "桌牌", "摆放", "", "会前一天14:00-16:00"])).toMatchObject({
-    title: "摆放（14:00-16:00）",
-  })
+test.each([
+  ["明天下午2点到4点", "1月7日 周四 14:00–16:00"],
+  ["明天从下午两点到四点", "1月7日 周四 14:00–16:00"],
+  ["明天9:00-11:30", "1月7日 周四 09:00–11:30"],
+  ["明天22:00-02:00", "1月7日 周四 22:00–1月8日 周五 02:00"],
+])("the hours %s leave the title, and are shown as %s", (span, shown) => {
+  for (const line of [`${span} 苏波 值守`, `苏波 值守 ${span}`]) {
+    const { task } = readTaskLine(line, context)
+    expect([task.title, dueText(task, "Asia/Shanghai", "zh-CN")], line).toEqual(["值守", shown])
+  }
+})
+
+test("hours in a template's deadline stay out of the title", () => {
+  expect(itemOf(["1", "活动", "桌牌", "摆放", "", "会前一天14:00-16:00"])).toMatchObject({ title: "摆放" })
 })

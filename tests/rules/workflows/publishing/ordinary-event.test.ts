@@ -34,8 +34,8 @@ test("somebody who is absent hears nothing of open sessions", () => {
   expect([...withoutMissedOpenSessions(news, [meeting("talk", "Talk")], presence).keys()]).toEqual(["coming"])
 })
 
-test("an office in London has no default chair, early arrival or tasks to accept", () => {
-  const task = { ...blankTask("t"), ownerId: "a", assignedAt: "2026-12-01" }
+test("an office in London has no default chair or early arrival, but tasks to accept", () => {
+  const task = { ...blankTask("t"), ownerId: "a", assignedAt: "2026-12-01", needsAccepting: true }
   const defaults = () => [
     chairAmong([{ key: "a", isMember: true }], "")?.key,
     initialSettings().arriveEarlyMinutes,
@@ -43,5 +43,5 @@ test("an office in London has no default chair, early arrival or tasks to accept
   ]
   expect(defaults()).toEqual(["a", 15, true])
   pretendProfile(LONDON)
-  expect(defaults()).toEqual([undefined, 0, false])
+  expect(defaults()).toEqual([undefined, 0, true])
 })

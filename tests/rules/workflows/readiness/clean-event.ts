@@ -37,6 +37,7 @@ export const meeting = (id: string, title: string, kind: string, from: number): 
 
 export const soundTask = (id: string, more: Partial<TaskRecord> = {}): TaskRecord => ({
   ...blankTask(id),
+  needsAccepting: true,
   title: "两遍试音",
   area: "venue",
   ownerId: "s0",

@@ -23,7 +23,7 @@ import { plenaryWithStaff } from "./stage"
 
 freshDatabase()
 const dueAt = "2027-01-11T09:00:00.000Z"
-const LATER = new Date("2027-01-12T02:00:00Z")
+const LATER = new Date("2027-01-12T01:30:00Z")
 const titles = (tasks: readonly { title: string }[]) => tasks.map(({ title }) => title).sort()
 
 /** The plenary has an open and a finished task, and the event an open one. */

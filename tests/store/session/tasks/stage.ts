@@ -54,3 +54,10 @@ export async function plenaryWithStaff() {
     },
   }
 }
+
+/** Empties the outbox, and returns its messages about tasks as text. */
+export async function takeTaskMails(): Promise<string[]> {
+  const rows = await db().outboxMessage.findMany({ where: { dedupeKey: { startsWith: "task:" } } })
+  await db().outboxMessage.deleteMany()
+  return rows.map(({ payload }) => JSON.stringify(payload))
+}

@@ -107,8 +107,20 @@ it("a move takes along a task stored without its meeting, and lists the owner at
   const { id, correct, news } = await meetingWithTask("2027-04-14")
   await db().task.update({ where: { id }, data: { meetingId: null, leadMinutes: 30 } })
   await correct({ day: "2027-04-13", from: "15:00", to: "16:00" })
-  expect(await news()).toContain("会议时间：4月13日 周二 15:00")
+  expect(await news()).toContain("会议时间由4月14日 周三 09:00改为4月13日 周二 15:00")
   expect(await news()).toContain("期限：4月13日 周二 14:30")
+})
+
+it("a move is told without a deadline that has passed, and not to whoever sent the notice", async () => {
+  const { id, correct, news } = await meetingWithTask("2027-04-21")
+  await db().task.update({ where: { id }, data: { leadMinutes: 30 * 24 * 60 } })
+  await correct({ day: "2027-04-22" })
+  expect(await news()).toMatch(
+    /^会议时间或地点已调整 · 调试话筒 · 协调会 · 会议时间由.*改为4月22日 周四 09:00 · 地点：\S+$/,
+  )
+  await db().task.update({ where: { id }, data: { kind: "NOTICE" } })
+  await remindOfTasks(clock.now())
+  expect(await news()).toBe("")
 })
 
 it("an owner hears of another room, but not of another note", async () => {
@@ -117,7 +129,7 @@ it("an owner hears of another room, but not of another note", async () => {
   expect(await news()).toBe("")
   const hall = accepted(await addRoom(clerk, { venue: "机关", layout: "回形", name: "大会议室", capacity: 30 }))
   await correct({ roomId: hall.id })
-  expect(await news()).toMatch(/^会议时间或地点已调整 · 调试话筒.*大会议室/)
+  expect(await news()).toMatch(/^会议时间或地点已调整 · 调试话筒.*地点由.+改为.*大会议室/)
 })
 
 it("a cancellation ends the task and lists its owner at once", async () => {

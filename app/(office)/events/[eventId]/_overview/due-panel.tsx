@@ -5,8 +5,9 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { TitleText } from "@/components/ui/title-text"
 import type { Locale } from "@/lib/kernel/locale"
-import { dayLabel, timeLabel, type Zone } from "@/lib/kernel/zoned"
+import type { Zone } from "@/lib/kernel/zoned"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 
 /** Tasks that are overdue or due next. */
@@ -27,8 +28,7 @@ export function DuePanel({
   const t = useTranslations("overview")
   const words = useTranslations("tasks")
   const locale = useLocale() as Locale
-  const dueOf = ({ dueAt }: TaskDto): string =>
-    dueAt ? `${dayLabel(new Date(dueAt), zone, locale)} ${timeLabel(new Date(dueAt), zone, locale)}` : ""
+  const dueOf = (task: TaskDto): string => dueText(task, zone, locale)
   return (
     <Panel
       title={t("due")}

@@ -6,11 +6,11 @@ import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Provisional } from "@/components/ui/provisional"
 import type { Locale } from "@/lib/kernel/locale"
-import { dayLabel, timeLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { provisionalYearsIn, tasksOfPerson } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
+import { dueText } from "@/lib/session/tasks/rules/task"
 
 type Props = { params: Promise<{ eventId: string; participationId: string }> }
 
@@ -53,9 +53,7 @@ export default async function PersonSheetPage({ params }: Props) {
             rows={found.tasks.map((task) => ({
               key: task.id,
               cells: [
-                task.dueAt
-                  ? `${dayLabel(new Date(task.dueAt), zone, locale as Locale)} ${timeLabel(new Date(task.dueAt), zone, locale)}`
-                  : t("noDue"),
+                dueText(task, zone, locale as Locale) || t("noDue"),
                 <div key="task">
                   <span className="font-medium">{task.title}</span>
                   <span className="block text-[13px] text-ink-2">

@@ -1,0 +1,94 @@
+import { readFileSync } from "node:fs"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { initialSettings } from "@/lib/core/events/rules/assembly"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { loadTaskStates } from "@/lib/session/tasks/queries/fact-source"
+import { taskNews } from "@/lib/session/tasks/rules/news"
+import { ANNOUNCEMENT_COLUMNS } from "@/lib/session/tasks/schema/announcement"
+import { remindOfTasks } from "@/lib/session/tasks/store/remind"
+import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
+import { exportEvent } from "@/lib/workflows/event-file/store/export"
+import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { asOwner, freshDatabase } from "@/tests/support/database"
+import { plenaryWithStaff, takeTaskMails } from "./stage"
+
+freshDatabase({ forEachTest: true })
+
+const migration = readFileSync("prisma/migrations/0132_task_announcements/migration.sql", "utf8")
+const GIVEN = new Date("2027-01-04T10:00+08:00")
+const REMINDED = Date.parse("2027-01-06T09:00+08:00")
+const LATER = new Date("2027-01-08T10:00+08:00")
+const dueAt = "2027-01-05T09:00:00.000Z"
+
+/** An ordinary event whose tasks have the marks that release 0.6 wrote, and the upgrade of its database. */
+async function upgraded() {
+  const time = vi.spyOn(clock, "now").mockReturnValue(GIVEN)
+  onTestFinished(() => time.mockRestore())
+  const stage = await plenaryWithStaff()
+  const { eventId, meetingId, owner, addTask, addStaff } = stage
+  await db().event.update({ where: { id: eventId }, data: { settings: initialSettings("ordinary") } })
+  const [helper, leader] = [await addStaff("郭勇"), await addStaff("吴倩")]
+  const given = `${owner.id} ${GIVEN.toISOString()}`
+  const lateId = await addTask("订车", { dueAt, helperIds: [helper.id], leaderId: leader.id })
+  const marks = {
+    [lateId]: {
+      [`due ${given} ${dueAt}`]: +GIVEN,
+      [`for ${owner.id} ${meetingId} ${Date.parse("2027-01-12T09:00+08:00") / 1000}`]: +GIVEN,
+      [`with ${helper.id}`]: +GIVEN,
+      [`soon ${given} ${dueAt}`]: +GIVEN,
+      [`overdue ${given} ${dueAt}`]: REMINDED,
+      [`overdue ${given} ${dueAt} ${leader.id}`]: REMINDED + 7_200_000,
+      [`redo ${owner.id} former-room`]: +GIVEN,
+      [`moved ${owner.id} `]: +GIVEN,
+    },
+    [await addTask("订餐", { meetingId: null })]: {
+      [`due ${given} null`]: +GIVEN,
+      [`for ${owner.id} event 2027-01-12`]: +GIVEN,
+    },
+    [await addTask("送材料", { ownerId: null })]: { "due x 2027-99-99T": -1 },
+  }
+  await asOwner(`ALTER TABLE "Task" ADD told jsonb NOT NULL DEFAULT '{}';
+    UPDATE "Task" SET told = value FROM jsonb_each('${JSON.stringify(marks)}') WHERE id = key`)
+  await asOwner(migration.slice(migration.indexOf("-- The marks")))
+  return { ...stage, marks, lateId }
+}
+
+test("after the upgrade nobody is told or reminded again, nor asked to accept in an ordinary event", async () => {
+  await upgraded()
+  await remindOfTasks(LATER)
+  expect(await takeTaskMails()).toEqual([])
+})
+
+test("an event file keeps the marks, and one that has only these gives what the upgrade gives", async () => {
+  const { eventId, actor, marks, lateId } = await upgraded()
+  const exported = await exportEvent(actor, eventId, { personalData: true, packed: false }, LATER)
+  const file = JSON.parse(String(exported?.bytes))
+  const expected = accepted(parseEventFile(JSON.stringify(file))).tables
+  expect(file.tables.Task.find(({ id }) => id === lateId).told).toEqual(marks[lateId])
+  for (const task of file.tables.Task)
+    for (const name of [...ANNOUNCEMENT_COLUMNS, "startsAt", "needsAccepting"]) delete task[name]
+  for (const helper of file.tables.TaskHelper) delete helper.announcedAt
+  const earlier = accepted(parseEventFile(JSON.stringify(file)))
+  const inUtc = (rows: unknown): unknown =>
+    JSON.parse(JSON.stringify(rows), (_, value) => (/^\d{4}-.*T/.test(value) ? new Date(value) : value))
+  expect(inUtc([earlier.tables.Task, earlier.tables.TaskHelper])).toEqual(inUtc([expected.Task, expected.TaskHelper]))
+  accepted(await importEvent(actor, earlier, { startsOn: "", title: "" }, LATER))
+  await remindOfTasks(LATER)
+  expect(await takeTaskMails()).toEqual([])
+})
+
+test("a waiting message that holds marks says only what was raised after them", async () => {
+  const { eventId, owner, marks, lateId } = await upgraded()
+  const task = (await loadTaskStates(db(), eventId)).get(lateId)
+  const newsAfter = (list: string[]): unknown[] => {
+    const values = { task: "订车", deadline: dueAt, role: "owner", occasion: task.occasion, marks: { list } }
+    const was = { key: lateId, at: 0, sentence: { key: "mail.task", values } }
+    const event = { startsOn: "2027-01-12", zone: "Asia/Shanghai" }
+    return taskNews(task, owner.id, was, event, LATER).map(({ sentence }) => sentence.values.first)
+  }
+  const all = Object.keys(marks[lateId])
+  expect(newsAfter(all)).toEqual([])
+  expect(newsAfter(all.filter((mark) => !mark.startsWith("overdue")))).toEqual([{ word: "remind.overdue" }])
+})
