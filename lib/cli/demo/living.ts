@@ -28,6 +28,7 @@ import { officeDuty } from "./parts/office-duty"
 import { premises } from "./parts/premises"
 import { projects } from "./parts/projects"
 import { replies } from "./parts/replies"
+import { sessionRota } from "./parts/rota"
 import { sessionPapers } from "./parts/session-papers"
 import { signedScan } from "./parts/signed-scan"
 import { suggestions } from "./parts/suggestions"
@@ -67,6 +68,7 @@ const PARTS: readonly ((office: DemoOffice) => Promise<void>)[] = [
   yearPlan,
   signedScan,
   tokens,
+  sessionRota,
   sessionMails,
   peopleToTell,
 ]

@@ -71,6 +71,7 @@ import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
 import { freshDatabase } from "@/tests/support/database"
+import { summariseRota } from "./demo-rota"
 
 freshDatabase()
 
@@ -221,6 +222,21 @@ test("last year's session has all its records, and the coming one is in preparat
   expect.soft(await db().task.count({ where: { eventId, status: { not: "DONE" } } })).toBe(0)
   // The same people, and not a second copy of each.
   expect(await db().person.count({ where: { name: "苏波" } })).toBe(1)
+})
+
+test("the coming session's staff share shifts, and one of them lacks a key", async () => {
+  const [{ id }] = await eventsOf(as("ORGANISER"), false)
+  expect(await summariseRota(as("ORGANISER"), id)).toEqual({
+    isSent: true,
+    isAhead: true,
+    sharedPosts: new Set(["报到处", "会场引导", "材料分发"]),
+    followingPosts: new Set(["会场引导"]),
+    people: 9,
+    unconfirmed: 3,
+    openPlaces: 1,
+    conflicts: [],
+    problems: [{ text: expect.stringContaining("钥匙"), waits: true }],
+  })
 })
 
 test("no host script has a gap", async () => {

@@ -25,6 +25,7 @@ import { chineseIn } from "@/tests/support/chinese-text"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { act, actAs, get } from "@/tests/support/releases/visitor"
+import { summariseRota } from "./demo-rota"
 
 freshDatabase()
 
@@ -85,6 +86,20 @@ test("its dinner has a compact floor plan with everybody seated, which its room 
     "Terrace door 0 4",
   ])
   expect(await listNamedLayouts(THE_PROGRAM, roomId)).toMatchObject([{ name: "Dinner dance", seats: 80 }])
+})
+
+test("its volunteers share shifts, and one of them lacks a key", async () => {
+  expect(await summariseRota(await demoUser(LONE_ORGANISER), eventId)).toEqual({
+    isSent: true,
+    isAhead: true,
+    sharedPosts: new Set(["Front desk", "Room host", "Cloakroom"]),
+    followingPosts: new Set(["Room host"]),
+    people: 12,
+    unconfirmed: 3,
+    openPlaces: 2,
+    conflicts: [],
+    problems: [{ text: expect.stringContaining("no key"), waits: true }],
+  })
 })
 
 test("its people are told, and a reminder is scheduled", async () => {

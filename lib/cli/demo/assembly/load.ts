@@ -29,6 +29,7 @@ import { drawDinner } from "./dinner"
 import { prepareMails } from "./mails"
 import { attachPapers } from "./papers"
 import { writeProgramme } from "./programme"
+import { rosterVolunteers } from "./volunteers"
 
 const PROFILE: OfficeProfile = { language: "en", country: "GB", zone: "Europe/London", organisation: "other" }
 const SATURDAY = 6
@@ -110,6 +111,7 @@ async function planAssembly(organiser: UserActor): Promise<void> {
   await deliverMails()
   await sendSubstitute(organiser, await readEvent(organiser, eventId))
   await deliverMails()
+  await rosterVolunteers(organiser, await readEvent(organiser, eventId))
   await importProgramme(true)
   // Undo starts with the visitor's own changes.
   await db().step.deleteMany({ where: { eventId } })
