@@ -12,7 +12,9 @@ export const shifts = {
   checkOrder: 85,
   changes: [
     { kinds: AWAY, tables: "ShiftHolder", answeredBy: ["places"] },
-    { kinds: [...PLACED, "cancelled"], tables: "DutyShift", answeredBy: ["hours"] },
+    { kinds: ["moved", "relocated"], answeredBy: ["hours"] },
+    { kinds: [...PLACED, "cancelled"], tables: "DutyShift", followedBy: "lib/session/shifts/store/write.ts" },
+    { kinds: AWAY, tables: "DutyShift", followedBy: "lib/day/duty/store/on-change.ts" },
     { kinds: [...AWAY, ...PLACED, "agendaChanged"], namedBy: ["shift_conflict"] },
     { kinds: ["removed"], tables: "ShiftHelper DutyLeave", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },

@@ -46,6 +46,7 @@ export const shiftTables = {
     {
       shiftId: of("DutyShift"),
       participationId: of("Participation"),
+      askedAt: thisTimeOnly(moment),
       confirmedAt: thisTimeOnly(moment),
       remindedAt: thisTimeOnly(moment),
     },

@@ -29,6 +29,7 @@ CREATE TABLE "Problem" (
 CREATE TABLE "ShiftHolder" (
     "shiftId" TEXT NOT NULL,
     "participationId" TEXT NOT NULL,
+    "askedAt" TIMESTAMPTZ(3),
     "confirmedAt" TIMESTAMPTZ(3),
     "remindedAt" TIMESTAMPTZ(3),
 

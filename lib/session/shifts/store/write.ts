@@ -26,7 +26,7 @@ export const ROTA_STEPS: StepRules = {
   area: "shifts",
   namedBy: ["shift"],
   only: ["DutyShift", "ShiftHolder", "ShiftHelper", "DutyLeave", "Problem"],
-  spared: { ShiftHolder: ["confirmedAt", "remindedAt"], DutyShift: ["revision"] },
+  spared: { ShiftHolder: ["askedAt", "confirmedAt", "remindedAt"], DutyShift: ["revision"] },
 }
 
 /** A message waits so long, so that several changes in a row reach a helper as one. */
@@ -64,7 +64,7 @@ async function askToConfirm(writing: Writing, differences: ReadonlyMap<string, D
     own.map(({ key }) => ({ shiftId: key, participationId: id, confirmedAt: id === ownId ? now : null })),
   )
   await tx.$executeRaw`
-    UPDATE "ShiftHolder" holder SET "confirmedAt" = place."confirmedAt", "remindedAt" = NULL
+    UPDATE "ShiftHolder" holder SET "askedAt" = ${now}, "confirmedAt" = place."confirmedAt", "remindedAt" = NULL
     FROM json_populate_recordset(NULL::"ShiftHolder", ${JSON.stringify(places)}::json) place
     WHERE (holder."shiftId", holder."participationId") = (place."shiftId", place."participationId")`
 }

@@ -12,6 +12,7 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { jobs as buses } from "@/lib/logistics/buses/store/jobs"
 import { jobs as bookings } from "@/lib/schedule/bookings/store/jobs"
 import { jobs as invitations } from "@/lib/session/invitations/store/jobs"
+import { jobs as shifts } from "@/lib/session/shifts/store/remind"
 import { jobs as tasks } from "@/lib/session/tasks/store/jobs"
 import { jobs as units } from "@/lib/session/unit-receipts/store/jobs"
 import { jobs as veterans } from "@/lib/veterans/store/jobs"
@@ -29,6 +30,7 @@ export const JOBS: ByNoun<readonly Job[]> = {
   bookings,
   neighbours,
   tasks,
+  shifts,
   // A reply to a calendar invitation can end a leave.
   invitations: invitations.map((job) => ({ ...job, run: (now) => editPlanAs(THE_PROGRAM, () => job.run(now), now) })),
   units,

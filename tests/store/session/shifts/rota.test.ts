@@ -10,6 +10,7 @@ import { fillProposalFor, rotaFor } from "@/lib/session/shifts/queries/page"
 import { listConflicts, shiftStamp } from "@/lib/session/shifts/rules/conflicts"
 import { addHelpers, markAway, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
+import { remindOfShifts } from "@/lib/session/shifts/store/remind"
 import { allowSignUp, deleteShift, saveShift } from "@/lib/session/shifts/store/shifts"
 import { confirmShifts, giveBackShift, takeShift } from "@/lib/session/shifts/store/sign-up"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -155,16 +156,35 @@ test("of three who take the last place at once, one gets it, and can give it bac
   expect(await holders(shiftId)).toEqual([])
 })
 
-test("an attendee reads a shift among their sessions, and has it in their calendar", async () => {
-  const { addShift, send, linkOf, session } = await withHelpers()
+test("an attendee reads shifts and tasks among their sessions, and has the shifts in their calendar", async () => {
+  const { addShift, send, linkOf, session, eventId, ids } = await withHelpers()
+  await db().task.create({
+    data: { eventId, kind: "OTHER", title: "还钥匙", ownerId: ids.王伟, dueAt: at("2027-01-13", "13:00") },
+  })
   await published(session)
   await addShift("收文件", "11:00-12:00", ["王伟", "何苗"], { place: "大厅" })
   await send()
   const link = await linkOf("王伟")
   expect(await readHome(`/p/${link}`)).toMatch(
-    /第一次全体会议.*您的班次：收文件.*同班：何苗.*confirm-shifts.*代表团审议/s,
+    /第一次全体会议.*您的班次：收文件.*同班：何苗.*confirm-shifts.*您的任务：还钥匙.*代表团审议/s,
   )
   expect(await open(calendar, link)).toContain("SUMMARY:班次：收文件")
+})
+
+test("whoever has not confirmed is reminded once, on the day before, and not on the day on which they were told", async () => {
+  const { addShift, send, as, eventId, organiser, ids } = await withHelpers()
+  await addShift("签到台", "08:00-10:00", ["何苗", "苏波"])
+  const shiftId = await addShift("收尾", "18:00-19:00", ["苏波"])
+  await send()
+  await confirmAll(await as("何苗"))
+  accepted(await addHolder(organiser, { eventId, shiftId, personId: ids.郭勇 }, at("2027-01-12", "09:00")))
+  await takeMails()
+  expect(await remindOfShifts(at("2027-01-11", "10:00"))).toBe(0)
+  await remindOfShifts(at("2027-01-12", "10:00"))
+  expect(await takeMails()).toEqual({ 苏波: expect.stringContaining("2 个班次尚未确认") })
+  expect(await remindOfShifts(at("2027-01-12", "15:00"))).toBe(0)
+  await remindOfShifts(at("2027-01-13", "10:00"))
+  expect(Object.keys(await takeMails())).toEqual(["郭勇"])
 })
 
 test("every change of the rota can be undone and made again", async () => {

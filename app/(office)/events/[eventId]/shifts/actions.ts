@@ -2,6 +2,7 @@
 
 import { refresh } from "next/cache"
 import { timedAction } from "@/lib/platform/action"
+import { runAside } from "@/lib/platform/aside"
 import { fillProposalFor } from "@/lib/session/shifts/queries/page"
 import {
   addHelpersInput,
@@ -22,13 +23,16 @@ import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/h
 import { allowSignUp, deleteShift, saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { confirmFor } from "@/lib/session/shifts/store/sign-up"
 
+const propose = runAside("lib/session/shifts/queries/page", { fillProposalFor })
+const adopt = runAside("lib/session/shifts/store/holders", { adoptFill }, { writes: true })
+
 export const saveRotaShiftAction = timedAction("shift.save", saveRotaShiftInput, saveShift, refresh)
 export const deleteRotaShiftAction = timedAction("shift.delete", shiftInput, deleteShift, refresh)
 export const addHolderAction = timedAction("shift.assign", addHolderInput, addHolder, refresh)
 export const removeHolderAction = timedAction("shift.unassign", holderInput, removeHolder, refresh)
 export const confirmForAction = timedAction("shift.confirm", holderInput, confirmFor, refresh)
-export const proposeFillAction = timedAction("shift.propose", rotaInput, fillProposalFor)
-export const adoptFillAction = timedAction("shift.fill", adoptFillInput, adoptFill, refresh)
+export const proposeFillAction = timedAction("shift.propose", rotaInput, propose)
+export const adoptFillAction = timedAction("shift.fill", adoptFillInput, adopt, refresh)
 export const sendRotaAction = timedAction("shift.send", rotaInput, sendRota, refresh)
 export const allowSignUpAction = timedAction("shift.sign_up", signUpSettingInput, allowSignUp, refresh)
 export const addHelpersAction = timedAction("shift.add_helper", addHelpersInput, addHelpers, refresh)

@@ -18,6 +18,8 @@ import type { PersonDrag } from "./use-person-drag"
 import { useRotaWords } from "./use-rota-words"
 
 type Props = { page: RotaPage; shift: RotaShift }
+/** So many free helpers can be added with one press. */
+const OFFERED = 4
 const SMALL_BUTTON = "min-h-7 shrink-0 border-0 bg-transparent px-1 text-ink-2 hover:text-seal"
 
 function Holder({ page, shift, holder: { id, confirmed } }: Props & { holder: ShiftPlace }): ReactElement {
@@ -86,7 +88,7 @@ function OpenPlace({ page, shift }: Props): ReactElement {
   const words = useRotaWords(page)
   const [isOpen, setOpen] = useState(false)
   const { owners, load } = useOwners(eventId)
-  const { run } = useAction(addHolderAction)
+  const { run, busy } = useAction(addHolderAction)
   const label = `${t("addTo")} · ${words.shiftName(shift)}`
   if (!isOpen) {
     const text = t("add", { count: openPlaces(shift) })
@@ -117,20 +119,38 @@ function OpenPlace({ page, shift }: Props): ReactElement {
       }),
     )
   const others = (owners ?? []).filter(({ id }) => !people.some((person) => person.id === id))
+  const free = people.filter(
+    ({ id }) => facts.helperIds.includes(id) && !hasHolder(shift, id) && !findConflict(facts, id, shift),
+  )
+  const offered = known.filter(({ id }) => free.some((person) => person.id === id)).slice(0, OFFERED)
+  const add = (personId: string): void => void run({ eventId, shiftId: shift.id, personId })
   return (
-    <Picker
-      label={label}
-      hideLabel
-      autoFocus
-      searches
-      empty={t("addTo")}
-      from={[...known, ...others].filter(({ id }) => !hasHolder(shift, id))}
-      newName={owners ? "" : undefined}
-      value={[]}
-      onChange={([chosen]) => {
-        if (chosen) void run({ eventId, shiftId: shift.id, personId: chosen.id || unlistedId("new", chosen.name) })
-      }}
-    />
+    <>
+      <Picker
+        label={label}
+        hideLabel
+        autoFocus
+        searches
+        empty={t("addTo")}
+        from={[...known, ...others].filter(({ id }) => !hasHolder(shift, id))}
+        newName={owners ? "" : undefined}
+        value={[]}
+        onChange={([chosen]) => {
+          if (chosen) add(chosen.id || unlistedId("new", chosen.name))
+        }}
+      />
+      {offered.map(({ id, name, post }) => (
+        <button
+          key={id}
+          type="button"
+          disabled={busy}
+          className="min-h-7 border-0 bg-transparent p-0 text-left text-blue"
+          onClick={() => add(id)}
+        >
+          + {name} <small className="text-ink-2">{post}</small>
+        </button>
+      ))}
+    </>
   )
 }
 
