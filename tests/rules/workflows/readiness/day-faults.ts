@@ -8,6 +8,7 @@ import type { StoredSheet } from "@/lib/day/run-sheet/schema"
 import { runContent } from "@/lib/day/run-sheet/schema"
 import { KEY_POSTS } from "@/lib/day/run-sheet/schema/choices"
 import { dutyOffice, rostered, withIllness } from "@/tests/support/duty-year"
+import { engagement, rotaShift } from "@/tests/support/shifts/rotas"
 import { cleanEvent, NINE, type Open, soundTask } from "./clean-event"
 
 const ROSTER = rostered(dutyOffice(3, 5), {
@@ -52,7 +53,9 @@ export function cleanDay() {
   for (const { id, kind } of event.plan.meetings)
     if (kind === "PRESIDIUM")
       event.work.push(soundTask(`minutes-${id}`, { meetingId: id, title: "会议记录", area: "people" }))
-  return { ...event, sheets, duty, contingencies }
+  const holders = [{ id: "s0", confirmed: true }]
+  const desk = rotaShift("签到台", NINE / 60 + 2, NINE / 60 + 3, { holders })
+  return { ...event, sheets, duty, contingencies, rota: { shifts: [desk], helperIds: [], engagements: new Map() } }
 }
 
 type Day = ReturnType<typeof cleanDay>
@@ -145,6 +148,11 @@ export const DAY_FAULTS: Record<string, Fault> = {
     nth(day.duty.shifts, n % 2).takenAt = NINE - 60
   },
   duty_calendar_changed: ({ duty }, n) => Object.assign(nth(duty.shifts, n), { day: "holiday" }),
+  shift_conflict({ rota }, n) {
+    const kind = nth(["away", "speaking", "duty", "shift"] as const, n)
+    rota.engagements.set("s0", [engagement(kind, NINE / 60, NINE / 60 + 2.5)])
+  },
+  shift_open: ({ rota }, n) => Object.assign(nth(rota.shifts, n), { needed: 2 + n }),
   contingency_missing: ({ contingencies }) => contingencies.plans.pop(),
   contingency_without_owner: inPlan({ ownerId: null }, { phone: "" }),
   contingency_without_backup: inPlan({ backupId: null }, { backupId: "s0" }),
