@@ -17,6 +17,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { loadUnsentChanges } from "@/lib/workflows/by-hand/queries/unsent-changes"
 import { loadUpcomingWork } from "@/lib/workflows/by-hand/queries/upcoming"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
@@ -48,7 +49,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items, steps, settings, decidedIn, getsReports, untold] = await Promise.all([
+  const [found, items, steps, settings, decidedIn, getsReports, untold, unsent] = await Promise.all([
     todayFor(actor, now, locale),
     waitingFor(actor, now, locale),
     firstSteps(actor, now, asked.guide !== undefined),
@@ -56,6 +57,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
     lastEventWithStep(actor, "leave"),
     getsDriverReports(actor),
     untoldFor(actor, now),
+    loadUnsentChanges(actor, now),
   ])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
@@ -117,7 +119,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           {keepsDoors ? <MeetingsPanel found={found} keepsDoors /> : null}
           {events.length > 0 ? <EventsPanel events={events} locale={locale} /> : null}
           <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
-          {items.length === 0 && untold.people === 0 && !isEmpty && !keepsDoors ? (
+          {items.length + untold.people + unsent.length === 0 && !isEmpty && !keepsDoors ? (
             <p className="m-0 text-ink-2">{t("waiting.none")}</p>
           ) : null}
         </div>
@@ -126,7 +128,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           <LeadersPanel found={found} />
         </div>
       </div>
-      <UntoldPanel actor={actor} now={now} matters={untold.matters} people={untold.people} />
+      <UntoldPanel actor={actor} now={now} matters={untold.matters} people={untold.people} unsent={unsent} />
       {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
       {isCongressOffice() ? null : begin}
       {asked.guide === undefined ? setUp : null}

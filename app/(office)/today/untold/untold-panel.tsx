@@ -4,19 +4,24 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import type { Actor } from "@/lib/kernel/actor"
 import { recordSummaryFor } from "@/lib/workflows/by-hand/queries/list"
-import { loadUnsentChanges } from "@/lib/workflows/by-hand/queries/unsent-changes"
+import type { loadUnsentChanges } from "@/lib/workflows/by-hand/queries/unsent-changes"
 import type { Matter } from "@/lib/workflows/by-hand/schema"
 import { MatterRows } from "./matter-rows"
 import { UnsentRows } from "./unsent-rows"
 
 const SHOWN = 4
 
-type Props = { actor: Actor; now: Date; matters: Matter[]; people: number }
+type Props = {
+  actor: Actor
+  now: Date
+  matters: Matter[]
+  people: number
+  unsent: Awaited<ReturnType<typeof loadUnsentChanges>>
+}
 
 /** 待通知 on Today, for those who have ever had something to pass on. */
-export async function UntoldPanel({ actor, now, matters, people }: Props): Promise<ReactNode> {
+export async function UntoldPanel({ actor, now, matters, people, unsent }: Props): Promise<ReactNode> {
   const t = await getTranslations("byHand")
-  const unsent = await loadUnsentChanges(actor, now)
   const isEmpty = people === 0 && unsent.length === 0
   const record = isEmpty ? await recordSummaryFor(actor, now) : null
   if (isEmpty && !record) return null
