@@ -4,11 +4,11 @@ import { db } from "@/lib/platform/db"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
 import { forgetDatabase } from "@/tests/support/forget-database"
-import { KINDS, TASK } from "./week/cast"
+import { KINDS, POSTS, TASK } from "./week/cast"
 import { readLinks } from "./week/links"
 import { makeOffice, type Office } from "./week/office"
 import { Oracle } from "./week/oracle"
-import { BEFORE_SESSION, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
+import { BEFORE_SESSION, ROTA_TOUR, SECOND_DAYS, shorten, stepsOf, UNTOLD_BEFORE_LEAVE } from "./week/seeds"
 import { FIRST_MORNING, STEP_NAMES, type Step, Week } from "./week/week"
 
 freshDatabase()
@@ -57,7 +57,7 @@ it("can take every step, understands sentences of every kind, and finds no fault
   const week = await startWeek()
   const taken = new Set<string>()
   for (const step of BEFORE_SESSION) if ((await week.take(step)) !== null) taken.add(step[0])
-  const later = Object.values(SECOND_DAYS).flatMap((steps) => steps.map(([name]) => name))
+  const later = [...Object.values(SECOND_DAYS), ROTA_TOUR].flatMap((steps) => steps.map(([name]) => name))
   expect(new Set([...taken, ...later])).toEqual(new Set(STEP_NAMES))
   expect([...week.oracle.kindsRead]).toEqual(expect.arrayContaining([...KINDS]))
   expect([...new Set(week.oracle.faults.map(({ rule, detail }) => `${rule}: ${detail}`))]).toEqual([])
@@ -67,6 +67,12 @@ it.each(Object.entries(SECOND_DAYS))("yesterday stays and all counts agree: %s",
   const { faults, taken, log } = await live(steps)
   expect(faults, log.join("\n")).toEqual([])
   expect(taken).toEqual(steps)
+})
+
+it("helpers know their shifts after every kind of change, and hear nothing of a draft", async () => {
+  const { faults, taken, log } = await live(ROTA_TOUR)
+  expect(faults, log.join("\n")).toEqual([])
+  expect(taken).toEqual(ROTA_TOUR)
 })
 
 it.each([1, 3])("a change that still waited when leave began is told on return (seed %i)", async (seed) => {
@@ -88,6 +94,7 @@ it("no link and no message holds anything that only the draft says, until it is 
   await readLinks(office)
   const before = await told()
   expect(Object.values(before.pages).join()).toContain(TASK)
+  expect(Object.values(before.pages).join()).toContain(POSTS[2])
   const moves = Array.from({ length: 8 }, (_, seed): Step => ["move in the draft", seed + 1])
   for (const step of [...moves, ["cancel in the draft", 1] as const]) {
     const what = await week.take(step)

@@ -27,6 +27,10 @@ export const SMALL_MEETING = "水利座谈"
 export const MEETINGS = [...PLENARIES, ...DEBATES, SMALL_MEETING]
 export const MEALS = ["午餐", "晚餐"]
 export const SHIFTS = ["first shift", "second shift"]
+/** The rota has one shift for each post. The last follows the first debate, in its room. */
+export const POSTS = ["签到台", "存衣处", "会场引导"]
+export const POST_PLACES = ["迎宾廊", "候车亭"]
+export const HELPERS = [...STAFF, ...UNLUCKY]
 export const TASK = "调试音响"
 
 /**
@@ -47,13 +51,16 @@ export const STARTS: Readonly<Record<string, string>> = {
   晚餐: "18:16",
   "first shift": "20:18",
   "second shift": "20:19",
+  签到台: "07:11",
+  存衣处: "11:09",
+  会场引导: "14:04",
   调试音响: "17:22",
   car: "15:25",
 }
 export const MEETING_MINUTES = 51
 export const BUS_RUN = { before: 28, after: 2, minutes: 10 }
 
-export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "task", "car"] as const
+export const KINDS = ["meeting", "seat", "bed", "bus", "meal", "shift", "post", "task", "car"] as const
 export type Kind = (typeof KINDS)[number]
 
 /** A key is one of `STARTS`, "bed", or "seat at <meeting>". */
@@ -61,13 +68,19 @@ export function kindOf(key: string): Kind {
   if (MEETINGS.includes(key)) return "meeting"
   if (MEALS.includes(key)) return "meal"
   if (SHIFTS.includes(key)) return "shift"
+  if (POSTS.includes(key)) return "post"
   return key === TASK ? "task" : (key.split(" ")[0] as Kind)
 }
 
 /** `day`: of January, as "13". `time`: as "09:30". `place`: a room, a seat, a bus or a number plate. */
 export type Values = { readonly day?: string; readonly time?: string; readonly place?: string }
-/** `from` and `until`: when it begins and is over, in milliseconds. */
-export type Fact = Values & { readonly from: number; readonly until: number; readonly isChair?: boolean }
+/** `from` and `until`: when it begins and is over, in milliseconds. Only a post has `isConfirmed`. */
+export type Fact = Values & {
+  readonly from: number
+  readonly until: number
+  readonly isChair?: boolean
+  readonly isConfirmed?: boolean
+}
 export type Facts = Record<string, Fact>
 
 export type Truth = {

@@ -41,9 +41,9 @@ type Slot = { readonly day: string; readonly time: string; readonly room: string
 const { DAYS, STARTS, ZONE } = cast
 const HOUR = 3_600_000
 
-const timesOf = (key: string): string[] =>
+export const timesOf = (key: string): string[] =>
   [0, HOUR / 2].map((later) => timeOf(new Date(+at(DAYS[0], STARTS[key]) + later), ZONE))
-const isAhead = (start: Date | number | undefined): boolean => Number(start) > +clock.now() + HOUR
+export const isAhead = (start: Date | number | undefined): boolean => Number(start) > +clock.now() + HOUR
 export const ahead = ({ truth }: Scene, keys: readonly string[]): string[] =>
   keys.filter((key) => isAhead(truth.common[key]?.from))
 const holderOf = ({ truth }: Scene, key: string, among: readonly string[] = cast.UNLUCKY): string[] =>
@@ -51,7 +51,7 @@ const holderOf = ({ truth }: Scene, key: string, among: readonly string[] = cast
 const wordsOf = (value: unknown): string => (typeof value === "object" ? Object.values(value).join(" ") : `${value}`)
 
 /** Saves one of the choices that differ from what was. */
-async function change<T>(
+export async function change<T>(
   { pick }: Scene,
   subject: string,
   was: T,
@@ -113,6 +113,9 @@ async function drag(scene: Scene, meetingId: string, { day, time, room }: Slot):
   await press(scene.organiser, moveMeetingsAction, { eventId: scene.eventId, moves })
   noteDraft(scene)
 }
+
+export const moveInDraft = (scene: Scene, titles: readonly string[]): Promise<Changed> =>
+  move(scene, titles, (id, slot) => drag(scene, id, slot))
 
 const OF_SESSION = [...cast.PLENARIES, ...cast.DEBATES]
 const [, CLOSING] = cast.PLENARIES
@@ -213,7 +216,7 @@ export const EDITS = {
 
 export const CHANGES = {
   ...EDITS,
-  "move in the draft": (scene) => move(scene, OF_SESSION, (id, slot) => drag(scene, id, slot)),
+  "move in the draft": (scene) => moveInDraft(scene, OF_SESSION),
   async "cancel in the draft"(scene) {
     const { organiser, eventId } = scene
     const where = { title: { in: ahead(scene, cast.DEBATES.slice(0, 1)) }, cancelledAt: null }

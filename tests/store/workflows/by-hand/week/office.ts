@@ -18,6 +18,10 @@ import { saveGroupNeed } from "@/lib/logistics/lodging/store/needs"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
+import { saveRotaShiftInput } from "@/lib/session/shifts/schema"
+import { addHelpers } from "@/lib/session/shifts/store/helpers"
+import { addHolder } from "@/lib/session/shifts/store/holders"
+import { saveShift as saveRotaShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { makeUser } from "@/tests/support/users"
 import type { Session } from "../../late-change/walk/office"
 import { publishDraft } from "../../late-change/walk/publishing"
@@ -117,6 +121,25 @@ async function addWork({ organiser, eventId, ids }: Office): Promise<void> {
   await press(organiser, createTaskAction, taskForm(eventId, ids[cast.STAFF[0]], STARTS[cast.TASK]))
 }
 
+/** Each shift has two members of staff, one deputy and an open place. */
+async function addRota({ organiser, eventId, ids }: Office): Promise<void> {
+  const now = clock.now()
+  accepted(await addHelpers(organiser, { eventId, personIds: cast.HELPERS.map((name) => ids[name]), lines: "" }, now))
+  const shifts = [
+    { day: DAYS[0], end: "08:59", place: cast.POST_PLACES[0] },
+    { day: DAYS[2], end: "12:59", place: cast.POST_PLACES[1] },
+    { day: DAYS[1], end: "15:29", meetingId: ids[cast.DEBATES[0]] },
+  ]
+  for (const [n, { day, end, ...where }] of shifts.entries()) {
+    const post = cast.POSTS[n]
+    const form = { eventId, post, needed: 4, from: `${day}T${STARTS[post]}`, to: `${day}T${end}`, ...where }
+    const [shiftId] = accepted(await saveRotaShift(organiser, saveRotaShiftInput.parse(form), now)).ids
+    for (const name of [cast.STAFF[n], cast.STAFF[(n + 1) % 3], cast.UNLUCKY[n]])
+      accepted(await addHolder(organiser, { eventId, shiftId, personId: ids[name], fromShiftId: null }, now))
+  }
+  accepted(await sendRota(organiser, { eventId }, now))
+}
+
 export const taskForm = (eventId: string, ownerId: string, time: string): object => ({
   eventId,
   title: cast.TASK,
@@ -168,7 +191,7 @@ export async function makeOffice(): Promise<Office> {
   // Nothing connects to this address: the outbox is drained into a list.
   const mail = { kind: "mail", on: true, url: "smtp://localhost:1", sign: "office@example.cn" }
   accepted(await saveChannel(users.admin, saveChannelInput.parse(mail), clock.now()))
-  for (const prepare of [addPeople, addMeetings, addLogistics, publishDraft, addWork, callSmallMeeting])
+  for (const prepare of [addPeople, addMeetings, addLogistics, publishDraft, addWork, addRota, callSmallMeeting])
     await prepare(office)
   accepted(
     await linkTokensFor(

@@ -234,6 +234,10 @@ export class Oracle {
       this.checkSentences(message, truth)
       if (message.way === "private") this.checkNeed(message, truth)
     }
+    for (const [name, person] of this.people)
+      for (const [key, { isConfirmed, from }] of Object.entries(truth.people[name]))
+        if (isConfirmed && from > truth.now && person.wrongBeliefs(key, truth.people[name]).length > 0)
+          this.faults.push({ rule: "untold", detail: `${name} counts as having confirmed ${key} without knowing it` })
     for (const name of PEOPLE)
       if (!waiting.some(({ readers }) => readers.includes(name)) && (isOutboxEmpty || !WITH_MAIL.includes(name)))
         this.checkBeliefs(this.people.get(name), truth)

@@ -32,7 +32,8 @@ export function chairedIn({ way, text }: cast.Message, name: string): string[] {
 
 const LOSS = /取消|不再|无需|无须|退掉/
 const LEAVE_GRANTED = /请假(已登记|申请已获批准)/
-const OLD_PART = /(?:原定|原为|(?<!改)由(?!您)|从).*?(?=[，）改换]|推迟|提前|调整|$)|(?:时间|地点|座位) [^→]{1,60}→/g
+const OLD_PART =
+  /(?:原定|原为|(?<!改)由(?!您)|从).*?(?=[，）改换]|推迟|提前|调整|$)|（原[^定为）]{1,60}）|(?:时间|地点|座位) [^→]{1,60}→/g
 const NOISE = /https?:\S+|（?(?:周|星期)[一二三四五六日]）?/g
 const DAY = /\d{1,2}(?=日)/g
 const TIME = /(?:下午|晚上)? ?\d{1,2}:\d\d/g
@@ -43,6 +44,7 @@ const PLACES: Partial<Record<cast.Kind, RegExp>> = {
   bed: anyOf(cast.BEDROOMS.map((room) => `\\b${room}\\b`)),
   bus: anyOf(cast.BUSES),
   meal: anyOf(cast.CANTEENS),
+  post: anyOf([...cast.POST_PLACES, ...cast.ROOMS]),
   car: /浙A·\d{5}/g,
 }
 
@@ -66,6 +68,9 @@ function tokensIn(sentence: string, pattern: RegExp | undefined): Token[] {
 
 /** What a sentence is about. `topic`: the meeting that the text has named last. */
 function keysIn(sentence: string, topic: string | undefined): string[] {
+  // A room that stands beside a post is the place of that post.
+  const posts = cast.POSTS.filter((post) => sentence.includes(post))
+  if (posts.length > 0) return posts
   const has = (kind: cast.Kind): boolean => sentence.search(PLACES[kind]) >= 0
   const timed = (sentence.match(TIME) ?? []).map(keyOfTime).filter(Boolean)
   const hasTimed = (kind: cast.Kind): boolean => timed.some((key) => cast.kindOf(key) === kind)

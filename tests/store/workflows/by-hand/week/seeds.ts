@@ -1,5 +1,5 @@
 import { pickerOf, randomOf } from "@/tests/support/random"
-import { STEP_NAMES, type Step, type StepName, TELLING } from "./week"
+import { ROTA_STEP_NAMES, STEP_NAMES, type Step, type StepName, TELLING } from "./week"
 
 const IN_SESSION: readonly StepName[] = ["close a meeting", "join", "give a new post"]
 /** Steps that have something to do only after another. */
@@ -10,6 +10,12 @@ const SEQUELS: Partial<Record<StepName, StepName[]>> = {
   "leave by phone": ["withdraw leave", "publish"],
   "move in the draft": ["publish"],
   "cancel in the draft": ["publish"],
+  "move the followed meeting in the draft": ["publish", "widen the following post"],
+  "put on a post": ["undo in the rota", "confirm posts"],
+  "take off a post": ["undo in the rota"],
+  "move a post": ["undo in the rota", "confirm posts"],
+  "delete a post": ["undo in the rota"],
+  "a helper falls ill": ["undo in the rota", "put on a post"],
 }
 
 const TOUR: readonly StepName[] = [
@@ -59,6 +65,47 @@ export const SECOND_DAYS: Readonly<Record<string, readonly Step[]>> = {
   ]),
 }
 
+/** Every step of the rota, with each fate of the meeting that a post follows. */
+export const ROTA_TOUR: readonly Step[] = numbered([
+  "confirm posts",
+  "tell everybody",
+  "put on a post",
+  "take off a post",
+  "undo in the rota",
+  "move a post",
+  "confirm posts",
+  "change a post and change back",
+  "copy, change a post, tick",
+  "move the followed meeting in the draft",
+  "widen the following post",
+  "confirm posts",
+  "tell everybody",
+  "publish",
+  "delete a post",
+  "tell everybody",
+  "undo in the rota",
+  "a helper falls ill",
+  "leave at the desk",
+  "tell everybody",
+  "undo",
+  "cancel in the draft",
+  "tell everybody",
+  "publish",
+  "tell everybody",
+])
+
+/** Puts changes of the rota before some steps. They have their own random numbers, so a seed's other steps do not depend on them. */
+function addRotaSteps(steps: readonly Step[], seed: number): Step[] {
+  const random = randomOf(seed + 1e6)
+  const pick = pickerOf(random)
+  return steps.flatMap((step) => {
+    if (random(5) > 0) return [step]
+    const name = pick(ROTA_STEP_NAMES.filter((other) => other !== "undo in the rota"))
+    const names = SEQUELS[name] && random(3) > 0 ? [name, pick(SEQUELS[name])] : [name]
+    return [...names.map((added): Step => [added, random(1e6)]), step]
+  })
+}
+
 export const UNTOLD_BEFORE_LEAVE: readonly StepName[] = [
   "tell everybody",
   "move and publish",
@@ -69,12 +116,12 @@ export const UNTOLD_BEFORE_LEAVE: readonly StepName[] = [
   "tell everybody",
 ]
 
-/** About thirty steps over seven days. Half of the weeks begin with everybody told, and all end so. */
+/** About forty steps over seven days. Half of the weeks begin with everybody told, and all end so. */
 export function stepsOf(seed: number): Step[] {
   const random = randomOf(seed)
   const pick = pickerOf(random)
   const others: StepName[] = [...TELLING, "undo", "publish", "withdraw leave", "pass a night", "pass hours"]
-  const changes = STEP_NAMES.filter((name) => !others.includes(name) && !IN_SESSION.includes(name))
+  const changes = STEP_NAMES.filter((name) => ![...others, ...IN_SESSION, ...ROTA_STEP_NAMES].includes(name))
   const frequent: StepName[] = ["move at the desk", "leave at the desk", "change and change back", "copy, change, tick"]
   const names: StepName[] = seed % 2 === 0 ? ["tell everybody"] : []
   for (const [day, count] of [2, 1, 1, 3, 3, 2, 1].entries()) {
@@ -90,7 +137,7 @@ export function stepsOf(seed: number): Step[] {
   const steps = [...names, "tell everybody" as const].map((name): Step => [name, random(1e6)])
   // The list changes on the session's second and third mornings, when half of the clerks close a meeting.
   const lastNights = steps.filter(([name]) => name === "pass a night").slice(-2)
-  return steps.flatMap((step) => {
+  return addRotaSteps(steps, seed).flatMap((step) => {
     if (!lastNights.includes(step)) return [step]
     const change = pick<StepName>(["join", "give a new post", "leave at the desk", "withdraw leave"])
     const morning: StepName[] = random(2) === 0 ? ["close a meeting", change] : [change]

@@ -5,7 +5,20 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { at } from "../../publishing/session"
-import { DEPUTIES, type Fact, type Facts, PEOPLE, SHIFTS, SMALL_MEETING, TASK, type Truth, ZONE } from "./cast"
+import {
+  DEBATES,
+  DEPUTIES,
+  type Fact,
+  type Facts,
+  PEOPLE,
+  POSTS,
+  SHIFTS,
+  SMALL_MEETING,
+  STARTS,
+  TASK,
+  type Truth,
+  ZONE,
+} from "./cast"
 import type { Office } from "./office"
 
 const MINUTE = 60_000
@@ -15,6 +28,13 @@ function factAt(start: Date | string | number, end: typeof start, place?: string
   const from = new Date(start)
   const day = `${Number(dayOf(from, ZONE).slice(8))}`
   return { day, time: timeOf(from, ZONE), place, from: +from, until: +new Date(end) }
+}
+
+/** The post that follows a meeting, from the published meeting alone. It ends 28 minutes after it. */
+function followingPost(meeting: Fact | undefined): Fact | undefined {
+  if (!meeting) return undefined
+  const lead = +at("2027-01-01", STARTS[DEBATES[0]]) - +at("2027-01-01", STARTS[POSTS[2]])
+  return factAt(meeting.from - lead, meeting.until + 28 * MINUTE, meeting.place)
 }
 
 export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
@@ -68,8 +88,13 @@ export async function loadTruth({ eventId, ids }: Office): Promise<Truth> {
     common[name] = factAt(startsAt, endsAt, place)
     for (const diner of DEPUTIES.filter((deputy) => !onLeave.includes(deputy))) people[diner][name] = common[name]
   }
-  for (const { id, holderId, startsAt, endsAt } of await db().dutyShift.findMany())
+  for (const { id, holderId, startsAt, endsAt } of await db().dutyShift.findMany({ where: { role: "staff" } }))
     factsOf(holderId)[SHIFTS.find((key) => ids[key] === id)] = factAt(startsAt, endsAt)
+  for (const { participationId, confirmedAt, shift } of await db().shiftHolder.findMany({ include: { shift: true } })) {
+    const { post, startsAt, endsAt, place } = shift
+    const fact = post === POSTS[2] ? followingPost(common[DEBATES[0]]) : factAt(startsAt, endsAt, place)
+    if (fact) factsOf(participationId)[post] = { ...fact, isConfirmed: confirmedAt !== null }
+  }
   const { ownerId, dueAt } = await db().task.findFirstOrThrow({ where: { title: TASK } })
   factsOf(ownerId)[TASK] = factAt(dueAt, dueAt)
   const pickUps = await db().tripStop.findMany({

@@ -12,6 +12,7 @@ import { Auditor } from "./figures"
 import { copyText, loadWaiting, runJobs, sendMail, tick, type Waiting } from "./notices"
 import type { Office } from "./office"
 import type { Oracle } from "./oracle"
+import { confirmByPhone, ROTA_CHANGES, ROTA_EDITS } from "./rota"
 import { closeMeeting, givePost, join } from "./session-days"
 import { loadTruth } from "./truth"
 
@@ -23,8 +24,45 @@ const unluckyLines = (week: Week): Waiting[] => privateLines(week).filter(({ rea
 const groupTexts = ({ waiting }: Week): Waiting[] => waiting.filter(({ covers }) => covers?.length > 0)
 const headOf = ({ text }: Waiting): string => text.replaceAll("\n", "").slice(0, 24)
 
+type Edits = Record<string, (scene: Scene) => Promise<Changed>>
+
+async function changeAndBack(scene: Scene, week: Week, edits: Edits): Promise<Changed> {
+  const { what, back } = await scene.pick(Object.values(edits))(scene)
+  await week.look()
+  await back()
+  return { what }
+}
+
+async function copyChangeAndTick(scene: Scene, week: Week, edits: Edits): Promise<Changed> {
+  const edit = scene.pick(Object.values(edits))
+  const before = new Set(week.waiting.map(({ text }) => text))
+  const { what, back } = await edit(scene)
+  await week.look()
+  const lines = privateLines(week).filter(({ text }) => !before.has(text))
+  if (lines.length === 0) return { what: `${what}, with nothing to copy` }
+  const { truth } = week
+  const copied = await week.copy(scene.pick(lines))
+  await back()
+  await week.look()
+  if (await tick(scene, copied)) week.oracle.hear(copied, truth)
+  return { what: `${what}, copy for ${copied.readers}, change back, tick` }
+}
+
+const ROTA_STEPS = {
+  ...ROTA_CHANGES,
+  "change a post and change back": (scene, week) => changeAndBack(scene, week, ROTA_EDITS),
+  "copy, change a post, tick": (scene, week) => copyChangeAndTick(scene, week, ROTA_EDITS),
+  async "confirm posts"(scene, { oracle, truth }) {
+    const page = await confirmByPhone(scene)
+    oracle.mayHear(page, truth)
+    oracle.hear(page, truth)
+    return { what: page.readers[0] }
+  },
+} satisfies Record<string, (scene: Scene, week: Week) => Promise<Changed>>
+
 const STEPS = {
   ...CHANGES,
+  ...ROTA_STEPS,
   async "withdraw leave"(scene, week) {
     const name = await withdrawLeave(scene)
     week.oracle.withdrawLeave(name, week.truth)
@@ -37,31 +75,13 @@ const STEPS = {
     week.auditor.allowRecording(title)
     return { what: title }
   },
-  async "change and change back"(scene, week) {
-    const { what, back } = await scene.pick(Object.values(EDITS))(scene)
-    await week.look()
-    await back()
-    return { what }
-  },
+  "change and change back": (scene, week) => changeAndBack(scene, week, EDITS),
   "tick one": ({ pick }, week) => week.tell(pick([...privateLines(week), ...unluckyLines(week)])),
   "tick the group": ({ pick }, week) => week.tell(pick(groupTexts(week))),
   async "copy without ticking"({ pick }, week) {
     return { what: headOf(await week.copy(pick(unluckyLines(week)))) }
   },
-  async "copy, change, tick"(scene, week) {
-    const edit = scene.pick(Object.values(EDITS))
-    const before = new Set(week.waiting.map(({ text }) => text))
-    const { what, back } = await edit(scene)
-    await week.look()
-    const lines = privateLines(week).filter(({ text }) => !before.has(text))
-    if (lines.length === 0) return { what: `${what}, with nothing to copy` }
-    const { truth } = week
-    const copied = await week.copy(scene.pick(lines))
-    await back()
-    await week.look()
-    if (await tick(scene, copied)) week.oracle.hear(copied, truth)
-    return { what: `${what}, copy for ${copied.readers}, change back, tick` }
-  },
+  "copy, change, tick": (scene, week) => copyChangeAndTick(scene, week, EDITS),
   "send the mail": (_, week) => week.sendMail(),
   async "tell everybody"(_, week) {
     for (let left = 60; privateLines(week).length > 0; left--) {
@@ -77,6 +97,7 @@ const STEPS = {
 
 export type StepName = keyof typeof STEPS
 export const STEP_NAMES = Object.keys(STEPS) as StepName[]
+export const ROTA_STEP_NAMES = Object.keys(ROTA_STEPS) as StepName[]
 /** Each step has its own seed, so that it makes the same choices when others are left out. */
 export type Step = readonly [name: StepName, seed: number]
 
