@@ -2,6 +2,7 @@ import type { MessageKey, Namespace, Translator } from "next-intl"
 import { fromMinutes } from "./interval"
 import { listed } from "./listed"
 import type { Locale } from "./locale"
+import { textIn, type Worded } from "./worded"
 import {
   dayAndTime,
   dayLabel,
@@ -45,6 +46,8 @@ export type SentenceValue =
   | { readonly from: number; readonly to: number }
   /** Another key of the same messages, inserted as a word. */
   | { readonly word: string }
+  /** A text that is already written in every language. */
+  | { readonly worded: Worded }
   /** A source of data with its age. The word between the two is the key `asOf` of the same messages. */
   | { readonly source: string; readonly asOf: number }
 
@@ -81,6 +84,7 @@ function written(value: SentenceValue, { locale, zone, word }: Wording): string 
   if (typeof value !== "object") return value
   if ("list" in value) return listed(value.list, locale)
   if ("word" in value) return word(value.word)
+  if ("worded" in value) return textIn(value.worded, locale)
   if ("asOf" in value) return sourceLabel(value, word("asOf"), zone, locale)
   if ("day" in value) return dayLabel(fromMinutes(value.day), zone, locale)
   if ("shortDay" in value) return shortDay(fromMinutes(value.shortDay), zone, locale)

@@ -29,7 +29,7 @@ export async function OwnNotes({ eventId, participationId, zone, tasks, children
     isOwn: ownerId === participationId,
     note: (
       <>
-        <CardMoves meetings={cards.get(taskId)} zone={zone} {...words} />
+        <CardMoves list={cards.get(taskId)} zone={zone} {...words} />
         <ProblemNotes problems={problems.filter((problem) => problem.taskId === taskId)} t={t} />
       </>
     ),

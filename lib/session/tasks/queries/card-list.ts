@@ -1,15 +1,16 @@
+import { createHash } from "node:crypto"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import { layoutOfPlan } from "@/lib/core/venues/rules/stored"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type Occasion, publishedOccasion } from "../rules/as-published"
-import { meetingOfCard, type TaskCardMove } from "../rules/card-moves"
+import { isAcceptedMove, meetingOfCard, netCardMoves, type TaskCardMove } from "../rules/card-moves"
 import type { TaskRecord } from "../schema"
-import { loadCardTaskHistory } from "./card-moves"
+import { loadCardTaskSteps } from "./card-moves"
 
 /** One card. `name` is null for somebody who is no longer on the list, and a seat is null if the hall does not have it. */
 export type CardStep = {
@@ -22,6 +23,14 @@ export type CardStep = {
 export type MeetingCards = Pick<Occasion, "meetingId" | "title" | "start" | "room"> & {
   readonly steps: readonly CardStep[]
 }
+/** The moves between two acceptances. The only part of a list has no heading. */
+export type CardPart = {
+  readonly heading: "earlier" | "then" | "added" | null
+  readonly isAccepted: boolean
+  readonly meetings: readonly MeetingCards[]
+}
+/** `key` changes whenever the task is asked for other moves. */
+export type CardList = { readonly key: string; readonly parts: readonly CardPart[] }
 
 const holderOf = ({ card }: TaskCardMove): string => card.slice(card.indexOf(" ") + 1)
 
@@ -35,19 +44,18 @@ function kindOf({ from, to }: TaskCardMove): CardStep["kind"] {
 async function loadSeatedMeetings(
   eventId: string,
   ids: readonly string[],
+  tx: Tx,
 ): Promise<(Occasion & { seats: ReadonlyMap<string | null, SeatName> })[]> {
-  const [plans, published] = await Promise.all([
-    db().seatingPlan.findMany({
-      where: { eventId, meetingId: { in: [...ids] } },
-      select: {
-        layout: true,
-        hall: { select: { description: true } },
-        meeting: { include: { room: { select: { name: true, venue: { select: { name: true } } } } } },
-      },
-      orderBy: [{ meeting: { startsAt: "asc" } }, { id: "asc" }],
-    }),
-    latestPublished(db(), eventId),
-  ])
+  const plans = await tx.seatingPlan.findMany({
+    where: { eventId, meetingId: { in: [...ids] } },
+    select: {
+      layout: true,
+      hall: { select: { description: true } },
+      meeting: { include: { room: { select: { name: true, venue: { select: { name: true } } } } } },
+    },
+    orderBy: [{ meeting: { startsAt: "asc" } }, { id: "asc" }],
+  })
+  const published = await latestPublished(tx, eventId)
   return plans.map((plan) => {
     const { id: meetingId, title, startsAt: start, cancelledAt, roomId, room } = plan.meeting
     const place = room ? roomTitle({ name: room.name, venueName: room.venue.name }) : ""
@@ -59,23 +67,39 @@ async function loadSeatedMeetings(
   })
 }
 
+function headingOf(at: number, parts: number): CardPart["heading"] {
+  if (parts === 1) return null
+  if (at === 0) return "earlier"
+  return at === parts - 1 ? "added" : "then"
+}
+
+const digestSteps = (steps: readonly TaskCardMove[]): string =>
+  createHash("sha256")
+    .update(steps.map(({ card, from, to }) => `${card} ${from} ${to}`).join("\n"))
+    .digest("base64url")
+
+/** The parts in the order in which they are carried out. */
+const splitIntoParts = (moves: readonly TaskCardMove[]): TaskCardMove[][] =>
+  [...groupedBy(moves, ({ part }) => part ?? Number.MAX_SAFE_INTEGER)].sort(([a], [b]) => a - b).map(([, own]) => own)
+
 /** Which card goes where, by the id of each of these tasks that is unfinished and asks to move cards. Callers check permissions. */
 export async function loadCardLists(
   eventId: string,
   tasks: readonly Pick<TaskRecord, "id" | "area" | "kind" | "status">[],
-): Promise<Map<string, MeetingCards[]>> {
+  tx: Tx = db(),
+): Promise<Map<string, CardList>> {
   const wanted = tasks.filter(({ area, kind, status }) => area === "cards" && kind === "OTHER" && status !== "DONE")
   if (wanted.length === 0) return new Map()
-  const history = (await loadCardTaskHistory(eventId, db())).filter(({ id }) => wanted.some((task) => task.id === id))
+  const history = (await loadCardTaskSteps(eventId, tx)).filter(
+    ({ id, moves }) => moves.length > 0 && wanted.some((task) => task.id === id),
+  )
   const all = history.flatMap(({ moves }) => moves)
   if (all.length === 0) return new Map()
-  const [meetings, places] = await Promise.all([
-    loadSeatedMeetings(eventId, [...new Set(all.map(({ card }) => meetingOfCard(card)))]),
-    db().participation.findMany({
-      where: { eventId, id: { in: [...new Set(all.map(holderOf))] } },
-      select: { id: true, person: { select: { name: true } } },
-    }),
-  ])
+  const meetings = await loadSeatedMeetings(eventId, [...new Set(all.map(({ card }) => meetingOfCard(card)))], tx)
+  const places = await tx.participation.findMany({
+    where: { eventId, id: { in: [...new Set(all.map(holderOf))] } },
+    select: { id: true, person: { select: { name: true } } },
+  })
   const names = new Map(places.map(({ id, person }) => [id, person.name]))
   const listCards = (moves: readonly TaskCardMove[]): MeetingCards[] => {
     const byMeeting = groupedBy(moves, ({ card }): string | null => meetingOfCard(card))
@@ -83,7 +107,7 @@ export async function loadCardLists(
       .filter(({ meetingId, cancelled }) => !cancelled && byMeeting.has(meetingId))
       .map(({ meetingId, title, start, room, seats }) => {
         const steps = (byMeeting.get(meetingId) ?? []).map((move) => ({
-          key: `${move.card} ${move.from}`,
+          key: `${move.card} ${move.from} ${move.part}`,
           kind: kindOf(move),
           name: names.get(holderOf(move)) ?? null,
           from: seats.get(move.from) ?? null,
@@ -92,5 +116,10 @@ export async function loadCardLists(
         return { meetingId, title, start, room, steps }
       })
   }
-  return new Map(history.map(({ id, moves }) => [id, listCards(moves)]))
+  const listParts = (steps: readonly TaskCardMove[]): CardPart[] =>
+    splitIntoParts(netCardMoves(steps))
+      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves) }))
+      .filter((part) => part.meetings.length > 0)
+      .map((part, at, { length }) => ({ ...part, heading: headingOf(at, length) }))
+  return new Map(history.map(({ id, moves }) => [id, { key: digestSteps(moves), parts: listParts(moves) }]))
 }

@@ -1,10 +1,12 @@
 import { z } from "zod"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
-import { type CardTaskHistory, netCardMoves } from "../rules/card-moves"
+import { asAcceptedSteps, type CardTaskHistory, isAcceptedMove, netCardMoves } from "../rules/card-moves"
 
 const recorded = z.object({
-  _cards: z.array(z.object({ card: z.string(), from: z.string().nullable(), to: z.string().nullable() })),
+  _cards: z.array(
+    z.object({ card: z.string(), from: z.string().nullable(), to: z.string().nullable(), part: z.number().optional() }),
+  ),
 })
 
 /** As `loadCardTaskHistory`, but with every move that changes have asked of a task, in their order. */
@@ -17,7 +19,7 @@ export async function loadCardTaskSteps(eventId: string, tx: Tx): Promise<CardTa
     where: {
       subjectKind: "task",
       subjectId: { in: tasks.map(({ id }) => id) },
-      action: { in: ["task.create", "task.update", "task.reopen"] },
+      action: { in: ["task.create", "task.update", "task.accept", "task.reopen"] },
     },
     select: { subjectId: true, action: true, after: true },
     orderBy: { id: "asc" },
@@ -27,11 +29,15 @@ export async function loadCardTaskSteps(eventId: string, tx: Tx): Promise<CardTa
   )
   const steps = new Map<string, CardTaskHistory["moves"]>()
   for (const { subjectId, action, after } of entries) {
-    if (action === "task.reopen") untouched.delete(subjectId)
+    if (action === "task.accept" || action === "task.reopen")
+      steps.set(subjectId, asAcceptedSteps(steps.get(subjectId) ?? []))
     const moves = recorded.safeParse(after).data?._cards
     if (moves || action === "task.create") steps.set(subjectId, moves ?? [])
   }
-  return [...steps].map(([id, moves]) => ({ id, isUntouched: untouched.has(id), moves }))
+  return [...steps].map(([id, own]) => {
+    const moves = untouched.has(id) ? own : asAcceptedSteps(own)
+    return { id, isUntouched: !moves.some(isAcceptedMove), moves }
+  })
 }
 
 /** The automatic tasks to move name cards, oldest first, with the net moves that their audit entries record. Callers check permissions. */

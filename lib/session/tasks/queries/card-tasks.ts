@@ -4,7 +4,14 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
 import { printedCards } from "@/lib/session/documents/queries/prints"
-import { cardKey, meetingOfCard, netCardMoves, type TaskCardMove, withUndoneSteps } from "../rules/card-moves"
+import {
+  cardKey,
+  meetingOfCard,
+  netCardMoves,
+  type TaskCardMove,
+  withDeclinedSteps,
+  withUndoneSteps,
+} from "../rules/card-moves"
 import { loadCardTaskSteps } from "./card-moves"
 
 const say = wordsOf("tasks")
@@ -24,7 +31,7 @@ export type CardTask = {
   readonly dueAt: Date | null
   /** Null when the deadline follows no meeting. */
   readonly leadMinutes: number | null
-  /** All that it is asked to do. Empty when the moves cancel out. */
+  /** All that it is asked to do. Empty when the moves cancel out, which accepted ones never do. */
   readonly steps: readonly TaskCardMove[]
 }
 
@@ -120,11 +127,10 @@ export async function planCardTasks(cause: Cause, way: "move" | "restore" | "res
     for (const task of earlier) taken.add(task)
     const before = earlier.flatMap(({ steps }) => steps).filter(({ card }) => starts.has(meetingOfCard(card)))
     const added = listMoves(own)
-    const others = before.filter(({ card }) => !added.some((move) => move.card === card))
     const isDeclined = cause.isDeclined?.(key)
-    if (isDeclined && others.length === before.length) return []
+    if (isDeclined && !before.some(({ card }) => added.some((move) => move.card === card))) return []
     const steps = isDeclined
-      ? others
+      ? withDeclinedSteps(before, added)
       : earlier.some(({ id }) => undoneIds.includes(id))
         ? withUndoneSteps(before, added)
         : [...before, ...added]

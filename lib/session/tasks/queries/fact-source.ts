@@ -12,6 +12,8 @@ import { taskNews } from "../rules/news"
 import { keyOfOccasion } from "../rules/occasion"
 import { hasLapsed, isCalledOff, movedTimes } from "../rules/task"
 import { ANNOUNCEMENT_COLUMNS, announcement } from "../schema/announcement"
+import { loadCardLists } from "./card-list"
+import { wordCardList } from "./card-news"
 import { loadIdleTasks } from "./idle"
 import { taskRecords } from "./tasks"
 
@@ -70,8 +72,14 @@ export async function loadTaskStates(
   const { closedIds } = await closedOf(eventId, tx)
   const plan = rows[0]?.isAhead ? (await latestPublished(tx, eventId))?.snapshot : undefined
   const deadlines = plan && publishedDeadlines(tasks, await leadContextOf(plan.event, tx), plan)
+  const cardLists = await loadCardLists(
+    eventId,
+    tasks.filter(({ id }) => rowOf.get(id)?.oneOff),
+    tx,
+  )
   for (const task of tasks) {
     const row = rowOf.get(task.id)
+    const cards = cardLists.get(task.id)
     if (!row) continue
     const drafted = { ...row, room: row.place ? roomTitle(row.place) : "" }
     const occasion = plan ? publishedOccasion(drafted, plan) : drafted
@@ -81,6 +89,7 @@ export async function loadTaskStates(
     states.set(task.id, {
       ...task,
       ...movedTimes(task, deadlines?.get(task.id) ?? task.dueAt),
+      ...(cards && wordCardList(cards)),
       announced: presentAnnouncement(task, announcement.parse(row.announced)),
       announcedRoom: row.announcedPlace ? roomTitle(row.announcedPlace) : "",
       announcedHelperIds: row.announcedHelperIds,

@@ -1,3 +1,4 @@
+import type { Worded } from "@/lib/kernel/worded"
 import type { TaskRecord } from "../schema"
 import { type Announcement, NOTHING_ANNOUNCED } from "../schema/announcement"
 import { isOverdue } from "./key-tasks"
@@ -23,6 +24,10 @@ export type TaskState = TaskRecord & {
   readonly isNoticeOut: boolean
   /** Whether a move of its meeting matters even after the task is finished. */
   readonly followsMeeting: boolean
+  /** Of an unfinished task to move name cards. It changes with the moves. */
+  readonly cardsKey?: string
+  /** What the first message of such a task, and one of a change, say of its cards. */
+  readonly cardWords?: Readonly<Record<"first" | "update", Worded>>
   readonly announced: Announcement
   /** The name of the room that was announced. */
   readonly announcedRoom: string

@@ -1,7 +1,10 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 
-/** `card`: see `cardKey`. `from` and `to` are seat ids, which are equal for a card that is only printed again. */
-export type TaskCardMove = { card: string; from: string | null; to: string | null }
+/**
+ * `card`: see `cardKey`. `from` and `to` are seat ids, which are equal for a card that is only printed again.
+ * `part`: the number of the acceptance that covered the move. From then on it may have been carried out.
+ */
+export type TaskCardMove = { card: string; from: string | null; to: string | null; part?: number }
 
 /** `isUntouched`: nobody has accepted the task or carried it out. */
 export type CardTaskHistory = { id: string; isUntouched: boolean; moves: readonly TaskCardMove[] }
@@ -12,24 +15,40 @@ export const meetingOfCard = (card: string): string => card.slice(0, card.indexO
 
 const isReprint = ({ from, to }: TaskCardMove): boolean => from === to
 
-/** What is left of several changes: each card goes from where it stands to its last seat, and is printed again once at most. */
+export const isAcceptedMove = ({ part }: TaskCardMove): boolean => part !== undefined
+
+/** A task's steps once its owner has accepted it. */
+export function asAcceptedSteps(steps: readonly TaskCardMove[]): TaskCardMove[] {
+  const next = steps.reduce((last, { part = 0 }) => Math.max(last, part), 0) + 1
+  return steps.map((step) => ({ ...step, part: step.part ?? next }))
+}
+
+/** What is left of several changes: within each part, a card goes from where it stands to its last seat, and is printed again once at most. */
 export const netCardMoves = (steps: readonly TaskCardMove[]): TaskCardMove[] =>
-  [...groupedBy(steps, ({ card }) => card)].flatMap(([card, own]) => {
-    const from = own[0]?.from ?? null
+  [...groupedBy(steps, ({ card, part }) => `${card} ${part}`).values()].flatMap((own) => {
+    const [first] = own
+    if (!first) return []
+    const { from } = first
     const to = own.at(-1)?.to ?? null
     const needsReprint = from !== null && to !== null && own.some(isReprint)
-    return [...(from === to ? [] : [{ card, from, to }]), ...(needsReprint ? [{ card, from: to, to }] : [])]
+    return [...(from === to ? [] : [{ ...first, to }]), ...(needsReprint ? [{ ...first, from: to, to }] : [])]
   })
 
-/** A task's steps once one of its changes is undone. `back`: the way back. A reprint has no way back, so it is struck out. */
+/** A task's steps once one of its changes is undone. `back`: the way back. A reprint has no way back, so it is struck out unless it was accepted. */
 export function withUndoneSteps(steps: readonly TaskCardMove[], back: readonly TaskCardMove[]): TaskCardMove[] {
   const result = [...steps]
   for (const move of back) {
     const at = isReprint(move) ? result.findLastIndex((step) => step.card === move.card && isReprint(step)) : -1
-    if (at < 0) result.push(move)
+    if (at < 0 || isAcceptedMove(result[at] ?? move)) result.push(move)
     else result.splice(at, 1)
   }
   return result
+}
+
+/** A task's steps when somebody else makes the `moves` at once. Only the cards that its owner may have moved stay on its list. */
+export function withDeclinedSteps(steps: readonly TaskCardMove[], moves: readonly TaskCardMove[]): TaskCardMove[] {
+  const accepted = new Set(steps.filter(isAcceptedMove).map(({ card }) => card))
+  return [...steps, ...moves].filter(({ card }) => accepted.has(card) || !moves.some((move) => move.card === card))
 }
 
 /** Whether the cards of `moves` still stand on the `wanted` seats, because nobody has moved them. `history`: oldest first. */

@@ -21,6 +21,7 @@ const heardValues = z.object({
   startsAt: z.string().default(""),
   occasion: z.string().default(""),
   room: z.string().default(""),
+  cardsKey: z.string().default(""),
   role: z.string().default("owner"),
   /** The times of the reminders that had gone out. */
   reminders: texts,
@@ -46,6 +47,7 @@ export function heardOfTask(task: TaskState, next: TaskState | undefined, reader
     role: isOwner ? "owner" : "helper",
     occasion: announcedOccasion(announced),
     room: task.announcedRoom,
+    ...(task.cardsKey && { cardsKey: task.cardsKey }),
     reminders: { list: reminders.filter((at) => at !== null) },
     formerRoomId: announced.formerRoomId ?? "",
   }
@@ -88,6 +90,7 @@ function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: bool
   if (isReopenedSince(heard, own)) return ["redo"]
   if (deadline === OFF) return ["restored"]
   if (!countsOnIt || isOwner !== (role === "owner")) return [isOwner ? "given" : "helping"]
+  if (heard.cardsKey && own.cardsKey && heard.cardsKey !== own.cardsKey) return ["changed"]
   const reasons = deadline === presentDeadline(own) && heard.startsAt === (own.startsAt ?? "") ? [] : ["moved"]
   const hasMoved = occasion !== own.occasion && occasion.split(" ")[0] === own.occasion.split(" ")[0]
   if (!hasMoved) return reasons
@@ -96,6 +99,12 @@ function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: bool
 }
 
 const dayAndTime = (at: Date | null | undefined): SentenceValue => (at ? { dayAndTime: toMinutes(at) } : "none")
+
+/** A task that is new or has changed names its cards. */
+function cardsValue(task: TaskState | undefined, reason = ""): SentenceValue {
+  if (!task?.cardWords || !["given", "helping", "changed"].includes(reason)) return "none"
+  return { worded: task.cardWords[reason === "changed" ? "update" : "first"] }
+}
 
 /** The deadline, or the span that ends with it. */
 const dueValues = (startsAt: string | null | undefined, due: number | null): Sentence["values"] => ({
@@ -153,6 +162,7 @@ export function taskNews(
     room: task?.room || "none",
     firstDay: firstDay ? { day: toMinutes(firstDay) } : "none",
     owner: task && !isOwner && !isLost ? task.ownerName : "none",
+    cards: cardsValue(task, reasons[0]),
     ...dueValues(task?.startsAt, due),
     ...former,
   }

@@ -98,7 +98,6 @@ async function raise({ tx, actor, event, now }: Writing, planned: readonly CardT
     const written = await writeTasks(open, actor, action, { put, cards, isUrgent: true, isDerived: true })
     if (!written.ok) return written
   }
-  await tx.task.updateMany({ where: { id: { in: ids } }, data: { oneOff: true } })
   return accept(ids)
 }
 

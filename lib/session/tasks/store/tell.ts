@@ -45,10 +45,10 @@ export async function announceTasks({ tx, actor, event, now }: Writing, steps: r
   return (await tellPeople(tx, { ...event, shortTitle }, telling, now)).mails
 }
 
-const NEWS = ["ownerId", "startsAt", "dueAt", "helperIds"] as const
+const NEWS = ["ownerId", "startsAt", "dueAt", "helperIds", "cardsKey"] as const
 
 /**
- * Announces the new owners, helpers and deadlines of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
+ * Announces the new owners, helpers, deadlines and card moves of the tasks `ids`, which have just been written. Unless it `isUrgent`, a task that nobody
  * knows of waits for the job, which gathers an owner's tasks into one message. The actor's own count as announced.
  */
 export async function announceWritten(

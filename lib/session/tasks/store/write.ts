@@ -33,7 +33,7 @@ export type TaskChange = {
   readonly isUrgent?: boolean
   /** It follows from another change, whose undo sets it right. So it is no step of its own. */
   readonly isDerived?: boolean
-  /** The name cards that tasks ask to move, by task id. Such a task is announced as a new one. */
+  /** The name cards that tasks ask to move, by task id. Their owners have to accept them anew. */
   readonly cards?: ReadonlyMap<string, TaskCardMove[]>
 }
 export type OpenTasks = {
@@ -148,7 +148,6 @@ export async function writeTasks(
   const sound = await checkChange(open, after)
   if (!sound.ok || ids.length === 0) return sound.ok ? accept(0) : sound
   const announced = await loadTaskStates(tx, eventId, ids)
-  for (const id of cards?.keys() ?? []) announced.delete(id)
   await forgetAnnouncements(
     tx,
     drop.filter((id) => old.has(id)),
@@ -162,13 +161,13 @@ export async function writeTasks(
     INSERT INTO "Task" AS old ("eventId", "createdAt", ${columnsOf("")})
     SELECT ${eventId}, ${open.now}::timestamptz, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
+  if (cards) await tx.task.updateMany({ where: { id: { in: [...cards.keys()] } }, data: { oneOff: true } })
   await writeHelpers(tx, after)
   await askToAccept(
     tx,
     actor,
-    after.filter(({ id, ownerId }) => ownerId && ownerId !== announced.get(id)?.ownerId),
+    after.filter(({ id, ownerId }) => ownerId && (cards?.has(id) || ownerId !== announced.get(id)?.ownerId)),
   )
-  await announceWritten({ ...open, actor }, announced, ids, isUrgent)
   const records = ids.map((id, at): AuditRecord => {
     const was = old.get(id)
     const is = after[at]
@@ -181,6 +180,8 @@ export async function writeTasks(
     }
   })
   await writeAudits(tx, actor, records)
+  // Messages read the moves of cards from the audit rows.
+  await announceWritten({ ...open, actor }, announced, ids, isUrgent)
   if (isDerived) return accept(ids.length)
   const before = ids.flatMap((id) => old.get(id) ?? [])
   const code = after.length === 0 ? "tasks_deleted" : before.length === 0 ? "tasks_added" : "tasks_changed"

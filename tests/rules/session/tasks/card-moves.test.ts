@@ -1,5 +1,11 @@
 import { expect, it } from "vitest"
-import { areCardsInPlace, netCardMoves, withUndoneSteps } from "@/lib/session/tasks/rules/card-moves"
+import {
+  areCardsInPlace,
+  asAcceptedSteps,
+  netCardMoves,
+  withDeclinedSteps,
+  withUndoneSteps,
+} from "@/lib/session/tasks/rules/card-moves"
 
 // "AB" is a task to move the card from seat A to seat B; "!" marks one that was carried out.
 it.each([
@@ -35,4 +41,15 @@ it.each([
 ])("the changes %s, less the undo %j, leave %j", (steps, back, expected) => {
   const net = netCardMoves(withUndoneSteps(stepsIn(steps), back ? stepsIn(back) : []))
   expect(net.map(({ from, to }) => `${from ?? "-"}${to ?? "-"}`).join(" ")).toBe(expected)
+})
+
+it.each([
+  ["AB", "BA", withUndoneSteps, "AB BA"],
+  ["AB", "BC CD", withUndoneSteps, "AB BD"],
+  ["AB", "BC CB", withUndoneSteps, "AB"],
+  ["AA", "AA", withUndoneSteps, "AA AA"],
+  ["AB", "BC", withDeclinedSteps, "AB BC"],
+])("the accepted %s is not netted against %s", (accepted, later, join, expected) => {
+  const net = netCardMoves(join(asAcceptedSteps(stepsIn(accepted)), stepsIn(later)))
+  expect(net.map(({ from, to }) => `${from}${to}`).join(" ")).toBe(expected)
 })

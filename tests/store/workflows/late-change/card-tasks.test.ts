@@ -4,6 +4,8 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
+import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
+import { acceptTask } from "@/lib/session/tasks/store/work"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
 import { undoAndReview } from "@/tests/support/late-change"
@@ -37,6 +39,20 @@ async function cardDesk() {
           ({ card, from, to }) => `${Object.keys(people).find((name) => card.endsWith(idOf(name)))} ${from} ${to}`,
         ),
       ),
+    async accept(): Promise<void> {
+      const [{ id: taskId }] = await tasks()
+      accepted(await acceptTask(organiser, { eventId, taskId }, later(6)))
+      await db().outboxMessage.updateMany({ data: { sentAt: later(6) } })
+    },
+    async pageLines(): Promise<string[]> {
+      const [{ ownerId = null } = {}] = await tasks()
+      const [{ path = "" } = {}] = accepted(await linkTokensFor(THE_PROGRAM, eventId, [ownerId ?? ""]))
+      const params = Promise.resolve({ link: path.slice("/p/".length) })
+      const page = await (await GET(new Request(`http://localhost${path}/tasks`), { params })).text()
+      return [...page.matchAll(/<(?:li|p class="[^"]{0,20}font-(?:medium|bold)[^"]{0,20}")>([^<]{1,99})</g)].map(
+        ([, line]) => line,
+      )
+    },
     mailsToOwner: async () => {
       const mails = await db().outboxMessage.findMany({ where: { payload: { path: ["to"], equals: email } } })
       return JSON.stringify(mails.map(({ payload }) => payload))
@@ -54,7 +70,26 @@ test("a further change updates the open task, whose owner is told and has to con
   const title = "调整桌牌：座次变动（1 场会议，2 张）"
   expect(await tasks()).toMatchObject([{ id, title, status: "OPEN", acceptedAt: null }])
   expect(await moves()).toEqual([["赵四 0/1/2 null", "张三 0/0/2 null"]])
-  expect(await mailsToOwner()).toContain(title)
+  const mails = await mailsToOwner()
+  expect(mails).toMatch(/新交办 · 调整桌牌：赵四变动[^"]{0,200} · 赵四：从2排3座撤下/)
+  expect(mails).toContain(`任务有变 · ${title}`)
+  expect(mails).toContain("原有调整：赵四：从2排3座撤下 · 新增调整（做完原有调整后再做）：张三：从1排3座撤下")
+})
+
+test("an accepted task keeps its moves, and lists the net of later changes after them", async () => {
+  const { leave, undo, accept, tasks, pageLines } = await cardDesk()
+  const first = await leave("赵四")
+  await accept()
+  await undo(await leave("张三"))
+  await undo(first)
+  await finishCardTasks(later(7))
+  expect(await tasks()).toMatchObject([{ status: "OPEN" }])
+  expect((await pageLines()).filter((line) => !line.includes("全体会议"))).toEqual([
+    "原有调整",
+    "赵四：从2排3座撤下",
+    "新增调整（做完原有调整后再做）",
+    "赵四：新做桌牌，摆在2排3座",
+  ])
 })
 
 test.each([
@@ -79,14 +114,9 @@ test("the way back of cards that were moved joins the task that is open", async 
 })
 
 test("the owner's page says which card goes where, under the meeting with its time and room", async () => {
-  const { leave, tasks } = await cardDesk()
+  const { leave, pageLines } = await cardDesk()
   await leave("赵四")
-  const [{ eventId = "", ownerId = null } = {}] = await tasks()
-  const [{ path = "" } = {}] = accepted(await linkTokensFor(THE_PROGRAM, eventId, [ownerId ?? ""]))
-  const params = Promise.resolve({ link: path.slice("/p/".length) })
-  const page = await (await GET(new Request(`http://localhost${path}/tasks`), { params })).text()
-  const lines = [...page.matchAll(/<(?:li|p class="m-0 font-medium")>([^<]{1,99})</g)].map(([, line]) => line)
-  expect(lines).toEqual([
+  expect(await pageLines()).toEqual([
     expect.stringMatching(/^第一次全体会议 · 1月13日 周三 08:30 · .*大礼堂$/),
     "赵四：从2排3座撤下",
   ])

@@ -33,7 +33,7 @@ export async function loadDeskNotes(
       {cards.has(id) ? (
         <details>
           <summary className="text-blue text-sm">{words.t("cardMoves.title")}</summary>
-          <CardMoves meetings={cards.get(id)} zone={zone} {...words} />
+          <CardMoves list={cards.get(id)} zone={zone} {...words} />
         </details>
       ) : null}
     </>
