@@ -1,6 +1,7 @@
 import { subMilliseconds } from "date-fns"
 import { signedInUser } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { recordAnswersRead } from "@/lib/session/problems/store/read"
 import { holderAt, recordReading, recordTasksRead, recordUnitRead } from "@/lib/workflows/personal-page/store"
 
 export const SEEN_LIMITS = { writes: true, bytes: 1_000 } as const
@@ -25,6 +26,11 @@ export async function takeSeen(address: string, request: Request): Promise<Respo
     const places = tab === "tasks" ? [...holder.places, ...holder.taskPlaces] : holder.places
     const isHolder = await recordReading(places, { viewer, shownAt, isHome: tab === "home" })
     if (isHolder && tab === "tasks") await recordTasksRead(places, shownAt)
+    if (isHolder && (tab === "tasks" || tab === "home"))
+      await recordAnswersRead(
+        places.map(({ participationId }) => participationId),
+        shownAt,
+      )
   }
   // The page has no use for the result, not even if its link was revoked meanwhile.
   return new Response(null, { status: 204 })

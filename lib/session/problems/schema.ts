@@ -38,6 +38,7 @@ export type ProblemRow = {
   readonly answer: string
   readonly answeredAt: Date | null
   readonly answeredBy: string
+  readonly answerReadAt: Date | null
   /** The task's title, or the shift's post. */
   readonly title: string
   /** The task's deadline, or the shift's start. */

@@ -12,5 +12,6 @@ export const problemTables = {
     answer: personal(),
     answeredAt: moment,
     answeredBy: account(),
+    answerReadAt: moment,
   }),
 }

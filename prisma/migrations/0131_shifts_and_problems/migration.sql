@@ -21,6 +21,7 @@ CREATE TABLE "Problem" (
     "answer" TEXT NOT NULL DEFAULT '',
     "answeredAt" TIMESTAMPTZ(3),
     "answeredBy" TEXT NOT NULL DEFAULT '',
+    "answerReadAt" TIMESTAMPTZ(3),
 
     CONSTRAINT "Problem_pkey" PRIMARY KEY ("id")
 );

@@ -9,7 +9,7 @@ import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { problemPage } from "../rules"
 import type { ProblemRow } from "../schema"
-import { loadOpenProblems } from "./problems"
+import { loadAnsweredProblems, loadOpenProblems } from "./problems"
 
 /** So many free helpers are offered for a shift. */
 const OFFERED = 8
@@ -29,15 +29,16 @@ async function withFreeHelpers(event: EventHead, problems: readonly ProblemRow[]
   })
 }
 
-/** The open problems of an event's tasks or shifts. Null for somebody who may not answer them. */
+/** The open and the answered problems of an event's tasks or shifts. Null for somebody who may not answer them. */
 export async function loadProblemDesk(
   actor: Actor,
   eventId: string,
   page: ReturnType<typeof problemPage>,
   now: Date,
-): Promise<{ event: EventHead; problems: DeskProblem[] } | null> {
+): Promise<{ event: EventHead; problems: DeskProblem[]; answered: ProblemRow[] } | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayPlanTasks(actor, access.membership)) return null
   const open = (await loadOpenProblems([eventId], now)).filter((problem) => problemPage(problem) === page)
-  return { event: access.event, problems: await withFreeHelpers(access.event, open) }
+  const answered = (await loadAnsweredProblems(eventId, now)).filter((problem) => problemPage(problem) === page)
+  return { event: access.event, problems: await withFreeHelpers(access.event, open), answered }
 }

@@ -32,6 +32,14 @@ const selectProblems = (tx: Tx, where: Prisma.Sql, now: Date): Promise<ProblemRo
 export const loadOpenProblems = (eventIds: readonly string[], now: Date): Promise<ProblemRow[]> =>
   selectProblems(db(), Prisma.sql`problem."eventId" = ANY(${eventIds}) AND ${isOpen(now)}`, now)
 
+/** The answered problems of an event's work that is still to do, oldest first. Callers check permissions. */
+export const loadAnsweredProblems = (eventId: string, now: Date): Promise<ProblemRow[]> =>
+  selectProblems(
+    db(),
+    Prisma.sql`problem."eventId" = ${eventId} AND problem."answeredAt" IS NOT NULL AND ${isStillToDo(now)}`,
+    now,
+  )
+
 /** Somebody's problems that wait or have an answer, oldest first. Callers check permissions. */
 export const loadOwnProblems = (
   participationId: string,
