@@ -103,7 +103,7 @@ export function WorkAnswers({ words: { t }, line: { work, href, text } }: ToDoPr
         <PostForm
           link={link}
           name={name}
-          fields={kind === "shift" ? { shiftId: id, seen } : { taskId: id }}
+          fields={kind === "shift" ? { shiftId: id, seen } : { taskId: id, given: seen }}
           to={`/forms/${name}?home`}
         >
           <button type="submit" aria-label={`${t("work.confirm")} · ${text}`} className="link-button">
@@ -134,7 +134,7 @@ export function LineRow({ words, line }: ToDoProps) {
     <li>
       <span className="link-time">{section === "stay" || section === "reply" ? t(section) : time}</span>
       <Row href={href}>
-        {title}
+        {work ? <strong>{title}</strong> : title}
         {details ? <small>{details}</small> : null}
         {work?.instructions ? <small className="whitespace-pre-line">{work.instructions}</small> : null}
         <WorkAnswers {...{ words, line }} />

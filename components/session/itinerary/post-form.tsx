@@ -49,7 +49,7 @@ type Props = {
 }
 
 /** These change while a form stays the same one, so its draft is not named by them. */
-const PASSING = ["version", "dates", "revision", "seen", "lines", "page"]
+const PASSING = ["version", "dates", "revision", "seen", "given", "lines", "page"]
 
 /** A LinkForm for one of the forms of a delegate's pages. */
 export function PostForm({ link, name, fields, filesTo, to, className, children }: Props) {

@@ -8,7 +8,7 @@ import { TextAreaField, TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
 import { midnightOf, type Zone } from "@/lib/kernel/zoned"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText, isUnaccepted, statusKey } from "@/lib/session/tasks/rules/task"
+import { dueText, isUnaccepted, latestAssignment, statusKey } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES } from "@/lib/session/tasks/schema/choices"
 import { useTaskNote } from "./task-notes"
@@ -82,7 +82,7 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
   const t = useTranslations("tasks")
   const { status, proof, title } = task
   const { step, isOwn } = useTaskNote(task.id)
-  const input = { eventId: task.eventId, taskId: task.id }
+  const input = { eventId: task.eventId, taskId: task.id, given: latestAssignment([task]) }
   const button = { size: "sm", about: title } as const
   if (!task.ownerId) return null
   if (status === "DONE")

@@ -32,7 +32,7 @@ export type PersonLine = {
   readonly isSeriesReply?: boolean
   /** A message that 已知悉 puts away. Its sentence has a title, and below it one line for each thing that it says. */
   readonly isNews?: boolean
-  /** A shift or a task, which the person answers in its row. `seen` goes with the confirmation of a shift. */
+  /** A shift or a task, which the person answers in its row. `seen` goes with the confirmation, and says what was shown. */
   readonly work?: {
     readonly kind: "shift" | "task"
     readonly id: string

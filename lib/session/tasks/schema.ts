@@ -124,7 +124,16 @@ export const handOverInput = z.object({
 export const taskInput = z.object({ eventId: idInput, taskId: idInput })
 export type TaskInput = z.output<typeof taskInput>
 
-export const finishTaskInput = taskInput.extend({ result: z.string().trim().max(2000), file: z.file().optional() })
+/** `given`: the latest `assignedAt` that the page showed, in milliseconds. What was assigned or rewritten since is not answered. */
+const asShown = { given: z.coerce.number().int().min(0).max(8e15).optional() }
+export const answerTaskInput = taskInput.extend(asShown)
+export type AnswerTaskInput = z.output<typeof answerTaskInput>
+export const acceptAllInput = z.object({ eventId: idInput, ...asShown })
+
+export const finishTaskInput = answerTaskInput.extend({
+  result: z.string().trim().max(2000),
+  file: z.file().optional(),
+})
 export type FinishTaskInput = z.output<typeof finishTaskInput>
 
 export const templateInput = z.object({ eventId: idInput })

@@ -13,7 +13,9 @@ import { saveNote } from "@/lib/day/materials/store/notes"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
-import { finishTaskInput } from "@/lib/session/tasks/schema"
+import { confirmShiftsInput } from "@/lib/session/shifts/schema"
+import { confirmShifts } from "@/lib/session/shifts/store/sign-up"
+import { acceptAllInput, finishTaskInput } from "@/lib/session/tasks/schema"
 import { acceptOwnTasks, finishTask, takeBackFinish } from "@/lib/session/tasks/store/work"
 import { acknowledgeDates } from "@/lib/workflows/personal-page/store/series"
 import { acknowledgeInput, answerInput, leaveInput, withdrawLeaveInput } from "./inputs"
@@ -62,14 +64,23 @@ const checkIn = delegateForm("delegate.check_in", selfCheckInInput, async (deleg
   return outcome.ok ? accept("checkedIn") : outcome
 })
 
-const acceptTasks = delegateForm("delegate.accept_tasks", z.object({}), async (delegate) => {
-  const outcome = await acceptOwnTasks(delegate, delegate, clock.now())
-  return outcome.ok ? accept("tasksAccepted") : outcome
-})
+/** With `seen`, the page also had shifts that waited. */
+const acceptTasks = delegateForm(
+  "delegate.accept_tasks",
+  acceptAllInput.pick({ given: true }).extend({ seen: confirmShiftsInput.shape.seen.optional() }),
+  async (delegate, { seen, given }) => {
+    const { eventId } = delegate
+    const shifts =
+      seen === undefined ? null : await confirmShifts(delegate, { eventId, shiftId: null, seen }, clock.now())
+    if (shifts && !shifts.ok) return shifts
+    const outcome = await acceptOwnTasks(delegate, { eventId, given }, clock.now())
+    return outcome.ok || (shifts && outcome.refusal.code === "no_such_task") ? accept("tasksAccepted") : outcome
+  },
+)
 
 const finish = delegateForm(
   "delegate.finish_task",
-  finishTaskInput.pick({ taskId: true, result: true, file: true }),
+  finishTaskInput.pick({ taskId: true, given: true, result: true, file: true }),
   async (delegate, input) => {
     const outcome = await finishTask(delegate, { ...input, eventId: delegate.eventId }, clock.now())
     return outcome.ok ? accept("taskFinished") : outcome

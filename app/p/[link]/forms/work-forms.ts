@@ -18,7 +18,7 @@ import { reportProblemInput } from "@/lib/session/problems/schema"
 import { reportProblem } from "@/lib/session/problems/store/report"
 import { confirmShiftsInput, shiftInput } from "@/lib/session/shifts/schema"
 import { confirmShifts, giveBackShift, takeShift } from "@/lib/session/shifts/store/sign-up"
-import { taskInput } from "@/lib/session/tasks/schema"
+import { answerTaskInput } from "@/lib/session/tasks/schema"
 import { acceptTask } from "@/lib/session/tasks/store/work"
 import {
   endorseInput,
@@ -72,7 +72,7 @@ export const OWNER_FORMS = {
   "confirm-shifts": staffForm("confirm_shifts", confirmShiftsInput, confirmShifts, "shiftsConfirmed"),
   "take-shift": staffForm("take_shift", shiftInput, takeShift, "shiftTaken"),
   "give-back-shift": staffForm("give_back_shift", shiftInput, giveBackShift, "shiftGivenBack"),
-  "accept-task": staffForm("accept_task", taskInput, acceptTask, "tasksAccepted"),
+  "accept-task": staffForm("accept_task", answerTaskInput, acceptTask, "tasksAccepted"),
   "report-problem": staffForm("report_problem", reportProblemInput, reportProblem, "problemReported"),
 }
 

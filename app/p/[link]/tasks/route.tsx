@@ -21,14 +21,16 @@ import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { loadOwnProblems } from "@/lib/session/problems/queries/problems"
 import { isAboutLostWork } from "@/lib/session/problems/rules"
 import { loadOwnRota } from "@/lib/session/shifts/queries/own"
+import { shiftStamp } from "@/lib/session/shifts/rules/conflicts"
 import { loadAssigner, loadOfficeMailbox, loadOwnSheet } from "@/lib/session/tasks/queries/own-sheet"
 import { provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
+import { latestAssignment } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { contactFor } from "@/lib/workflows/links/queries/contact"
 import { holderAt } from "@/lib/workflows/personal-page/store"
 import { takeForm } from "../forms/take-form"
-import { ConfirmAllShifts, OpenShifts, shiftItems } from "./shift-cards"
+import { OpenShifts, shiftItems } from "./shift-cards"
 import { FinishedTasks, loadTaskItems, needsConfirming, type Sheet, type SheetItem } from "./task-cards"
 
 /** What has no time comes last. */
@@ -61,7 +63,6 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const open = tasks.filter(({ status }) => status !== "DONE")
   const finished = tasks.filter(({ status }) => status === "DONE")
   const years = await provisionalYearsIn(delegate.eventId, open)
-  const waiting = open.filter(needsConfirming).length
   const standing = await standingLinkBehind(link)
   const holder = standing && (await holderAt(standing.path, clock.now()))
   const places = holder ? [...holder.places, ...holder.taskPlaces] : []
@@ -75,6 +76,8 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const sheet: Sheet = { link, words, zone, problems }
   const rota = await loadOwnRota(delegate, clock.now())
   const items = [...shiftItems(rota, sheet), ...(await loadTaskItems(delegate.eventId, open, sheet))]
+  const waitingShifts = rota.shifts.filter(({ isConfirmed }) => !isConfirmed).length
+  const waiting = open.filter(needsConfirming).length + waitingShifts
   const ofShifts = rota.shifts.length > 0 || rota.open ? wordsFor(words.locale, "shifts") : null
   const event = kind === "office" ? t("remind.ofOffice") : shortTitle
   return linkPage(
@@ -88,7 +91,6 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
     },
     <>
       <p className="m-0 text-ink-2">{standing?.isOfPerson ? event : t("mine.onlyEvent", { event })}</p>
-      {await calendarLinks(`/p/${link}/tasks.ics`, words)}
       <span hidden data-seen="tab=tasks" />
       {years.length > 0 ? (
         <p className="m-0 text-[0.9em] text-amber">
@@ -101,11 +103,14 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
       />
       {items.length === 0 && !rota.open ? <EmptyState title={t("mine.noneOpen")} /> : null}
       {waiting > 1 ? (
-        <PostForm link={link} name="accept-tasks" fields={{}}>
+        <PostForm
+          link={link}
+          name="accept-tasks"
+          fields={{ given: latestAssignment(open), ...(waitingShifts > 0 && { seen: shiftStamp(rota.shifts) }) }}
+        >
           <Send isPlain>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>
       ) : null}
-      <ConfirmAllShifts rota={rota} {...sheet} />
       {items.toSorted(byTime).map(({ node }) => node)}
       <OpenShifts rota={rota} {...sheet} />
       {elsewhere.length > 0 ? (
@@ -114,6 +119,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
         </Section>
       ) : null}
       {await contactLine(delegate.participationId, tasks, words)}
+      {await calendarLinks(`/p/${link}/tasks.ics`, words)}
       <FinishedTasks tasks={finished} zone={zone} link={link} words={words} />
     </>,
   )

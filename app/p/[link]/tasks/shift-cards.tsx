@@ -62,17 +62,6 @@ function ShiftCard({ shift, ...sheet }: Sheet & { shift: OwnShift }): ReactNode 
 export const shiftItems = ({ shifts }: OwnRota, sheet: Sheet): SheetItem[] =>
   shifts.map((shift) => ({ at: shift.from, node: <ShiftCard key={shift.id} shift={shift} {...sheet} /> }))
 
-/** One press for several shifts that wait for it. */
-export function ConfirmAllShifts({ rota: { shifts }, link, words }: Sheet & { rota: OwnRota }): ReactNode {
-  const count = shifts.filter(({ isConfirmed }) => !isConfirmed).length
-  if (count < 2) return null
-  return (
-    <PostForm link={link} name="confirm-shifts" fields={{ seen: shiftStamp(shifts) }}>
-      <Send isPlain>{wordsFor(words.locale, "shifts")("own.confirmAll", { count })}</Send>
-    </PostForm>
-  )
-}
-
 /** The shifts that a helper may take. */
 export function OpenShifts({ rota: { open }, ...sheet }: Sheet & { rota: OwnRota }): ReactNode {
   const t = wordsFor(sheet.words.locale, "shifts")

@@ -14,10 +14,10 @@ import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { takesProblems } from "@/lib/session/problems/rules"
 import type { ProblemRow } from "@/lib/session/problems/schema"
-import { loadCardLists, type MeetingCards } from "@/lib/session/tasks/queries/card-list"
+import { type CardList, loadCardLists } from "@/lib/session/tasks/queries/card-list"
 import type { SheetTask } from "@/lib/session/tasks/queries/own-sheet"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { dueText } from "@/lib/session/tasks/rules/task"
+import { dueText, latestAssignment } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
@@ -31,19 +31,21 @@ export const needsConfirming = ({ isOwn, status }: SheetTask): boolean => isOwn 
 
 type FinishProps = { task: TaskDto; link: string; words: OwnWords; isPlain: boolean }
 
-function FinishForm({ task: { id: taskId, proof }, link, words, isPlain }: FinishProps): ReactNode {
+function FinishForm({ task, link, words, isPlain }: FinishProps): ReactNode {
+  const { id: taskId, proof } = task
+  const given = latestAssignment([task])
   const t = wordsFor(words.locale, "tasks")
   const { limitMb } = TASK_FILE_LIMITS
   const photo = proof === "photo"
   if (proof === "tick")
     return (
-      <PostForm link={link} name="finish-task" fields={{ taskId, result: "" }}>
+      <PostForm link={link} name="finish-task" fields={{ taskId, given, result: "" }}>
         <Send isPlain={isPlain}>{t("finish")}</Send>
       </PostForm>
     )
   return (
     <Fold title={t("finish")}>
-      <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo="/tasks">
+      <PostForm link={link} name="finish-task" fields={{ taskId, given }} filesTo="/tasks">
         <Line name="result" label={t("result")} value="" required={!photo} max={2000} />
         <Upload
           label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
@@ -58,7 +60,7 @@ function FinishForm({ task: { id: taskId, proof }, link, words, isPlain }: Finis
   )
 }
 
-type CardProps = Sheet & { task: SheetTask; cards: readonly MeetingCards[] | undefined }
+type CardProps = Sheet & { task: SheetTask; cards: CardList | undefined }
 
 function TaskCard({ task, cards, link, words, zone, problems }: CardProps): ReactNode {
   const { locale, changes } = words
@@ -101,10 +103,10 @@ function TaskCard({ task, cards, link, words, zone, problems }: CardProps): Reac
           .filter(Boolean)
           .join(" · ")}
       </p>
-      <CardMoves meetings={cards} {...{ zone, locale, t, changes }} />
+      <CardMoves list={cards} {...{ zone, locale, t, changes }} />
       <div className="flex flex-col gap-2">
         {needsConfirming(task) ? (
-          <PostForm link={link} name="accept-task" fields={work}>
+          <PostForm link={link} name="accept-task" fields={{ ...work, given: latestAssignment([task]) }}>
             <Send>{t("mine.gotIt")}</Send>
           </PostForm>
         ) : null}

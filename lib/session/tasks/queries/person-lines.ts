@@ -8,6 +8,7 @@ const tasks = z.array(
     id: z.string(),
     title: z.string(),
     confirmed: z.boolean(),
+    given: z.number(),
     inSchedule: z.boolean(),
     start: z.number().nullable(),
     due: z.number().nullable(),
@@ -29,6 +30,7 @@ const LISTED = 20
  */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT task.id, task.title, task.status = 'ACCEPTED' AS confirmed,
+    coalesce(round(extract(epoch FROM task."assignedAt") * 1000), 0) AS given,
     coalesce(to_char(deadline.at AT TIME ZONE e.zone, 'YYYY-MM-DD') BETWEEN e."startsOn" AND e."endsOn"
       AND (e.kind <> 'meeting' OR task.kind = 'OTHER') AND deadline.at > ${now}, false) AS "inSchedule",
     ${inMinutes(Prisma.sql`deadline.at`)} AS due, ${inMinutes(Prisma.sql`deadline.start`)} AS start,
@@ -65,7 +67,7 @@ function toDoLine({ title, start, due, urgent, freed, count }: TaskRow, now: num
   }
 }
 
-function scheduleLine({ id, title, start, due, confirmed }: TaskRow, now: number): PersonLine {
+function scheduleLine({ id, title, start, due, confirmed, given }: TaskRow, now: number): PersonLine {
   const values = { title, hasStart: String(start !== null), due: { dayAndTime: due ?? now } }
   return {
     at: start ?? due,
@@ -74,7 +76,7 @@ function scheduleLine({ id, title, start, due, confirmed }: TaskRow, now: number
     sentence: { key: "personLines.inSchedule", values },
     brief: { key: "personLines.brief", values },
     path: `/tasks#work-${id}`,
-    work: { kind: "task", id, isConfirmed: confirmed },
+    work: { kind: "task", id, isConfirmed: confirmed, seen: String(given) },
   }
 }
 

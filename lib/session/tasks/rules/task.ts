@@ -197,3 +197,7 @@ export function dueText(
   const end = new Date(dueAt)
   return startsAt ? periodLabel(new Date(startsAt), end, zone, locale) : dayAndTime(end, zone, locale)
 }
+
+/** For the forms of a page that shows these tasks: see `answerTaskInput`. */
+export const latestAssignment = (tasks: readonly Pick<TaskRecord, "assignedAt">[]): number =>
+  Math.max(0, ...tasks.map(({ assignedAt }) => (assignedAt ? Date.parse(assignedAt) : 0)))

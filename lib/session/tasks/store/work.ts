@@ -1,3 +1,4 @@
+import type { z } from "zod"
 import { noteKnownPages } from "@/lib/core/accounts/store/known-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
@@ -17,7 +18,7 @@ import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { asAnnounced, finishedAnnouncement } from "../rules/announced"
 import { checkEvidence } from "../rules/evidence"
 import { checkResult, mayTakeBack, pictureType, worksOn } from "../rules/task"
-import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
+import type { AnswerTaskInput, acceptAllInput, FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { TASK_FILE_LIMITS } from "../schema/choices"
 import { storeAnnouncements } from "./announcements"
 import { taskWorkerIn } from "./worker"
@@ -41,17 +42,18 @@ async function openTask(
   return accept({ task, event: worker.value.event, isOwner: task.ownerId === worker.value.id })
 }
 
-/** A step of the work on a task. `decide` returns null when it is made already. */
+/** A step of the work on a task. `decide` returns null when it is made already. Refuses task_changed. */
 const step = (
   action: string,
   actor: Actor,
-  { eventId, taskId: id }: TaskInput,
+  { eventId, taskId: id, given }: AnswerTaskInput,
   decide: (task: Prisma.TaskModel, tx: Tx, isOwner: boolean) => Promise<Outcome<Next | null>>,
 ) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const open = await openTask(tx, actor, { eventId, taskId: id })
     if (!open.ok) return open
     const { task, event, isOwner } = open.value
+    if (given !== undefined && Number(task.assignedAt) > given) return refuse({ code: "task_changed" })
     const next = await decide(task, tx, isOwner)
     if (!next.ok || !next.value) return next.ok ? accept(null) : next
     const { status, result } = await tx.task.update({
@@ -91,7 +93,7 @@ async function markKnownToOwner(tx: Tx, tasks: readonly Prisma.TaskModel[], now:
 }
 
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
-export const acceptTask = (actor: Actor, input: TaskInput, now: Date) =>
+export const acceptTask = (actor: Actor, input: AnswerTaskInput, now: Date) =>
   step("task.accept", actor, input, async (task, tx, isOwner) => {
     if (task.status !== "OPEN") return accept(null)
     if (isOwner) await markKnownToOwner(tx, [task], now)
@@ -99,15 +101,15 @@ export const acceptTask = (actor: Actor, input: TaskInput, now: Date) =>
   })
 
 /** Accepts all tasks of an event that the actor owns and still has to do. */
-export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateInput, now: Date) =>
+export const acceptOwnTasks = (actor: Actor, { eventId, given }: z.output<typeof acceptAllInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const worker = await taskWorkerIn(tx, actor, eventId)
     if (!worker.ok) return worker
     const data = { status: "ACCEPTED", acceptedAt: now, revision: { increment: 1 } } as const
-    const tasks = await tx.task.updateManyAndReturn({
-      where: { ...STILL_TO_DO, eventId, ownerId: worker.value.id, status: "OPEN" },
-      data,
-    })
+    const where = { ...STILL_TO_DO, eventId, ownerId: worker.value.id, status: "OPEN" } as const
+    if (given !== undefined && (await tx.task.count({ where: { ...where, assignedAt: { gt: new Date(given) } } })) > 0)
+      return refuse({ code: "task_changed" })
+    const tasks = await tx.task.updateManyAndReturn({ where, data })
     await markKnownToOwner(tx, tasks, now)
     await writeAudits(
       tx,

@@ -89,7 +89,10 @@ test("a problem that is sent twice reaches Today and the assigner once, and its 
   expect(await waiting()).toEqual([])
   expect((await mails())[1]).toMatchObject({ name: "苏波", text: expect.stringContaining("在门卫处") })
   expect(await sheet(owner.link)).toContain("答复：在门卫处")
+  const readAt = async () => (await db().problem.findFirstOrThrow()).answerReadAt
+  expect(await readAt()).toBeNull()
   expect(await readHome(`/p/${owner.link}`)).toContain("“开门”已有答复：在门卫处")
+  expect(await readAt()).toEqual(NOW)
 })
 
 test("an account without an address is told through its person", async () => {
@@ -187,3 +190,16 @@ test("a problem with a shift waits until the shift is over, and the helpers who 
   expect(await answer({ takeOff: true })).toBe(true)
   expect(await holders()).toEqual([])
 })
+
+test.each(["finish-task", "accept-task", "accept-tasks"])(
+  "%s from a page that is out of date is refused",
+  async (form) => {
+    const { owner, addTask } = await staffed()
+    const taskId = await addTask("调整桌牌", { proof: "tick" })
+    const shown = async () => /name="given" value="(\d+)"/.exec(await sheet(owner.link))[1]
+    const fields = { taskId, result: "", given: await shown() }
+    await db().task.update({ where: { id: taskId }, data: { assignedAt: new Date(NOW.getTime() + 1) } })
+    expect(await post(owner.link, fields, form)).toBe("/tasks?refused=task_changed")
+    expect(await post(owner.link, { ...fields, given: await shown() }, form)).toMatch(/said=/)
+  },
+)

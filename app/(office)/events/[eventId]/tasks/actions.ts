@@ -11,6 +11,7 @@ import { answerProblem } from "@/lib/session/problems/store/answer"
 import { reportProblem } from "@/lib/session/problems/store/report"
 import { encodedTemplatePreview } from "@/lib/session/tasks/queries/template-import"
 import {
+  answerTaskInput,
   applyTemplateInput,
   areaLeadsInput,
   assignOwnerInput,
@@ -46,7 +47,7 @@ export const deleteTaskAction = formAction("task.delete", taskInput, editPlan(de
 export const reopenTaskAction = formAction("task.reopen", taskInput, reopenTask, () => refresh())
 export const acceptTaskAction = formAction(
   "task.accept",
-  taskInput,
+  answerTaskInput,
   (actor, input) => acceptTask(actor, input, clock.now()),
   () => refresh(),
 )
