@@ -6,7 +6,7 @@ import type { RotaFacts } from "./schema"
 
 type Part = PlanPart & NowPart & OwnersPart & { readonly rota: RotaFacts }
 
-export const shiftChecks = detailChecks<Part>("shifts", ["plan", "now", "unlistedOwners", "rota"], {
+export const shiftChecks = detailChecks<Part>("shifts", ["plan", "now", "rota"], {
   shift_conflict: {
     mendedAt: "shifts",
     severity: "blocksGate",

@@ -99,6 +99,8 @@ export const holderInput = shiftInput.extend({ participationId: idInput })
 export const addHelpersInput = inEvent.extend({
   personIds: z.array(personId).max(ROTA_LIMITS.helpers).default([]),
   lines: z.string().max(50_000).default(""),
+  /** Adds all staff on the list. */
+  allStaff: z.boolean().optional(),
 })
 export const helperInput = inEvent.extend({ participationId: idInput })
 export const helperContactInput = helperInput.extend({ email: FIELDS.email.input, phone: FIELDS.phone.input })

@@ -5,13 +5,25 @@ import type { Role, UserActor } from "@/lib/kernel/actor"
 const as = (role: Role): UserActor => ({ kind: "user", id: "1", name: "甲", role })
 const DAY = ["meetingList", "command", "runSheets", "bulletins", "duty", "incidents"]
 const LOGISTICS = ["coverage", "buses", "lodging", "meals", "materials", "handbook"]
-const OF_CLERKS = ["overview", "schedule", "tasks", "publish", "print", "attendance", "readiness", ...DAY, ...LOGISTICS]
+const OF_CLERKS = [
+  "overview",
+  "schedule",
+  "tasks",
+  "shifts",
+  "publish",
+  "print",
+  "attendance",
+  "readiness",
+  ...DAY,
+  ...LOGISTICS,
+]
 const ALL = [
   "overview",
   "people",
   "schedule",
   "seating",
   "tasks",
+  "shifts",
   "publish",
   "notices",
   "print",

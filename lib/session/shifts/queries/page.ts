@@ -1,6 +1,6 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
-import { maySeePersonalData } from "@/lib/core/events/policy"
+import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
@@ -14,7 +14,7 @@ import { db } from "@/lib/platform/db"
 import { mayPlanTasks, mayReadTasks } from "@/lib/session/tasks/policy"
 import { type FillProposal, proposeFill } from "../rules/fill"
 import type { RotaPage, RotaPerson } from "../schema/page"
-import { holderIdsOf, loadDraftMeetings, loadRotaFacts, loadShifts, onlyHelpingIn } from "./rota"
+import { holderIdsOf, loadDraftMeetings, loadOtherStaffIds, loadRotaFacts, loadShifts, onlyHelpingIn } from "./rota"
 
 async function loadPeople(eventId: string, ids: string[], showsContact: boolean): Promise<RotaPerson[]> {
   if (ids.length === 0) return []
@@ -25,7 +25,7 @@ async function loadPeople(eventId: string, ids: string[], showsContact: boolean)
   ])
   const names = displayNames(people)
   const routes = new Map(routed.people.map((person) => [person.id, person]))
-  return people.map(({ id, name }) => {
+  return people.map(({ id, name, entryKind }) => {
     const { email = "", phone = "", route = [] } = routes.get(id) ?? {}
     return {
       id,
@@ -33,6 +33,7 @@ async function loadPeople(eventId: string, ids: string[], showsContact: boolean)
       searchKey: knownSearchKey(name),
       email: showsContact ? email : "",
       phone: showsContact ? phone : "",
+      isListed: entryKind === undefined,
       isReached: hasOpenChannel(routed.open, route),
       isEditable: showsContact && editable.some((place) => place.id === id),
     }
@@ -74,6 +75,8 @@ export async function rotaFor(
     facts,
     people: await loadPeople(eventId, ids, mayPlan && maySeePersonalData(actor, membership)),
     problems,
+    otherStaff: mayPlan ? (await loadOtherStaffIds(eventId)).length : 0,
+    mayRecordAbsence: mayRunEvent(actor, membership),
     unpublished: facts.shifts.flatMap(({ id, from, to, place, cancelled }) => {
       const was = announced.get(id)
       return was && (was.from !== from || was.to !== to || was.place !== place || was.cancelled !== cancelled)

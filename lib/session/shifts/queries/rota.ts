@@ -1,6 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import { ON_LIST } from "@/lib/core/people/queries/listing"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
@@ -84,6 +85,12 @@ export const onlyHelpingIn = (eventId: string): Prisma.ParticipationWhereInput =
   person: { keptFor: null, users: { none: {} }, memberships: { none: {} }, participations: { every: { eventId } } },
 })
 
+/** The staff on the list who are not among the helpers. */
+export async function loadOtherStaffIds(eventId: string, tx: Tx = db()): Promise<string[]> {
+  const where = { ...ON_LIST, eventId, category: "STAFF", shiftHelper: null, person: { isPlaceholder: false } } as const
+  return (await tx.participation.findMany({ where, select: { id: true } })).map(({ id }) => id)
+}
+
 export async function loadHelperIds(eventId: string, tx: Tx = db()): Promise<string[]> {
   const helpers = await tx.shiftHelper.findMany({
     where: { participation: { eventId, listedUntil: null } },
@@ -98,7 +105,7 @@ export async function loadRotaFacts(event: EventHead, tx: Tx = db(), now: Date =
   if (shifts.length + helperIds.length === 0) return { shifts, helperIds, engagements: new Map() }
   const [meetings, participants, presence, away, others] = await Promise.all([
     meetingPlansOf(event.id, tx),
-    participantsOf(event.id, tx),
+    participantsOf(event.id, tx, [...new Set([...helperIds, ...holderIdsOf(shifts)])]),
     presenceOf(event.id, tx),
     tx.dutyLeave.findMany({ where: { participation: { eventId: event.id } }, orderBy: { startsAt: "asc" } }),
     loadOtherShifts(tx, event.id),

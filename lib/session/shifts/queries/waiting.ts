@@ -11,7 +11,7 @@ import { isLive, listConflicts, openPlaces } from "../rules/conflicts"
 import { POST_ROLE, type RotaShift } from "../schema"
 import { holderIdsOf, loadRota, loadRotaFacts } from "./rota"
 
-/** A rota waits for its organiser from so many days before a shift. */
+/** A rota that has not been sent waits for its organiser from so many days before a shift. */
 const DAYS_AHEAD = 14
 const NAMED = 3
 
@@ -35,7 +35,7 @@ async function waitingIn({ actor, now, locale }: WaitingInput, eventId: string):
             due: first.from > minute ? fromMinutes(first.from) : now,
             kind: t("waiting.kind"),
             sentence,
-            detail: [event.shortTitle, detail].filter(Boolean).join(" · "),
+            detail,
             href: `/events/${eventId}/shifts`,
             button: t("waiting.open"),
             marks: "shifts",
@@ -61,7 +61,7 @@ async function waitingIn({ actor, now, locale }: WaitingInput, eventId: string):
     ...item("shifts_open", short, t("waiting.places", { count: places }), few(named)),
     ...(isSent
       ? item("shifts_unconfirmed", unconfirmed, t("waiting.unconfirmed", { count: silent.length }), few(silent))
-      : item("shifts_unsent", unconfirmed, t("waiting.unsent"), "")),
+      : item("shifts_unsent", unconfirmed, t("waiting.unsent"), few(silent))),
   ]
 }
 
@@ -76,7 +76,10 @@ export const waiting: Waiting = async (input) => {
       eventId: { in: ids },
       role: POST_ROLE,
       endsAt: { gt: now },
-      startsAt: { lt: fromMinutes(toMinutes(now) + DAYS_AHEAD * DAY) },
+      OR: [
+        { startsAt: { lt: fromMinutes(toMinutes(now) + DAYS_AHEAD * DAY) } },
+        { event: { rota: { sentAt: { not: null } } } },
+      ],
     },
   })
   return (await Promise.all(rotas.map(({ eventId }) => waitingIn(input, eventId)))).flat()

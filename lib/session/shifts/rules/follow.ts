@@ -1,6 +1,6 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import { type Interval, minutesOrNull } from "@/lib/kernel/interval"
+import { contains, type Interval, minutesOrNull, overlaps } from "@/lib/kernel/interval"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { FollowedMeeting, RotaShift } from "../schema"
 import { earliestFirst } from "./stored"
@@ -58,3 +58,24 @@ export function followMeeting(shift: RotaShift, meetings: FollowedMeetings, now:
 
 export const followMeetings = (shifts: readonly RotaShift[], meetings: FollowedMeetings, now: number): RotaShift[] =>
   earliestFirst(shifts.map((shift) => followMeeting(shift, meetings, now)))
+
+/** Whether a typed place is the meeting's room, with or without its building. */
+export const isRoomOf = (place: string, { room }: FollowedMeeting): boolean =>
+  place !== "" && [room, room.split("·").at(-1)?.trim()].some((name) => name?.toLowerCase() === place.toLowerCase())
+
+/** So many minutes before and after a meeting still count as its hours. */
+const AROUND = 45
+
+export const hasHoursOf = (shift: Interval, meeting: Interval): boolean =>
+  overlaps(shift, meeting) && Math.abs(shift.from - meeting.from) <= AROUND && Math.abs(shift.to - meeting.to) <= AROUND
+
+/** Whether a shift with hours of its own looks made for a meeting as it `was`, and no longer covers it as it `is`. */
+export function isLeftBehind(
+  shift: RotaShift,
+  was: FollowedMeeting | undefined,
+  is: FollowedMeeting | undefined,
+): boolean {
+  if (shift.meeting || !was || !overlaps(shift, was)) return false
+  const stillCovers = is && !is.cancelled && is.room === was.room && contains(shift, is)
+  return (hasHoursOf(shift, was) || isRoomOf(shift.place, was)) && !stillCovers
+}

@@ -4,14 +4,17 @@ import type { FollowedMeeting, RotaFacts, RotaShift } from "../schema"
 /** `isReached`: a message gets to them without the organiser's help. `isEditable`: their details are kept for this rota alone. */
 export type RotaPerson = Readonly<
   Record<"id" | "name" | "email" | "phone", string> &
-    Record<"isReached" | "isEditable", boolean> & { searchKey?: string }
+    Record<"isListed" | "isReached" | "isEditable", boolean> & { searchKey?: string }
 >
 
 export type RotaPage = Readonly<
-  Record<"eventId" | "startsOn" | "endsOn", string> & Record<"mayPlan" | "isSent" | "allowsSignUp", boolean>
+  Record<"eventId" | "startsOn" | "endsOn", string> &
+    Record<"mayPlan" | "mayRecordAbsence" | "isSent" | "allowsSignUp", boolean>
 > & {
   readonly zone: Zone
   readonly now: number
+  /** How many staff on the list are not helpers. */
+  readonly otherStaff: number
   readonly facts: RotaFacts
   /** The helpers, and everybody else who has a shift. */
   readonly people: readonly RotaPerson[]

@@ -6,31 +6,27 @@ import { cleanValues } from "@/lib/core/people/rules/clean"
 import { updatePersons } from "@/lib/core/people/store/update-persons"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { OwnerContact } from "@/lib/session/tasks/rules/line-new-name"
 import { unlistedId } from "@/lib/session/tasks/schema/choices"
 import { resolveOwner } from "@/lib/session/tasks/store/owners"
-import { loadHelperIds, onlyHelpingIn } from "../queries/rota"
+import { loadHelperIds, loadOtherStaffIds, onlyHelpingIn } from "../queries/rota"
 import { hasHolder } from "../rules/conflicts"
 import { type HelperLine, readHelperLines } from "../rules/helper-lines"
-import { readHours } from "../rules/hours"
-import {
-  type addHelpersInput,
-  type endAwayInput,
-  type helperAwayInput,
-  type helperContactInput,
-  type helperInput,
-  ROTA_LIMITS,
-} from "../schema"
+import { type addHelpersInput, type helperContactInput, type helperInput, ROTA_LIMITS } from "../schema"
 import { resolveHelper, writeHolders } from "./holders"
 import { offerOpenShifts } from "./sign-up"
 import { planRota, type RotaChange } from "./write"
 
-type Counted = Promise<Outcome<RotaChange<{ count: number }>>>
+export type Counted = Promise<Outcome<RotaChange<{ count: number }>>>
 
 /** The audit records of one action for these people of the event. Another's id gives none. */
-async function recordsAbout({ tx, event }: Writing, action: string, ids: readonly string[]): Promise<AuditRecord[]> {
+export async function recordsAbout(
+  { tx, event }: Writing,
+  action: string,
+  ids: readonly string[],
+): Promise<AuditRecord[]> {
   const places = await tx.participation.findMany({
     where: { eventId: event.id, id: { in: [...ids] } },
     select: { id: true, person: { select: { name: true } } },
@@ -112,7 +108,7 @@ async function resolveLines(writing: Writing, lines: readonly HelperLine[]): Pro
 /** Chooses people with whom gaps may be filled. Refusals: helper_line_unclear, helper_has_namesake, too_many_records. */
 export const addHelpers = (
   actor: Actor,
-  { eventId, personIds, lines }: z.output<typeof addHelpersInput>,
+  { eventId, personIds, lines, allStaff }: z.output<typeof addHelpersInput>,
   now: Date,
 ): Counted =>
   planRota(actor, eventId, now, async (writing, { isSent, allowsSignUp }) => {
@@ -128,6 +124,7 @@ export const addHelpers = (
       if (!id.ok) return id
       chosen.value.push(id.value)
     }
+    if (allStaff) chosen.value.push(...(await loadOtherStaffIds(eventId, tx)))
     const known = await loadHelperIds(eventId, tx)
     const ids = [...new Set(chosen.value)].filter((id) => !known.includes(id))
     if (known.length + ids.length > ROTA_LIMITS.helpers) return tooMany
@@ -151,37 +148,4 @@ export const removeHelper = (
     await writing.tx.shiftHelper.deleteMany({ where: { participationId } })
     await writeAudit(writing.tx, actor, record)
     return accept({ count: own.length })
-  })
-
-/** Records that somebody is ill or cannot come, and takes them off their shifts in that time. `count`: those shifts. */
-export const markAway = (
-  actor: Actor,
-  { eventId, participationId, ...times }: z.output<typeof helperAwayInput>,
-  now: Date,
-): Counted =>
-  planRota(actor, eventId, now, async (writing, { shifts }) => {
-    const [record] = await recordsAbout(writing, "shift.away", [participationId])
-    if (!record) return refuse({ code: "no_such_person" })
-    const hours = readHours(times, writing.event.zone)
-    if (!hours.ok) return hours
-    const span = { startsAt: fromMinutes(hours.value.from), endsAt: fromMinutes(hours.value.to) }
-    const isKnown = (await writing.tx.dutyLeave.count({ where: { participationId, ...span } })) > 0
-    if (!isKnown) await writing.tx.dutyLeave.create({ data: { participationId, ...span } })
-    const own = shifts.filter(
-      (shift) => shift.to > toMinutes(now) && hasHolder(shift, participationId) && overlaps(shift, hours.value),
-    )
-    await writeHolders(writing, "shift.unassign", { remove: own.map((shift) => ({ shift, participationId })) })
-    const after = { startsAt: span.startsAt.toISOString(), endsAt: span.endsAt.toISOString() }
-    await writeAudit(writing.tx, actor, { ...record, after })
-    return accept({ count: own.length })
-  })
-
-/** Withdraws a time away. The shifts that were given up for it stay as they are. */
-export const endAway = (actor: Actor, { eventId, awayId }: z.output<typeof endAwayInput>, now: Date): Counted =>
-  planRota(actor, eventId, now, async (writing) => {
-    const away = await writing.tx.dutyLeave.findFirst({ where: { id: awayId, participation: { eventId } } })
-    if (!away) return refuse({ code: "no_such_person" })
-    await writing.tx.dutyLeave.delete({ where: { id: awayId } })
-    await writeAudits(writing.tx, actor, await recordsAbout(writing, "shift.end_away", [away.participationId]))
-    return accept({ count: 0 })
   })

@@ -1,14 +1,16 @@
-import type { OnChange, Responder } from "@/lib/core/contracts/change"
+import type { AnswerLine, OnChange, Responder } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHere } from "@/lib/core/presence/rules/is-here"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { periodLabel } from "@/lib/kernel/zoned"
-import { holderIdsOf, loadRota, loadRotaFacts, loadShifts } from "../queries/rota"
-import { findConflict, hasHolder, isLive, minutesWorked, openPlaces } from "../rules/conflicts"
+import { holderIdsOf, loadDraftMeetings, loadRota, loadRotaFacts, loadShifts } from "../queries/rota"
+import { findConflict, hasHolder, isLive, listConflicts, minutesWorked, openPlaces } from "../rules/conflicts"
+import { isLeftBehind } from "../rules/follow"
 import type { RotaShift } from "../schema"
 import { replaceHolderIn } from "./holders"
 
@@ -57,20 +59,46 @@ const places = passingRoles({
   },
 })
 
-/** Shifts follow their meetings when these are published. This says so beforehand. */
+/** Shifts follow their meetings when these are published. This says so beforehand, and names those that stay behind or get a conflict. */
 const hours: Responder = {
   title,
   page: "shifts",
-  async answer({ event, moved, now }, tx) {
-    const { shifts, nameOf } = await loadRota(event, tx)
-    const following = shifts.filter(
-      (shift) => isLive(shift, toMinutes(now)) && moved.some(({ id }) => id === shift.meeting?.id),
-    )
+  async answer({ event, moved, before, now }, tx) {
+    const { shifts: stored, nameOf } = await loadRota(event, tx)
+    if (stored.length === 0) return { lines: [] }
+    const facts = await loadRotaFacts(event, tx, now)
+    const isMoved = (id: string | null | undefined): boolean => moved.some((meeting) => meeting.id === id)
+    const live = stored.filter((shift) => isLive(shift, toMinutes(now)))
+    const named = ({ post, from, to }: RotaShift, locale: Locale): { post: string; hours: string } => ({
+      post,
+      hours: periodLabel(fromMinutes(from), fromMinutes(to), event.zone, locale),
+    })
+    const following = live.filter(({ meeting }) => isMoved(meeting?.id))
     const names = holderIdsOf(following).map(nameOf)
-    const words = say((t, locale) =>
-      t("onChange", { count: following.length, people: names.length, names: listed(names, locale) }),
+    const follow = say((t, locale) =>
+      t("onChange.follow", { count: following.length, people: names.length, names: listed(names, locale) }),
     )
-    return { lines: following.length > 0 ? [{ key: "hours", words }] : [] }
+    const was = await loadDraftMeetings(tx, before.meetings)
+    const is = await loadDraftMeetings(tx, moved)
+    const staying = moved.flatMap(({ id, title }) =>
+      live
+        .filter((shift) => isLeftBehind(shift, was.get(id), is.get(id)))
+        .map((shift) => ({
+          key: `stays ${id} ${shift.id}`,
+          words: say((t, locale) => t("onChange.stays", { ...named(shift, locale), title })),
+        })),
+    )
+    const conflicts = listConflicts(facts, toMinutes(now))
+      .filter(({ shift, cause }) => isMoved(shift.meeting?.id) || isMoved(cause.id))
+      .map(({ shift, holderId, cause }) => ({
+        key: `conflict ${shift.id} ${holderId}`,
+        words: say((t, locale) => {
+          const why = t(`why.${cause.kind}`, { title: cause.title || "none" })
+          return t("onChange.conflict", { ...named(shift, locale), name: nameOf(holderId), why })
+        }),
+      }))
+    const warnings = [...staying, ...conflicts].map((line): AnswerLine => ({ ...line, tone: "warning" }))
+    return { lines: [...(following.length > 0 ? [{ key: "hours", words: follow }] : []), ...warnings] }
   },
 }
 

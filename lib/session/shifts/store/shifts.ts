@@ -10,6 +10,7 @@ import { pick } from "@/lib/kernel/pick"
 import { newId } from "@/lib/platform/new-id"
 import { holderIdsOf, loadDraftMeetings, loadHelperIds } from "../queries/rota"
 import { isLive, openPlaces } from "../rules/conflicts"
+import { isRoomOf } from "../rules/follow"
 import { readHours, splitHours } from "../rules/hours"
 import { shiftColumns } from "../rules/stored"
 import {
@@ -42,7 +43,7 @@ async function readForm({ tx, event }: Writing, input: SaveRotaShiftInput): Prom
   const plans = input.meetingId ? await meetingPlansOf(event.id, tx, input.meetingId) : []
   const meeting = (await loadDraftMeetings(tx, plans)).get(input.meetingId ?? "")
   if (input.meetingId && !meeting) return refuse({ code: "no_such_meeting" })
-  const inMeetingRoom = meeting !== undefined && (input.place === "" || input.place === meeting.room)
+  const inMeetingRoom = meeting !== undefined && (input.place === "" || isRoomOf(input.place, meeting))
   return accept({
     ...pick(input, ["post", "instructions", "needed"]),
     ...hours.value,

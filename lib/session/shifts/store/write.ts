@@ -3,6 +3,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
 import { keepStep, unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -19,7 +20,7 @@ import { loadDraftMeetings, loadShifts } from "../queries/rota"
 import { compareShifts, rotaArrangements } from "../rules/arrangements"
 import { followMeeting, publishedMeetings } from "../rules/follow"
 import { shiftColumns } from "../rules/stored"
-import { POST_ROLE, type Rota, type RotaShift } from "../schema"
+import { POST_ROLE, type Rota, type RotaShift, SHIFT_REMINDER } from "../schema"
 
 /** A rota that has been sent stays sent, and an answer does not stand in the way of an undo. */
 export const ROTA_STEPS: StepRules = {
@@ -67,6 +68,15 @@ async function askToConfirm(writing: Writing, differences: ReadonlyMap<string, D
     UPDATE "ShiftHolder" holder SET "askedAt" = ${now}, "confirmedAt" = place."confirmedAt", "remindedAt" = NULL
     FROM json_populate_recordset(NULL::"ShiftHolder", ${JSON.stringify(places)}::json) place
     WHERE (holder."shiftId", holder."participationId") = (place."shiftId", place."participationId")`
+  // The message about the change takes the place of a reminder that nobody has passed on.
+  const people = await tx.participation.findMany({
+    where: { id: { in: [...differences.keys()] } },
+    select: { personId: true },
+  })
+  await withdrawAbout(
+    tx,
+    people.map(({ personId }) => ({ about: SHIFT_REMINDER, personId })),
+  )
 }
 
 /** `toCall`: the names of those whom no message reaches. */
@@ -110,6 +120,15 @@ export async function followMeetingChanges(writing: Writing): Promise<void> {
   if ((await writing.tx.dutyShift.count({ where })) > 0) await changeRota(writing, async () => accept({}))
 }
 
+/** `changeRota` as one step of the history. */
+export async function planRotaIn<T extends object>(
+  writing: Writing,
+  work: (before: Rota) => Promise<Outcome<T>>,
+): Promise<Outcome<RotaChange<T>>> {
+  await keepStep(writing.tx, writing.actor, ROTA_STEPS, writing.event.id)
+  return changeRota(writing, work)
+}
+
 /** Runs an organiser's change in one transaction, as one step of the history. Refuses as `lockForDay`. */
 export const planRota = <T extends object>(
   actor: Actor,
@@ -118,7 +137,6 @@ export const planRota = <T extends object>(
   work: (writing: Writing, before: Rota) => Promise<Outcome<T>>,
 ): Promise<Outcome<RotaChange<T>>> =>
   inEventAs(actor, eventId, mayPlanTasks, async (tx, event) => {
-    await keepStep(tx, actor, ROTA_STEPS, eventId)
     const writing = { tx, actor, event, now }
-    return changeRota(writing, (before) => work(writing, before))
+    return planRotaIn(writing, (before) => work(writing, before))
   })

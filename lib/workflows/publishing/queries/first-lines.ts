@@ -13,6 +13,7 @@ import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { type Arranged, differenceWords, type PublishedReading } from "@/lib/session/itineraries/queries/arrangements"
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { ItineraryEntry } from "@/lib/session/itineraries/schema"
+import { shiftsInFirstNotice } from "@/lib/session/shifts/queries/first-notice"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
 import { ownPartLines, roleLines } from "../rules/first-mail"
 import { programmeLines } from "../rules/programme"
@@ -42,7 +43,7 @@ export type FirstLines = {
   readonly hasPersonalPart: boolean
 }
 
-/** The details of first notices: programme, seat, chair, speeches, bed, bus and meals. Callers check permissions. */
+/** The details of first notices: programme, seat, chair, speeches, shifts, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(
   reading: PublishedReading,
   entriesOf: (id: string) => ItineraryEntry[],
@@ -62,7 +63,7 @@ export async function firstLinesOf(
     arrangements: Arrangements
     lineOf: ReturnType<typeof differenceWords>
   }[] = []
-  for (const { noun, read, overview } of await arrangedInUse(tx))
+  for (const { noun, read, overview } of [shiftsInFirstNotice, ...(await arrangedInUse(tx))])
     nouns.push({ overview, arrangements: await read(reading), lineOf: differenceWords(noun, event.zone) })
   const ownOf = (all: Arrangements, id: string): Arrangement[] =>
     (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { followMeeting } from "@/lib/session/shifts/rules/follow"
+import { followMeeting, isLeftBehind } from "@/lib/session/shifts/rules/follow"
 import { readHelperLines } from "@/lib/session/shifts/rules/helper-lines"
 import { splitHours } from "@/lib/session/shifts/rules/hours"
 import { rotaShift } from "@/tests/support/shifts/rotas"
@@ -61,3 +61,14 @@ test.each(["Name\tEmail", "ava@example.org", "Ava a@example.org b@example.org", 
     expect(readHelperLines(`Bob Ray\n${line}`).refusal).toMatchObject({ code: "helper_line_unclear", line: 2 })
   },
 )
+
+test.each([
+  ["its hours", 9.75, 12, "", [14, 16], true],
+  ["its room", 9, 13, "library", [14, 16], true],
+  ["its room, all day", 9, 17, "Library", [14, 16], false],
+  ["a desk elsewhere", 8, 13, "Lobby", [14, 16], false],
+  ["its room, later", 12, 14, "Library", [14, 16], false],
+])("a meeting from 10 to 12 moves: a shift with %s is left behind", (_, from, to, place, [start, end], expected) => {
+  const shift = rotaShift("usher", from, to, { place })
+  expect(isLeftBehind(shift, meetings(10, 12).get("talk"), meetings(start, end).get("talk"))).toBe(expected)
+})

@@ -8,7 +8,8 @@ import { db } from "@/lib/platform/db"
 import { loadOwnRota } from "@/lib/session/shifts/queries/own"
 import { fillProposalFor, rotaFor } from "@/lib/session/shifts/queries/page"
 import { listConflicts, shiftStamp } from "@/lib/session/shifts/rules/conflicts"
-import { addHelpers, markAway, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
+import { markAway } from "@/lib/session/shifts/store/away"
+import { addHelpers, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
 import { remindOfShifts } from "@/lib/session/shifts/store/remind"
 import { allowSignUp, deleteShift, saveShift } from "@/lib/session/shifts/store/shifts"
@@ -133,6 +134,36 @@ test("somebody falls ill: their places open, and the gaps are filled without the
     何苗: expect.stringContaining("取消：签到台"),
     郭勇: expect.stringContaining("签到台："),
   })
+})
+
+test("the tasks that are due while somebody is away go to the backup or to nobody, and the others stay", async () => {
+  const { ids, eventId, organiser } = await withHelpers()
+  const task = (title: string, time: string, more = {}) => ({
+    eventId,
+    kind: "OTHER",
+    title,
+    ownerId: ids.何苗,
+    dueAt: at("2027-01-13", time),
+    ...more,
+  })
+  await db().task.createMany({
+    data: [task("开门", "08:00"), task("取钱箱", "09:00", { backupId: ids.苏波 }), task("锁门", "18:00")],
+  })
+  const away = { eventId, participationId: ids.何苗, from: "2027-01-13T00:00", to: "2027-01-13T12:00" }
+  accepted(await editPlan(markAway)(organiser, away, NOW))
+  const tasks = await db().task.findMany({ where: { kind: "OTHER" }, orderBy: { dueAt: "asc" } })
+  expect(tasks.map(({ ownerId }) => ownerId)).toEqual([null, ids.苏波, ids.何苗])
+})
+
+test("an invitation names the shift that comes before the first session", async () => {
+  const { addShift, send, session } = await withHelpers()
+  await addShift("布置会场", "07:00-08:00", ["张三"])
+  await send()
+  await published(session)
+  const mails = await db().outboxMessage.findMany({ where: { kind: "notice" } })
+  expect(
+    mails.filter(({ payload }) => payload.text.includes("您的班次：布置会场")).map(({ payload }) => payload.name),
+  ).toEqual(["张三"])
 })
 
 test("of three who take the last place at once, one gets it, and can give it back until shortly before", async () => {

@@ -18,10 +18,12 @@ import {
   shiftInput,
   signUpSettingInput,
 } from "@/lib/session/shifts/schema"
-import { addHelpers, endAway, markAway, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
+import { endAway, markAway } from "@/lib/session/shifts/store/away"
+import { addHelpers, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
 import { allowSignUp, deleteShift, saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { confirmFor } from "@/lib/session/shifts/store/sign-up"
+import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 
 const propose = runAside("lib/session/shifts/queries/page", { fillProposalFor })
 const adopt = runAside("lib/session/shifts/store/holders", { adoptFill }, { writes: true })
@@ -38,5 +40,5 @@ export const allowSignUpAction = timedAction("shift.sign_up", signUpSettingInput
 export const addHelpersAction = timedAction("shift.add_helper", addHelpersInput, addHelpers, refresh)
 export const removeHelperAction = timedAction("shift.remove_helper", helperInput, removeHelper, refresh)
 export const helperContactAction = timedAction("shift.helper_contact", helperContactInput, saveHelperContact, refresh)
-export const markAwayAction = timedAction("shift.away", helperAwayInput, markAway, refresh)
+export const markAwayAction = timedAction("shift.away", helperAwayInput, editPlan(markAway), refresh)
 export const endAwayAction = timedAction("shift.end_away", endAwayInput, endAway, refresh)

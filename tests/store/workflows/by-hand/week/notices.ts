@@ -4,6 +4,7 @@ import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { remindOfShifts } from "@/lib/session/shifts/store/remind"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { groupTextOf } from "@/lib/workflows/by-hand/queries/texts"
@@ -57,7 +58,10 @@ export async function tick({ admin }: Office, { way, target }: Waiting): Promise
 }
 
 /** The background jobs that write notices. They run after every step. */
-export const runJobs = (): Promise<unknown> => remindOfTasks(clock.now())
+export async function runJobs(): Promise<void> {
+  await remindOfTasks(clock.now())
+  await remindOfShifts(clock.now())
+}
 
 /** Sends all mail that waits, and returns it in the order of sending. */
 export async function sendMail(): Promise<Message[]> {

@@ -16,7 +16,7 @@ import {
   type Values,
   WITH_MAIL,
 } from "./cast"
-import { chairedIn, isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
+import { asksToConfirm, chairedIn, isCalledBack, isFirstNotice, needsNoNews, readText, type Statement } from "./reader"
 
 /**
  * `untrue`: a waiting or mailed sentence is not true now. `untold`: nothing waits for somebody who believes something false, or who
@@ -268,6 +268,7 @@ export class Oracle {
     const { way, text, readers } = message
     const person = this.people.get(readers[0])
     if (needsNoNews(text) || (isFirstNotice(text) && !person.hasFirstNotice)) return
+    if (asksToConfirm(text, truth.people[person.name])) return
     if (chairedIn(message, person.name).some((title) => !person.chaired.has(title))) return
     const isNews = ({ key }: Statement): boolean =>
       person.repeatable.has(key) ||

@@ -20,6 +20,9 @@ export const isFirstNotice = (text: string): boolean =>
 export const isCalledBack = (text: string): boolean => text.includes("请按日程出席")
 /** Reminders and decisions on leave are due although no fact has changed. */
 export const needsNoNews = (text: string): boolean => /即将到期|尚未接收|已逾期|请假|销假/.test(text)
+/** A request to confirm is due only while its reader has a post to confirm. */
+export const asksToConfirm = (text: string, facts: cast.Facts): boolean =>
+  text.includes("班次尚未确认") && Object.values(facts).some(({ isConfirmed }) => isConfirmed === false)
 
 /** The meetings which a text says that this reader chairs. */
 export function chairedIn({ way, text }: cast.Message, name: string): string[] {

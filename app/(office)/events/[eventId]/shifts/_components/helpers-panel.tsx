@@ -5,8 +5,9 @@ import { type ReactElement, useState } from "react"
 import { PhoneField } from "@/components/core/people-form/phone-field"
 import { OwnerPicker } from "@/components/session/tasks/owner-picker"
 import { ActionButton, ActionForm, FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { DayAndTimeField } from "@/components/ui/when-field"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -25,6 +26,8 @@ function HelperDialog({ page, person, onClose }: Props & { onClose: () => void }
   const { period } = useRotaWords(page)
   const { eventId, facts, zone, now } = page
   const { id, name, email, phone, isEditable } = person
+  // Somebody on the list may have a seat and other roles, which only an absence passes on.
+  const hasAbsence = person.isListed && page.mayRecordAbsence
   const helper = { eventId, participationId: id }
   const first = fieldOfInstant(fromMinutes(Math.max(now, facts.shifts[0]?.from ?? now)), zone)
   const lastDay = dayOf(fromMinutes(Math.max(now, ...facts.shifts.map(({ to }) => to))), zone)
@@ -51,7 +54,14 @@ function HelperDialog({ page, person, onClose }: Props & { onClose: () => void }
   return (
     <Dialog open onClose={onClose} title={name} lead={[email, phone].filter(Boolean).join(" · ")} footer={footer}>
       <div className="flex flex-col gap-3">
-        <h3 className={HEADING}>{t("away")}</h3>
+        {hasAbsence ? (
+          <div className="border-line-2 border-b pb-3">
+            <h3 className={HEADING}>{t("absent")}</h3>
+            <p className="mt-1 mb-2 text-ink-2 text-sm">{t("absentLead")}</p>
+            <LinkButton href={`/events/${eventId}/change?what=leave&who=${id}`}>{t("absentButton")}</LinkButton>
+          </div>
+        ) : null}
+        <h3 className={HEADING}>{t(hasAbsence ? "unavailable" : "away")}</h3>
         {facts.engagements.get(id)?.map((away) =>
           away.kind === "away" && away.id ? (
             <p key={away.id} className="m-0">
@@ -66,7 +76,13 @@ function HelperDialog({ page, person, onClose }: Props & { onClose: () => void }
             </p>
           ) : null,
         )}
-        <ActionForm action={markAwayAction} fixed={helper} submit={t("saveAway")} done={t("awayDone")} onDone={onClose}>
+        <ActionForm
+          action={markAwayAction}
+          fixed={helper}
+          submit={t(hasAbsence ? "saveUnavailable" : "saveAway")}
+          done={t("awayDone")}
+          onDone={onClose}
+        >
           <p className="m-0 text-ink-2 text-sm">{t("awayLead")}</p>
           <div className="flex flex-wrap gap-3">
             <DayAndTimeField name="from" label={form("from")} required defaultValue={first} />
@@ -133,6 +149,7 @@ export function HelpersPanel({ page }: { page: RotaPage }): ReactElement {
       done={t("added")}
     >
       <OwnerPicker many eventId={eventId} from={[]} name="personIds[]" label={t("pick")} except={facts.helperIds} />
+      {page.otherStaff > 0 ? <CheckField name="allStaff" label={t("allStaff", { count: page.otherStaff })} /> : null}
       <TextAreaField name="lines" label={t("lines")} hint={t("linesHint")} rows={6} />
     </FormDialog>
   )

@@ -58,6 +58,7 @@ function Holder({ page, shift, holder: { id, confirmed } }: Props & { holder: Sh
             title={t("confirmFor")}
             aria-label={`${t("unconfirmed")} · ${t("confirmFor")} · ${about}`}
             className="min-h-7 shrink-0 border-0 bg-transparent p-0"
+            data-submits
             onClick={() => confirm.run(input)}
           >
             <Badge>{t("unconfirmed")}</Badge>
@@ -70,6 +71,7 @@ function Holder({ page, shift, holder: { id, confirmed } }: Props & { holder: Sh
             title={t("remove")}
             aria-label={`${t("remove")} · ${about}`}
             className={`${SMALL_BUTTON} w-6`}
+            data-submits
             onClick={() => remove.run(input)}
           >
             ×
@@ -145,6 +147,7 @@ function OpenPlace({ page, shift }: Props): ReactElement {
           type="button"
           disabled={busy}
           className="min-h-7 border-0 bg-transparent p-0 text-left text-blue"
+          data-submits
           onClick={() => add(id)}
         >
           + {name} <small className="text-ink-2">{post}</small>

@@ -6,10 +6,13 @@ import { ActionButton, ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { Callout } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { hasHoursOf, isRoomOf } from "@/lib/session/shifts/rules/follow"
+import { readHours } from "@/lib/session/shifts/rules/hours"
 import { ROTA_LIMITS, type RotaShift } from "@/lib/session/shifts/schema"
 import type { RotaPage } from "@/lib/session/shifts/schema/page"
 import { deleteRotaShiftAction, saveRotaShiftAction } from "../actions"
@@ -46,6 +49,7 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
     shift ? hoursOf(shift, zone) : { day: last ? hoursOf(last, zone).day : page.startsOn, from: "", to: "" },
   )
   const [meeting, setMeeting] = useState(meetings.find(({ id }) => id === shift?.meeting?.id))
+  const [place, setPlace] = useState(shift?.inMeetingRoom && meeting ? "" : (shift?.place ?? ""))
   const [split, setSplit] = useState("")
   const { day, from, to } = hours
   const endsNextDay = day !== "" && to !== "" && to < from
@@ -54,9 +58,9 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
   const follow = (id: string): void => {
     const chosen = meetings.find((other) => other.id === id)
     setMeeting(chosen)
-    // Hours that were typed are kept.
-    if (chosen && (meeting || from === "" || to === "" || copies)) setHours(hoursOf(chosen, zone))
-    else if (chosen) setHours({ ...hours, day: hoursOf(chosen, zone).day })
+    if (!chosen) return
+    setHours(hoursOf(chosen, zone))
+    setPlace("")
   }
   const fixed = {
     eventId,
@@ -66,6 +70,11 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
     to: `${endsNextDay ? dayAfter(day, 1) : day}T${to}`,
     splitMinutes: split ? Number(split) * 60 : null,
   }
+  const typed = readHours(fixed, zone)
+  const alike =
+    meeting || split || !typed.ok ? [] : meetings.filter((other) => !other.cancelled && hasHoursOf(typed.value, other))
+  const likely =
+    alike.find((other) => isRoomOf(place.trim(), other)) ?? (place === "" && alike.length === 1 ? alike[0] : undefined)
   return (
     <ActionForm action={saveRotaShiftAction} fixed={fixed} submit={t("save")} onDone={onDone}>
       <TextField
@@ -135,12 +144,24 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
         placeholder={meeting?.room}
         list="rota-places"
         maxLength={ROTA_LIMITS.text}
-        defaultValue={shift?.inMeetingRoom && meeting ? "" : shift?.place}
+        value={place}
+        onChange={({ target }) => setPlace(target.value)}
       />
       <Suggestions
         id="rota-places"
         texts={[...facts.shifts.map(({ place }) => place), ...meetings.map(({ room }) => room)]}
       />
+      {likely ? (
+        <Callout
+          action={
+            <Button size="sm" onClick={() => setMeeting(likely)}>
+              {t("link")}
+            </Button>
+          }
+        >
+          {t("likely", { title: likely.title })}
+        </Callout>
+      ) : null}
       <TextAreaField
         name="instructions"
         label={t("instructions")}
