@@ -40,6 +40,28 @@ function Suggestions({ id, texts }: { id: string; texts: readonly string[] }): R
   )
 }
 
+type OfferProps = {
+  page: RotaPage
+  typed: Record<"from" | "to" | "place", string>
+  onLink: (meeting: RotaPage["meetings"][number]) => void
+}
+
+/** Offers to link a shift to the session whose hours and room it has. */
+function LinkOffer({ page: { meetings, zone }, typed, onLink }: OfferProps): ReactElement | null {
+  const t = useTranslations("shifts.form")
+  const hours = readHours(typed, zone)
+  const place = typed.place.trim()
+  const alike = meetings.filter((meeting) => hours.ok && !meeting.cancelled && hasHoursOf(hours.value, meeting))
+  const [likely, another] = alike.filter((meeting) => place === "" || isRoomOf(place, meeting))
+  if (!likely || another) return null
+  const link = (
+    <Button size="sm" onClick={() => onLink(likely)}>
+      {t("link")}
+    </Button>
+  )
+  return <Callout action={link}>{t("likely", { title: likely.title })}</Callout>
+}
+
 function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void }): ReactElement {
   const t = useTranslations("shifts.form")
   const { eventId, zone, facts, meetings } = page
@@ -70,11 +92,6 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
     to: `${endsNextDay ? dayAfter(day, 1) : day}T${to}`,
     splitMinutes: split ? Number(split) * 60 : null,
   }
-  const typed = readHours(fixed, zone)
-  const alike =
-    meeting || split || !typed.ok ? [] : meetings.filter((other) => !other.cancelled && hasHoursOf(typed.value, other))
-  const likely =
-    alike.find((other) => isRoomOf(place.trim(), other)) ?? (place === "" && alike.length === 1 ? alike[0] : undefined)
   return (
     <ActionForm action={saveRotaShiftAction} fixed={fixed} submit={t("save")} onDone={onDone}>
       <TextField
@@ -151,17 +168,7 @@ function ShiftForm({ page, shift, copies, onDone }: Props & { onDone: () => void
         id="rota-places"
         texts={[...facts.shifts.map(({ place }) => place), ...meetings.map(({ room }) => room)]}
       />
-      {likely ? (
-        <Callout
-          action={
-            <Button size="sm" onClick={() => setMeeting(likely)}>
-              {t("link")}
-            </Button>
-          }
-        >
-          {t("likely", { title: likely.title })}
-        </Callout>
-      ) : null}
+      {meeting || split ? null : <LinkOffer page={page} typed={{ ...fixed, place }} onLink={setMeeting} />}
       <TextAreaField
         name="instructions"
         label={t("instructions")}
