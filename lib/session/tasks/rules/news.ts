@@ -83,7 +83,7 @@ function changeSinceFinish({ occasion }: HeardTask, own: TaskState | undefined, 
   return hasMoved ? ["meetingMoved", "finished"] : []
 }
 
-function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: boolean): string[] {
+function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: boolean, now: Date): string[] {
   const { deadline, occasion, role } = heard
   const countsOnIt = deadline !== "" && deadline !== OFF
   if (!own || own.calledOff) return countsOnIt ? [own ? "calledOff" : "lost"] : []
@@ -95,7 +95,8 @@ function changeSince(heard: HeardTask, own: TaskState | undefined, isOwner: bool
   const hasMoved = occasion !== own.occasion && occasion.split(" ")[0] === own.occasion.split(" ")[0]
   if (!hasMoved) return reasons
   if (occasion.startsWith("event ")) return ["eventMoved", ...reasons]
-  return own.isNoticeOut ? [] : ["meetingMoved"]
+  // A notice that has gone out is open work only while its deadline lies ahead.
+  return own.isNoticeOut && !(own.dueAt && new Date(own.dueAt) > now) ? [] : ["meetingMoved"]
 }
 
 const dayAndTime = (at: Date | null | undefined): SentenceValue => (at ? { dayAndTime: toMinutes(at) } : "none")
@@ -145,7 +146,7 @@ export function taskNews(
   const own = task && isDoneBy(task, readerId) ? task : undefined
   const reasons = isFinished
     ? changeSinceFinish(heard, own, event)
-    : [...changeSince(heard, own, isOwner), ...reminders.map(({ why }) => why)]
+    : [...changeSince(heard, own, isOwner, now), ...reminders.map(({ why }) => why)]
   if (reasons.length === 0) return []
   const firstDay = reasons[0] === "eventMoved" ? instantOf(event.startsOn, "12:00", event.zone) : null
   const isLost = reasons[0] === "lost" || reasons[0] === "calledOff"
