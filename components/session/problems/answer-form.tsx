@@ -58,6 +58,7 @@ export function AnswerForm({ problem, free, action }: Props): ReactNode {
           ))}
         </div>
       ) : null}
+      <CheckField name="keep" label={t("keep")} />
       {shiftId && !successor ? <CheckField name="takeOff" label={t("takeOff", { name })} /> : null}
     </ActionForm>
   )

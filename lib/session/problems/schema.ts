@@ -21,6 +21,8 @@ export const answerProblemInput = z.object({
   answer: sentence.default(""),
   toId: z.string().max(120).default(""),
   takeOff: z.boolean().default(false),
+  /** The answer is added to the instructions of the work, for whoever has it now or later. */
+  keep: z.boolean().optional(),
 })
 export type AnswerProblemInput = z.output<typeof answerProblemInput>
 

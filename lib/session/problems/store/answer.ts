@@ -5,7 +5,9 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { replaceHolderIn } from "@/lib/session/shifts/store/holders"
+import { addInstructionIn } from "@/lib/session/shifts/store/shifts"
 import { changedTask } from "@/lib/session/tasks/rules/task"
+import { taskRecord } from "@/lib/session/tasks/schema"
 import { resolveOwner } from "@/lib/session/tasks/store/owners"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
 import { findProblem } from "../queries/problems"
@@ -42,13 +44,30 @@ async function handOn(writing: Writing, problem: ProblemRow, chosenId: string): 
     : handOnTask(writing, problem, successor.value)
 }
 
+async function keepAnswer(
+  writing: Writing,
+  { taskId, shiftId }: ProblemRow,
+  answer: string,
+): Promise<Outcome<unknown>> {
+  if (shiftId) return addInstructionIn(writing, shiftId, answer)
+  const { tx, actor, event, now } = writing
+  const open = await openTasks(tx, actor, event.id)
+  if (!open.ok) return open
+  const task = open.value.tasks.find(({ id }) => id === taskId)
+  if (!task) return refuse({ code: "no_such_task" })
+  const field = taskRecord.shape.standard
+  const standard = field.safeParse([task.standard, answer].filter(Boolean).join(" · "))
+  if (!standard.success) return refuse({ code: "instructions_too_long", most: field.maxLength ?? 0 })
+  return writeTasks(open.value, actor, "task.update", { put: [changedTask(task, { standard: standard.data }, now)] })
+}
+
 /**
  * Settles a problem with a sentence, by handing the work on, or both, and notifies the reporter.
  * Refusals: no_such_problem, problem_settled, answer_is_empty, handed_to_reporter, and those of changing a task or a shift.
  */
 export const answerProblem = (
   actor: Actor,
-  { eventId, problemId: id, answer, toId, takeOff }: AnswerProblemInput,
+  { eventId, problemId: id, answer, toId, takeOff, keep }: AnswerProblemInput,
   now: Date,
 ): Promise<Outcome<null>> =>
   inTransaction<Outcome<null>>(async (tx) => {
@@ -62,6 +81,8 @@ export const answerProblem = (
     if (!leavesWork && answer === "") return refuse({ code: "answer_is_empty" })
     const handed = leavesWork ? await handOn(writing, problem, toId) : accept(null)
     if (!handed.ok) return handed
+    const kept = keep && answer !== "" ? await keepAnswer(writing, problem, answer) : accept(null)
+    if (!kept.ok) return kept
     const data = { answer, answeredAt: now, answeredBy: actor.name }
     await tx.problem.update({ where: { id }, data })
     await writeAudit(tx, actor, {

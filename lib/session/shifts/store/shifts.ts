@@ -23,7 +23,7 @@ import {
   type signUpSettingInput,
 } from "../schema"
 import { offerOpenShifts } from "./sign-up"
-import { planRota, type RotaChange, shiftRecord } from "./write"
+import { changeRota, planRota, type RotaChange, shiftRecord } from "./write"
 
 const audited = (shift: RotaShift): Record<string, string | number> => ({
   post: shift.post,
@@ -99,6 +99,24 @@ export const saveShift = (actor: Actor, input: SaveRotaShiftInput, now: Date): P
       after: audited(is),
     })
     return accept({ ids: [is.id] })
+  })
+
+/** Adds a line to a shift's instructions, and tells its holders. The event is locked, and callers check permissions. */
+export const addInstructionIn = (writing: Writing, shiftId: string, line: string): Promise<Outcome<object>> =>
+  changeRota(writing, async ({ shifts }) => {
+    const { tx, actor, event } = writing
+    const was = shifts.find(({ id }) => id === shiftId)
+    if (!was) return refuse({ code: "no_such_shift" })
+    const instructions = `${was.instructions}\n${line}`.trim()
+    if (instructions.length > ROTA_LIMITS.instructions)
+      return refuse({ code: "instructions_too_long", most: ROTA_LIMITS.instructions })
+    await tx.dutyShift.update({ where: { id: shiftId }, data: { instructions, revision: { increment: 1 } } })
+    await writeAudit(tx, actor, {
+      ...shiftRecord(event.id, "shift.update", was),
+      before: audited(was),
+      after: audited({ ...was, instructions }),
+    })
+    return accept({})
   })
 
 /** Deletes a shift, and tells its holders. */

@@ -203,3 +203,20 @@ test.each(["finish-task", "accept-task", "accept-tasks"])(
     expect(await post(owner.link, { ...fields, given: await shown() }, form)).toMatch(/said=/)
   },
 )
+
+test("an answer that is kept reaches whoever has the work next", async () => {
+  const { eventId, owner, addTask, addShift, addStaff, answer } = await staffed()
+  const next = await addStaff("郭勇")
+  await post(owner.link, { taskId: await addTask("开门"), text: "没有钥匙" })
+  expect(await answer({ answer: "钥匙在门卫处", keep: true, toId: next.id })).toBe(true)
+  await db().rota.create({ data: { eventId, sentAt: NOW } })
+  await post(owner.link, { shiftId: await addShift("08:00", "10:00", [owner.id, next.id]), text: "正门锁着" })
+  expect(await answer({ answer: "请走侧门", keep: true })).toBe(true)
+  const page = await sheet(next.link)
+  expect(["钥匙在门卫处", "请走侧门", "没有钥匙", "正门锁着"].map((text) => page.includes(text))).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ])
+})
