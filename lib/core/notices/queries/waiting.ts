@@ -22,7 +22,9 @@ const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
     SELECT e.id AS "eventId", e.kind, e.settings->'limits' AS limits, first.id AS "meetingId", first."startsAt"
     FROM "Event" e, LATERAL (SELECT id, "startsAt" FROM "Meeting"
       WHERE "eventId" = e.id AND "cancelledAt" IS NULL AND "startsAt" IS NOT NULL ORDER BY "startsAt" LIMIT 1) first
-    WHERE e.id = ANY(${eventIds}) AND first."startsAt" > ${now} AND NOT EXISTS (SELECT FROM "Notice" WHERE "eventId" = e.id)`
+    WHERE e.id = ANY(${eventIds}) AND first."startsAt" > ${now} AND NOT EXISTS (SELECT FROM "Notice" WHERE "eventId" = e.id)
+      AND (e.kind = 'meeting' OR NOT EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = e.id AND status = 'PUBLISHED')
+        OR EXISTS (SELECT FROM "Participation" WHERE "eventId" = e.id AND NOT "tasksOnly"))`
   const t = wordsFor(locale, "notices")
   return rows.flatMap(({ eventId, kind, limits, meetingId, startsAt }): WaitingItem[] => {
     const { zone } = eventIn(events, eventId)
