@@ -118,3 +118,8 @@ export const shiftPaperInput = z.object({
   of: z.string().default(""),
   format: reportFormat,
 })
+/** `onlyUnconfirmed`: to those who have yet to confirm a shift, and not to all. */
+export const writeToHelpersInput = inEvent.extend({
+  text: z.string().trim().min(1).max(ROTA_LIMITS.instructions),
+  onlyUnconfirmed: z.boolean().default(false),
+})

@@ -28,6 +28,7 @@ const SENDERS: Readonly<Record<string, readonly string[]>> = {
   "lib/session/itineraries/store/tell-differences.ts": ["buses", "lodging", "meals"],
   "lib/session/letters/store/letters.ts": ["notice"],
   "lib/session/problems/store/tell.ts": ["problem"],
+  "lib/session/shifts/store/message.ts": ["shifts"],
   "lib/session/shifts/store/remind.ts": ["shifts"],
   "lib/session/shifts/store/sign-up.ts": ["shifts"],
   "lib/session/shifts/store/write.ts": ["shifts"],

@@ -39,6 +39,7 @@ export const commandInputs: Record<string, Trial> = {
   proposeFillAction: { input: { eventId } },
   adoptFillAction: { input: { eventId, seen: "" }, mayRefuse: ["changed_meanwhile"] },
   sendRotaAction: { input: { eventId }, mayRefuse: ["rota_empty"] },
+  writeToHelpersAction: { input: { eventId, text: "请走侧门" }, mayRefuse: ["no_helpers_to_write_to"] },
   allowSignUpAction: { input: { eventId, allowsSignUp: true } },
   addHelpersAction: { input: { eventId, personIds: [staffId], lines: "何苗 hemiao@example.org" } },
   removeHelperAction: { input: helper },

@@ -26,6 +26,7 @@ function withFormerValues(difference: Difference): Difference {
     return isSame(value, sentence.values[name]) ? "none" : value
   }
   const values = { ...sentence.values, formerHours: former("hours"), formerPlace: former("place") }
+  if (values.formerHours === "none" && values.formerPlace === "none") return difference
   return { ...difference, comparison: { key: "mail.changed", values } }
 }
 

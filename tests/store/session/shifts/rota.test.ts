@@ -11,6 +11,7 @@ import { listConflicts, shiftStamp } from "@/lib/session/shifts/rules/conflicts"
 import { markAway } from "@/lib/session/shifts/store/away"
 import { addHelpers, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
+import { writeToHelpers } from "@/lib/session/shifts/store/message"
 import { remindOfShifts } from "@/lib/session/shifts/store/remind"
 import { allowSignUp, deleteShift, saveShift } from "@/lib/session/shifts/store/shifts"
 import { confirmShifts, giveBackShift, takeShift } from "@/lib/session/shifts/store/sign-up"
@@ -216,6 +217,21 @@ test("whoever has not confirmed is reminded once, on the day before, and not on 
   expect(await remindOfShifts(at("2027-01-12", "15:00"))).toBe(0)
   await remindOfShifts(at("2027-01-13", "10:00"))
   expect(Object.keys(await takeMails())).toEqual(["郭勇"])
+})
+
+test("the organiser writes to all helpers, or to those who have not confirmed, and a double press sends once", async () => {
+  const { addShift, send, as, eventId, organiser } = await withHelpers()
+  await addShift("签到台", "08:00-10:00", ["何苗", "苏波"])
+  await send()
+  await confirmAll(await as("何苗"))
+  await takeMails()
+  const write = (text: string, onlyUnconfirmed = false) =>
+    writeToHelpers(organiser, { eventId, text, onlyUnconfirmed }, NOW)
+  accepted(await write("请走侧门"))
+  accepted(await write("请走侧门"))
+  expect(Object.values(await takeMails()).map((text) => text.split("请走侧门").length - 1)).toEqual([1, 1, 1])
+  accepted(await write("请确认", true))
+  expect(Object.keys(await takeMails())).toEqual(["苏波"])
 })
 
 test("every change of the rota can be undone and made again", async () => {

@@ -17,10 +17,12 @@ import {
   saveRotaShiftInput,
   shiftInput,
   signUpSettingInput,
+  writeToHelpersInput,
 } from "@/lib/session/shifts/schema"
 import { endAway, markAway } from "@/lib/session/shifts/store/away"
 import { addHelpers, removeHelper, saveHelperContact } from "@/lib/session/shifts/store/helpers"
 import { addHolder, adoptFill, removeHolder } from "@/lib/session/shifts/store/holders"
+import { writeToHelpers } from "@/lib/session/shifts/store/message"
 import { allowSignUp, deleteShift, saveShift, sendRota } from "@/lib/session/shifts/store/shifts"
 import { confirmFor } from "@/lib/session/shifts/store/sign-up"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
@@ -42,3 +44,4 @@ export const removeHelperAction = timedAction("shift.remove_helper", helperInput
 export const helperContactAction = timedAction("shift.helper_contact", helperContactInput, saveHelperContact, refresh)
 export const markAwayAction = timedAction("shift.away", helperAwayInput, editPlan(markAway), refresh)
 export const endAwayAction = timedAction("shift.end_away", endAwayInput, endAway, refresh)
+export const writeToHelpersAction = timedAction("shift.message", writeToHelpersInput, writeToHelpers, refresh)

@@ -29,7 +29,7 @@ function HelperDialog({ page, person, onClose }: Props & { onClose: () => void }
   // Somebody on the list may have a seat and other roles, which only an absence passes on.
   const hasAbsence = person.isListed && page.mayRecordAbsence
   const helper = { eventId, participationId: id }
-  const first = fieldOfInstant(fromMinutes(Math.max(now, facts.shifts[0]?.from ?? now)), zone)
+  const first = fieldOfInstant(fromMinutes(now), zone)
   const lastDay = dayOf(fromMinutes(Math.max(now, ...facts.shifts.map(({ to }) => to))), zone)
   const footer = (
     <>

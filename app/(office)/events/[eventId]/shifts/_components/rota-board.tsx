@@ -13,6 +13,7 @@ import { addHolderAction, allowSignUpAction } from "../actions"
 import { ByPerson } from "./by-person"
 import { FillDialog } from "./fill-dialog"
 import { HelpersPanel } from "./helpers-panel"
+import { MessageDialog } from "./message-dialog"
 import { ShiftCard } from "./shift-card"
 import { type PersonDrag, usePersonDrag } from "./use-person-drag"
 import { useRotaWords } from "./use-rota-words"
@@ -53,7 +54,11 @@ export function RotaBoard({ page }: { page: RotaPage }): ReactElement {
   const assign = useAction(addHolderAction)
   const signUp = useAction(allowSignUpAction)
   const drag = usePersonDrag(root, (drop) => void assign.run({ eventId, ...drop }))
-  const hasGaps = facts.shifts.some((shift) => isLive(shift, now) && openPlaces(shift) > 0)
+  const live = facts.shifts.filter((shift) => isLive(shift, now))
+  const hasGaps = live.some((shift) => openPlaces(shift) > 0)
+  const unconfirmed = new Set(
+    live.flatMap(({ holders }) => holders.filter(({ confirmed }) => !confirmed).map(({ id }) => id)),
+  ).size
   return (
     <div ref={root} className="flex flex-col gap-4 lg:flex-row lg:items-start">
       <div className="flex min-w-0 flex-1 flex-col gap-3">
@@ -71,6 +76,8 @@ export function RotaBoard({ page }: { page: RotaPage }): ReactElement {
                 options={(["post", "person"] as const).map((value) => ({ value, label: t(`view.${value}`) }))}
               />
               {mayPlan && hasGaps && facts.helperIds.length > 0 ? <FillDialog page={page} /> : null}
+              {mayPlan && page.isSent ? <MessageDialog eventId={eventId} /> : null}
+              {mayPlan && page.isSent && unconfirmed > 0 ? <MessageDialog {...{ eventId, unconfirmed }} /> : null}
               {mayPlan ? (
                 <CheckField
                   label={t("signUp")}
