@@ -46,9 +46,6 @@ export type Rota = { readonly shifts: readonly RotaShift[]; readonly isSent: boo
 /** So many hours before a shift it can no longer be given back, because the organiser might not notice. */
 export const GIVE_BACK_HOURS = 3
 
-/** What a reminder to confirm is about. */
-export const SHIFT_REMINDER = "unconfirmed shifts"
-
 /** A meeting as a shift follows it. */
 export type FollowedMeeting = Interval & { readonly id: string; readonly room: string; readonly cancelled: boolean }
 

@@ -64,3 +64,11 @@ export async function withdrawRounds(tx: Tx, keys: readonly string[]): Promise<v
     UPDATE "HandMessage" SET words = words || jsonb_build_object('until', ${WITHDRAWN}::int) WHERE round ^@ ANY(${keys})`
   await tx.outboxMessage.deleteMany({ where: { OR, sentAt: null, failedAt: null, lockedUntil: null } })
 }
+
+/** Takes the messages to these people out of the outbox, if they have not left it. `key`: the beginning of those of their rounds. */
+export async function withdrawUnsent(tx: Tx, key: string, participationIds: readonly string[]): Promise<void> {
+  const OR = participationIds.map((id) => ({ dedupeKey: { endsWith: `:${id}` } }))
+  await tx.outboxMessage.deleteMany({
+    where: { round: { startsWith: key }, OR, sentAt: null, failedAt: null, lockedUntil: null },
+  })
+}

@@ -4,6 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { ToldWords } from "@/lib/core/notices/schema/words"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawAbout, withdrawUnsent } from "@/lib/core/notices/store/withdraw"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -15,7 +16,21 @@ import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { claimDailyReminder } from "@/lib/session/tasks/store/daily-reminder"
-import { SHIFT_REMINDER } from "../schema"
+
+const reminderKey = (eventId: string): string => `shifts:remind:${eventId}:`
+
+/** Withdraws the reminders that have not reached these people yet, because they have confirmed or their shifts have changed. */
+export async function withdrawReminders(tx: Tx, eventId: string, participationIds: readonly string[]): Promise<void> {
+  const people = await tx.participation.findMany({
+    where: { id: { in: [...participationIds] } },
+    select: { personId: true },
+  })
+  await withdrawAbout(
+    tx,
+    people.map(({ personId }) => ({ about: reminderKey(eventId), personId })),
+  )
+  await withdrawUnsent(tx, reminderKey(eventId), participationIds)
+}
 
 /** Holders who have not confirmed a shift that begins before `until`, and have not been reminded of it. */
 const unconfirmed = (now: Date, until: Date): Prisma.ShiftHolderWhereInput => ({
@@ -40,9 +55,9 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
     const own = byHolder.get(id) ?? []
     const until = Math.max(...own.map(({ shift }) => toMinutes(shift.endsAt)))
     const lines = [t("mail.reminder", { count: own.length })]
-    return { title: t("mail.reminderTitle"), body: "", lines, about: [SHIFT_REMINDER], until: [until] }
+    return { title: t("mail.reminderTitle"), body: "", lines, about: [reminderKey(eventId)], until: [until] }
   }
-  return (await tellPeople(tx, event, { key: `shifts:remind:${eventId}:${dayOf(now, zone)}`, to, words }, now)).mails
+  return (await tellPeople(tx, event, { key: reminderKey(eventId) + dayOf(now, zone), to, words }, now)).mails
 }
 
 /** Reminds helpers once, from the day before, of shifts that they were told of on an earlier day and have not confirmed. Returns the number of messages. */

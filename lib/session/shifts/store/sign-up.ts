@@ -3,7 +3,6 @@ import { writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { markKnown } from "@/lib/core/notices/store/known"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -13,15 +12,9 @@ import { wordsFor } from "@/lib/platform/messages"
 import { taskWorkerIn } from "@/lib/session/tasks/store/worker"
 import { loadRotaFacts } from "../queries/rota"
 import { findConflict, hasHolder, isLive, mayGiveBack, openPlaces, shiftStamp } from "../rules/conflicts"
-import {
-  type confirmShiftsInput,
-  type holderInput,
-  type Rota,
-  type RotaShift,
-  SHIFT_REMINDER,
-  type shiftInput,
-} from "../schema"
+import type { confirmShiftsInput, holderInput, Rota, RotaShift, shiftInput } from "../schema"
 import { writeHolders } from "./holders"
+import { withdrawReminders } from "./remind"
 import { changeRota, planRota, shiftRecord } from "./write"
 
 type ShiftInput = z.output<typeof shiftInput>
@@ -68,7 +61,7 @@ async function confirm(
     shifts.map(({ id }) => ({ personId, part: "shifts", key: id })),
     now,
   )
-  await withdrawAbout(tx, [{ about: SHIFT_REMINDER, personId }])
+  await withdrawReminders(tx, event.id, [participationId])
   const fresh = shifts.filter(({ id }) => confirmed.some(({ shiftId }) => shiftId === id))
   await writeAudits(
     tx,

@@ -3,7 +3,6 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
 import { keepStep, unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -20,7 +19,8 @@ import { loadDraftMeetings, loadShifts } from "../queries/rota"
 import { compareShifts, rotaArrangements } from "../rules/arrangements"
 import { followMeeting, publishedMeetings } from "../rules/follow"
 import { shiftColumns } from "../rules/stored"
-import { POST_ROLE, type Rota, type RotaShift, SHIFT_REMINDER } from "../schema"
+import { POST_ROLE, type Rota, type RotaShift } from "../schema"
+import { withdrawReminders } from "./remind"
 
 /** A rota that has been sent stays sent, and an answer does not stand in the way of an undo. */
 export const ROTA_STEPS: StepRules = {
@@ -68,15 +68,7 @@ async function askToConfirm(writing: Writing, differences: ReadonlyMap<string, D
     UPDATE "ShiftHolder" holder SET "askedAt" = ${now}, "confirmedAt" = place."confirmedAt", "remindedAt" = NULL
     FROM json_populate_recordset(NULL::"ShiftHolder", ${JSON.stringify(places)}::json) place
     WHERE (holder."shiftId", holder."participationId") = (place."shiftId", place."participationId")`
-  // The message about the change takes the place of a reminder that nobody has passed on.
-  const people = await tx.participation.findMany({
-    where: { id: { in: [...differences.keys()] } },
-    select: { personId: true },
-  })
-  await withdrawAbout(
-    tx,
-    people.map(({ personId }) => ({ about: SHIFT_REMINDER, personId })),
-  )
+  await withdrawReminders(tx, event.id, [...differences.keys()])
 }
 
 /** `toCall`: the names of those whom no message reaches. */

@@ -70,7 +70,7 @@ test("every table has its rows noted, except logs, messages, accounts and links"
     (name) => !noted.includes(name) && !/^_/.test(name),
   )
   expect(others.sort().join(" "), "a migration calls note_rows_of for a new table").toBe(
-    "ApiCall ApiChange ApiToken AuditSeal BackupRun ChannelLookup ClaimToken FeedLink HandMessage HeardFact Invitation KnownLink LinkCheck LinkUse Notice NoticeRecipient " +
+    "ApiCall ApiChange ApiToken AuditSeal BackupRun ChannelLookup ClaimToken FeedLink HandMessage HeardFact Invitation KnownLink LastReminder LinkCheck LinkUse Notice NoticeRecipient " +
       "OutboxMessage PasswordLink PersonalLink RowChange Session SignInAttempts StandingLink Step User WebhookDelivery",
   )
 })
