@@ -23,9 +23,10 @@ export function CardMoves({ list, zone, locale, t, changes }: Props): ReactNode 
           {[title, start && dayAndTime(start, zone, locale), room].filter(Boolean).join(" · ")}
         </p>
         <ul className="m-0 list-disc pl-5">
-          {steps.map(({ key, kind, name, from, to }) => (
+          {steps.map(({ key, kind, name, from, to, isUnpublished }) => (
             <li key={key}>
               {t(`cardMoves.${kind}`, { name: name ?? t("cardMoves.formerPerson"), from: seat(from), to: seat(to) })}
+              {isUnpublished ? <strong className="block text-amber">▲ {t("cardMoves.unpublished")}</strong> : null}
             </li>
           ))}
         </ul>

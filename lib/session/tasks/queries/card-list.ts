@@ -19,6 +19,8 @@ export type CardStep = {
   readonly name: string | null
   readonly from: SeatName | null
   readonly to: SeatName | null
+  /** The card's last seat is not the published one: its change waits for review, or was sent back. */
+  readonly isUnpublished: boolean
 }
 export type MeetingCards = Pick<Occasion, "meetingId" | "title" | "start" | "room"> & {
   readonly steps: readonly CardStep[]
@@ -45,7 +47,9 @@ async function loadSeatedMeetings(
   eventId: string,
   ids: readonly string[],
   tx: Tx,
-): Promise<(Occasion & { seats: ReadonlyMap<string | null, SeatName> })[]> {
+): Promise<
+  (Occasion & { seats: ReadonlyMap<string | null, SeatName>; publishedSeats?: ReadonlyMap<string, string> })[]
+> {
   const plans = await tx.seatingPlan.findMany({
     where: { eventId, meetingId: { in: [...ids] } },
     select: {
@@ -60,7 +64,9 @@ async function loadSeatedMeetings(
     const { id: meetingId, title, startsAt: start, cancelledAt, roomId, room } = plan.meeting
     const place = room ? roomTitle({ name: room.name, venueName: room.venue.name }) : ""
     const drafted = { meetingId, title, start, cancelled: cancelledAt !== null, roomId, room: place, firstDay: "" }
+    const seated = published?.snapshot.seating.find((seating) => seating.meetingId === meetingId)?.seats
     return {
+      publishedSeats: seated && new Map(seated.map(({ participationId, seatId }) => [participationId, seatId])),
       ...(published ? publishedOccasion(drafted, published.snapshot) : drafted),
       seats: new Map(hallGeometry(layoutOfPlan(plan)).seats.map((seat) => [seat.id, seatName(seat)])),
     }
@@ -101,25 +107,40 @@ export async function loadCardLists(
     select: { id: true, person: { select: { name: true } } },
   })
   const names = new Map(places.map(({ id, person }) => [id, person.name]))
-  const listCards = (moves: readonly TaskCardMove[]): MeetingCards[] => {
+  const listCards = (moves: readonly TaskCardMove[], lastMoves: ReadonlyMap<string, TaskCardMove>): MeetingCards[] => {
     const byMeeting = groupedBy(moves, ({ card }): string | null => meetingOfCard(card))
     return meetings
       .filter(({ meetingId, cancelled }) => !cancelled && byMeeting.has(meetingId))
-      .map(({ meetingId, title, start, room, seats }) => {
+      .map(({ meetingId, title, start, room, seats, publishedSeats }) => {
         const steps = (byMeeting.get(meetingId) ?? []).map((move) => ({
           key: `${move.card} ${move.from} ${move.part}`,
           kind: kindOf(move),
           name: names.get(holderOf(move)) ?? null,
           from: seats.get(move.from) ?? null,
           to: seats.get(move.to) ?? null,
+          isUnpublished:
+            publishedSeats !== undefined &&
+            lastMoves.get(move.card) === move &&
+            (publishedSeats.get(holderOf(move)) ?? null) !== move.to,
         }))
-        return { meetingId, title, start, room, steps }
+        // Cards are taken away first, which frees their seats.
+        return {
+          meetingId,
+          title,
+          start,
+          room,
+          steps: steps.sort((a, b) => Number(b.kind === "remove") - Number(a.kind === "remove")),
+        }
       })
   }
-  const listParts = (steps: readonly TaskCardMove[]): CardPart[] =>
-    splitIntoParts(netCardMoves(steps))
-      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves) }))
+  const listParts = (steps: readonly TaskCardMove[]): CardPart[] => {
+    const parts = splitIntoParts(netCardMoves(steps))
+    const moving = parts.flat().filter(({ from, to }) => from !== to)
+    const lastMoves = new Map(moving.map((move) => [move.card, move]))
+    return parts
+      .map((moves) => ({ isAccepted: moves.some(isAcceptedMove), meetings: listCards(moves, lastMoves) }))
       .filter((part) => part.meetings.length > 0)
       .map((part, at, { length }) => ({ ...part, heading: headingOf(at, length) }))
+  }
   return new Map(history.map(({ id, moves }) => [id, { key: digestSteps(moves), parts: listParts(moves) }]))
 }

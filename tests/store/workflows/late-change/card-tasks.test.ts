@@ -3,6 +3,7 @@ import { GET } from "@/app/p/[link]/tasks/route"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { loadCardLists } from "@/lib/session/tasks/queries/card-list"
 import { loadCardTaskHistory } from "@/lib/session/tasks/queries/card-moves"
 import { finishCardTasks } from "@/lib/session/tasks/store/auto-finish"
 import { acceptTask } from "@/lib/session/tasks/store/work"
@@ -24,6 +25,11 @@ async function cardDesk() {
   const tasks = () => db().task.findMany({ where: { eventId, oneOff: true } })
   return {
     tasks,
+    publish,
+    submit: async (name: string) =>
+      accepted(
+        await confirm(asked({ what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "李秋实" })),
+      ),
     async leave(name: string): Promise<string> {
       const happened = { what: "leave", who: idOf(name), scope: "event", reason: "住院", approvedBy: "李秋实" }
       const { changeId, versionId } = accepted(await confirm(asked(happened)))
@@ -44,6 +50,11 @@ async function cardDesk() {
       accepted(await acceptTask(organiser, { eventId, taskId }, later(6)))
       await db().outboxMessage.updateMany({ data: { sentAt: later(6) } })
     },
+    unpublished: async () =>
+      [...(await loadCardLists(eventId, await tasks())).values()]
+        .flatMap(({ parts }) => parts.flatMap(({ meetings }) => meetings.flatMap(({ steps }) => steps)))
+        .filter(({ isUnpublished }) => isUnpublished)
+        .map(({ name }) => name),
     async pageLines(): Promise<string[]> {
       const [{ ownerId = null } = {}] = await tasks()
       const [{ path = "" } = {}] = accepted(await linkTokensFor(THE_PROGRAM, eventId, [ownerId ?? ""]))
@@ -120,4 +131,13 @@ test("the owner's page says which card goes where, under the meeting with its ti
     expect.stringMatching(/^第一次全体会议 · 1月13日 周三 08:30 · .*大礼堂$/),
     "赵四：从2排3座撤下",
   ])
+})
+
+test("a move is marked until its change is published", async () => {
+  const { leave, submit, publish, unpublished } = await cardDesk()
+  await leave("赵四")
+  const { versionId } = await submit("张三")
+  expect(await unpublished()).toEqual(["张三"])
+  await publish(versionId)
+  expect(await unpublished()).toEqual([])
 })
