@@ -91,7 +91,7 @@ export function ToDoList({ words: { t }, rows, most }: { words: OwnWords; rows: 
 }
 
 /** What the owner of a shift or a task can say about it in its row. */
-export function WorkAnswers({ words: { t }, line: { work, href, text } }: ToDoProps): ReactNode {
+function WorkAnswers({ words: { t }, line: { work, href, text } }: ToDoProps): ReactNode {
   if (!work) return null
   const { kind, id, link, seen = "" } = work
   const name = kind === "shift" ? "confirm-shifts" : "accept-task"

@@ -2,10 +2,10 @@ import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import { reportFormat } from "@/lib/session/documents/schema/report"
-import { DAY_KINDS, DUTY_ROLES } from "@/lib/session/shifts/schema"
+import { type DAY_KINDS, DUTY_ROLES } from "@/lib/session/shifts/schema"
 import { someId } from "@/lib/session/tasks/schema"
 
-export { DAY_KINDS, DUTY_ROLES }
+export { DUTY_ROLES }
 export type DutyRole = (typeof DUTY_ROLES)[number]
 export type DayKind = (typeof DAY_KINDS)[number]
 
