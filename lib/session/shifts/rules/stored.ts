@@ -1,6 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
+import { sortedBy } from "@/lib/kernel/tables/rows"
 import { POST_ROLE, type RotaShift } from "../schema"
 
 const PLAIN = ["id", "post", "place", "instructions", "needed", "inMeetingRoom", "cancelled"] as const
@@ -19,10 +20,9 @@ type ShiftRow = Pick<RotaShift, (typeof PLAIN)[number]> & {
 type HolderRow = { readonly shiftId: string; readonly participationId: string; readonly confirmedAt: Instant | null }
 
 const minutesOf = (instant: Instant): number => toMinutes(new Date(instant))
-const compareTexts = (a: string, b: string): number => (a < b ? -1 : Number(a > b))
 
 export const earliestFirst = (shifts: readonly RotaShift[]): RotaShift[] =>
-  shifts.toSorted((a, b) => a.from - b.from || a.to - b.to || compareTexts(a.post, b.post) || compareTexts(a.id, b.id))
+  sortedBy(shifts, ({ from, to, post, id }) => [from, to, post, id])
 
 /** The rota's shifts among these rows, earliest first. */
 export function readRotaShifts(rows: readonly ShiftRow[], holderRows: readonly HolderRow[]): RotaShift[] {
@@ -37,9 +37,9 @@ export function readRotaShifts(rows: readonly ShiftRow[], holderRows: readonly H
         to: minutesOf(row.endsAt),
         meeting: id && from && to ? { id, from: minutesOf(from), to: minutesOf(to) } : null,
         revision: row.revision ?? 0,
-        holders: (holders.get(row.id) ?? [])
-          .map(({ participationId, confirmedAt }) => ({ id: participationId, confirmed: confirmedAt !== null }))
-          .sort((a, b) => compareTexts(a.id, b.id)),
+        holders: sortedBy(holders.get(row.id) ?? [], ({ participationId }) => [participationId]).map(
+          ({ participationId, confirmedAt }) => ({ id: participationId, confirmed: confirmedAt !== null }),
+        ),
       }
     })
   return earliestFirst(shifts)
