@@ -13,19 +13,16 @@ type Props = {
   work: ProblemWork
   /** All of the person's, from `loadOwnProblems`. */
   problems: readonly ProblemRow[]
-  /** The page to which the form leads back. */
-  returnTo?: "sheet" | "home"
 }
 
 /** What somebody has reported about a task or a shift, the answers, and the form for a new problem. */
-export function ProblemBox({ link, words, work, problems, returnTo = "sheet" }: Props): ReactNode {
+export function ProblemBox({ link, words, work, problems }: Props): ReactNode {
   const t = wordsFor(words.locale, "problems")
-  const to = returnTo === "home" ? "/forms/report-problem?home" : undefined
   return (
     <>
       <ProblemNotes problems={problems.filter((problem) => isAbout(problem, work))} t={t} />
       <Fold title={t("report")}>
-        <PostForm link={link} name="report-problem" fields={work} to={to}>
+        <PostForm link={link} name="report-problem" fields={work}>
           <Line name="text" label={t("text")} hint={t("limit", PROBLEM_LIMITS)} required max={PROBLEM_LIMITS.text} />
           <Send>{t("send")}</Send>
         </PostForm>

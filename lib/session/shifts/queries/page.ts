@@ -67,7 +67,6 @@ export async function rotaFor(
     eventId,
     zone: event.zone,
     startsOn: event.startsOn,
-    endsOn: event.endsOn,
     now: toMinutes(now),
     mayPlan,
     isSent: rota.isSent,

@@ -8,8 +8,7 @@ export type RotaPerson = Readonly<
 >
 
 export type RotaPage = Readonly<
-  Record<"eventId" | "startsOn" | "endsOn", string> &
-    Record<"mayPlan" | "mayRecordAbsence" | "isSent" | "allowsSignUp", boolean>
+  Record<"eventId" | "startsOn", string> & Record<"mayPlan" | "mayRecordAbsence" | "isSent" | "allowsSignUp", boolean>
 > & {
   readonly zone: Zone
   readonly now: number
