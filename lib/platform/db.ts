@@ -10,7 +10,7 @@ import { HANGS_AFTER } from "./hangs"
 import { log, reasonOf } from "./log"
 import { queriesInTurn } from "./one-at-a-time"
 import { patient } from "./patient"
-import { poolConfig } from "./postgres/connection"
+import { CONNECT_TIMEOUT, poolConfig } from "./postgres/connection"
 import { PerhapsSaved } from "./trouble"
 
 export type Tx = Prisma.TransactionClient
@@ -27,10 +27,8 @@ const nameOfStatement = ({ sql }: { sql: string }): string =>
 type Shared = { url: string; client: PrismaClient; outside: ReturnType<typeof AsyncLocalStorage.snapshot>; pool?: Pool }
 const shared = globalThis as typeof globalThis & { huiwuPrisma?: Shared }
 
-/** Whoever gets no connection within this time is told, instead of waiting for ever (milliseconds). */
-const LONGEST_WAIT = 30_000
 /** For every transaction. Prisma's own two and five seconds are passed in any rush. */
-const transactionOptions = { maxWait: LONGEST_WAIT, timeout: HANGS_AFTER }
+const transactionOptions = { maxWait: CONNECT_TIMEOUT, timeout: HANGS_AFTER }
 
 /** The address of this process's database. */
 export function databaseUrl(): string {
@@ -44,7 +42,7 @@ function connected(): Shared {
   const url = databaseUrl()
   if (shared.huiwuPrisma?.url !== url) {
     const max = Number(process.env.DATABASE_POOL ?? 10)
-    const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: LONGEST_WAIT })
+    const pool = poolConfig(url, { max, keepAlive: true, connectionTimeoutMillis: CONNECT_TIMEOUT })
     const adapter = queriesInTurn(patient(new PrismaPg(pool, { statementNameGenerator: nameOfStatement })), (made) => {
       watchPool(made)
       if (shared.huiwuPrisma) shared.huiwuPrisma.pool = made

@@ -1,5 +1,8 @@
 import { Client, type ClientBase, type ClientConfig, type PoolConfig } from "pg"
 
+/** How long to wait for a connection, in milliseconds. A busy server can take many seconds to accept one. */
+export const CONNECT_TIMEOUT = 30_000
+
 /**
  * Prisma's adapter writes times without an offset and ignores the offset that it reads, so it is right only in UTC. It and `pg` parse
  * only ISO dates. SET wins over the server's, the role's and the URL's settings, and passes through connection poolers.

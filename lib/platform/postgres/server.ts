@@ -5,7 +5,7 @@ import path from "node:path"
 import { setTimeout as pause } from "node:timers/promises"
 import { Client } from "pg"
 import { englishDetail } from "../operator-language"
-import { connect } from "./connection"
+import { CONNECT_TIMEOUT, connect } from "./connection"
 import { chooseInstallation } from "./installation"
 import { LauncherError } from "./launcher-error"
 import { majorOf, type Place, urlOf } from "./place"
@@ -106,7 +106,7 @@ export async function serverVersion(client: Client): Promise<string> {
 
 /** Connects to the maintenance database. Returns the error when that fails. */
 export const tryConnect = (url: string): Promise<Client | Error> =>
-  connect(url, { connectionTimeoutMillis: 3000 }).catch((error: Error) => error)
+  connect(url, { connectionTimeoutMillis: CONNECT_TIMEOUT }).catch((error: Error) => error)
 
 /**
  * Makes sure a server is running: uses an existing one (left by a killed launcher) or starts one. Returns a connection

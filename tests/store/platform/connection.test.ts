@@ -1,4 +1,7 @@
+import { once } from "node:events"
+import { connect, createServer } from "node:net"
 import { expect, onTestFinished, test } from "vitest"
+import { openExternal } from "@/lib/cli/database"
 import { checkTimes } from "@/lib/cli/doctor/times"
 import { withClient } from "@/lib/platform/postgres/connection"
 import { makeDatabase } from "@/tests/support/clone"
@@ -17,4 +20,17 @@ test.each([
   expect(await ask(url, sql), "a connection that is not ours").not.toEqual(right)
   expect((await withClient(url, (client) => client.query(sql))).rows).toEqual(right)
   expect(await checkTimes(url)).toMatchObject({ ok: true })
+})
+
+test("a command waits for a busy server that takes seconds to accept its connection", async () => {
+  const { url, drop } = await makeDatabase(null)
+  onTestFinished(drop)
+  const slow = new URL(url)
+  const socket = `${slow.searchParams.get("host")}/.s.PGSQL.5432`
+  const relay = createServer((client) => setTimeout(() => client.pipe(connect(socket)).pipe(client), 3500))
+  await once(relay.listen(0, "127.0.0.1"), "listening")
+  onTestFinished(() => void relay.close())
+  slow.searchParams.delete("host")
+  slow.host = `127.0.0.1:${relay.address().port}`
+  expect((await openExternal(slow.href)).which.zh).toMatch(/^PostgreSQL \d+/)
 })
