@@ -83,11 +83,9 @@ export async function OfficeShell({
             <Link href={wayBack.href} className="no-print mb-3 inline-flex min-h-7 items-center text-[14px] text-blue">
               {t("backTo", { title: wayBack.title })}
             </Link>
-          ) : flat ? null : (
-            <PartTabs pages={pages} />
-          )}
+          ) : null}
           {areasOff.length > 0 ? <AreaOff shown={pages} all={menuOf([])} maySwitch={mayEditOffice(actor)} /> : null}
-          {children}
+          <PartTabs pages={wayBack || flat ? [] : pages}>{children}</PartTabs>
         </main>
       </MarksLoader>
     </div>

@@ -26,8 +26,9 @@ export async function RoomsFrame({ children }: { children: ReactNode }) {
   const tabs = (Object.keys(shown) as RoomsTab["key"][]).filter((key) => shown[key])
   return (
     <PlainFrame>
-      <RoomsTabs tabs={tabs} waiting={waiting} />
-      {children}
+      <RoomsTabs tabs={tabs} waiting={waiting}>
+        {children}
+      </RoomsTabs>
     </PlainFrame>
   )
 }

@@ -2,7 +2,8 @@
 
 import { usePathname } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { Tabs } from "@/components/ui/tabs"
+import type { ReactNode } from "react"
+import { TabSection } from "@/components/ui/tabs"
 
 export type RoomsTab = { key: "board" | "mine" | "approvals" | "venues" | "closures" | "appointments" | "weekList" }
 
@@ -17,27 +18,29 @@ const HREFS: Readonly<Record<RoomsTab["key"], string>> = {
 }
 
 /** The pages of rooms, bookings and venues. `waiting`: the number of requests the user can decide. */
-export function RoomsTabs({ tabs, waiting }: { tabs: readonly RoomsTab["key"][]; waiting: number }) {
+export function RoomsTabs({
+  tabs,
+  waiting,
+  children,
+}: {
+  tabs: readonly RoomsTab["key"][]
+  waiting: number
+  children: ReactNode
+}) {
   const t = useTranslations("bookings")
   const path = usePathname()
   const isHere = (key: RoomsTab["key"]): boolean =>
     key === "board" ? path === "/rooms" || /^\/rooms\/(new|bookings)/.test(path) : path.startsWith(HREFS[key])
-  const waits =
-    waiting > 0 ? <span className="ml-1.5 rounded-full bg-seal px-2 text-[13px] text-white">{waiting}</span> : null
-  return (
-    <Tabs
-      max={5}
-      label={t("tabs.label")}
-      tabs={tabs.map((key) => ({
-        href: HREFS[key],
-        here: isHere(key),
-        label: (
-          <>
-            {t(`tabs.${key}`)}
-            {key === "approvals" ? waits : null}
-          </>
-        ),
-      }))}
-    />
-  )
+  const waits = waiting > 0 ? <span className="rounded-full bg-seal px-2 text-[13px] text-white">{waiting}</span> : null
+  const links = tabs.map((key) => ({
+    href: HREFS[key],
+    here: isHere(key),
+    label: (
+      <>
+        {t(`tabs.${key}`)}
+        {key === "approvals" ? waits : null}
+      </>
+    ),
+  }))
+  return <TabSection row={{ max: 5, label: t("tabs.label"), tabs: links }}>{children}</TabSection>
 }

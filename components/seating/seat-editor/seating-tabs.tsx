@@ -2,7 +2,8 @@
 
 import { usePathname } from "next/navigation"
 import { type MessageKey, useTranslations } from "next-intl"
-import { Tabs } from "@/components/ui/tabs"
+import type { ReactNode } from "react"
+import { TabSection } from "@/components/ui/tabs"
 
 /**
  * The pages about one meeting's seats, in working order. `segment`: the path below the meeting. `only`: shown only for
@@ -21,26 +22,24 @@ export function SeatingTabs({
   meetingId,
   isDinner,
   hasReleases,
+  children,
 }: {
   eventId: string
   meetingId: string
   /** It is seated on the floor plan alone, which has its own list of rules. */
   isDinner: boolean
   hasReleases: boolean
+  children: ReactNode
 }) {
   const t = useTranslations("seating")
   const path = usePathname()
   const base = `/events/${eventId}/seating/${meetingId}`
-  const tabs = TABS.filter(({ only }) => !only || { seatMap: !isDinner, releases: hasReleases }[only])
-  if (isDinner && !hasReleases && path === `${base}/tables`) return null
-  return (
-    <Tabs
-      max={4}
-      label={t("tabs.label")}
-      tabs={tabs.map(({ segment, label }) => {
-        const href = segment === "" ? base : `${base}/${segment}`
-        return { href, label: t(`tabs.${label}`), here: path === href }
-      })}
-    />
+  const tabs = TABS.filter(({ only }) => !only || { seatMap: !isDinner, releases: hasReleases }[only]).map(
+    ({ segment, label }) => {
+      const href = segment === "" ? base : `${base}/${segment}`
+      return { href, label: t(`tabs.${label}`), here: path === href }
+    },
   )
+  const isAlone = isDinner && !hasReleases && path === `${base}/tables`
+  return <TabSection row={isAlone ? null : { max: 4, label: t("tabs.label"), tabs }}>{children}</TabSection>
 }

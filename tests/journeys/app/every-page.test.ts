@@ -72,6 +72,12 @@ async function open(page: Page, route: string, language: string): Promise<void> 
   await page.locator("h1").first().waitFor()
   // The text of scripts does not count, only what is seen.
   expect(MISSING.exec(await page.locator("body").innerText())?.[0], "missing words").toBeUndefined()
+  const rows = await page.locator(".page-tabs").all()
+  expect(rows.length, "rows of tabs").toBeLessThanOrEqual(1)
+  for (const row of rows)
+    expect((await row.boundingBox()).y, "tabs below the heading").toBeGreaterThan(
+      (await page.locator("h1").first().boundingBox()).y,
+    )
 }
 
 test("the pages that are looked at elsewhere exist", () => {

@@ -6,6 +6,7 @@ import { CheckField } from "@/components/ui/field"
 import { jsonWithin } from "@/components/ui/live/fetch-within"
 import { startPolling } from "@/components/ui/live/polling"
 import { Callout } from "@/components/ui/panel"
+import { SectionTabs } from "@/components/ui/tabs"
 import type { EventHead } from "@/lib/core/events/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayOf, timeLabel } from "@/lib/kernel/zoned"
@@ -92,6 +93,9 @@ export function CommandBoard({
         </span>
         <b className="ml-auto text-[2.6em] leading-tight">{when(news.now)}</b>
       </header>
+      <div className="[:fullscreen>&]:hidden">
+        <SectionTabs />
+      </div>
       {stale ? <Callout tone="seal" title={t("stale", { time: when(news.now) })} /> : null}
       <div className="grid grid-cols-1 gap-[0.7em] lg:grid-cols-[3fr_2fr]">
         <AlarmTiles {...shared} />

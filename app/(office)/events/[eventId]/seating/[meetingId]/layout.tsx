@@ -30,8 +30,7 @@ export default async function MeetingSeatingLayout({ params, children }: Props) 
   const hasReleases = (await eventFor(actor, eventId))?.event.settings.secondCheck ?? true
   const t = await getTranslations("releases")
   return (
-    <>
-      <SeatingTabs eventId={eventId} meetingId={meetingId} isDinner={isDinner} hasReleases={hasReleases} />
+    <SeatingTabs eventId={eventId} meetingId={meetingId} isDinner={isDinner} hasReleases={hasReleases}>
       {isClosed ? <ClosedNote meetingId={meetingId} /> : null}
       {alarm && hasReleases && !isClosed ? (
         <div className="no-print mb-4">
@@ -46,6 +45,6 @@ export default async function MeetingSeatingLayout({ params, children }: Props) 
         </div>
       ) : null}
       {children}
-    </>
+    </SeatingTabs>
   )
 }
