@@ -162,7 +162,7 @@ export default async function MeetingsPage({ searchParams }: { searchParams: Pro
             <EmptyState title={t("list.none")}>{t(mayHold ? "list.noneHint" : "list.noneAsk")}</EmptyState>
           )}
         </Panel>
-        {mayHold ? <SeriesPanel series={body ? [body] : series} /> : null}
+        {mayHold && series.length > 0 ? <SeriesPanel series={body ? [body] : series} /> : null}
         {past.total > 0 || q !== "" ? (
           <Panel title={t("list.past")}>
             <MeetingTable

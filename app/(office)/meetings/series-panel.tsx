@@ -16,7 +16,6 @@ export async function SeriesPanel({ series }: { series: readonly Series[] }) {
   ])
   return (
     <Panel title={t("title")} aside={t("aside")}>
-      {series.length === 0 ? <p className="m-0 px-4 py-3 text-[14px] text-ink-2">{t("none")}</p> : null}
       <ul className="m-0 list-none divide-y divide-line-2 p-0">
         {series.map(({ bodyId, name, count, latest }) => (
           <li key={bodyId} className="flex flex-wrap items-center gap-x-4 gap-y-1 px-4 py-2">

@@ -92,7 +92,7 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
     .filter({ hasText: /Order the flowers.*Tom Reyes.*17:00/ })
     .waitFor()
 
-  await page.getByRole("link", { name: "Preview and publish" }).click()
+  await page.getByRole("link", { name: "Review and notify" }).first().click()
   await page.getByRole("button", { name: "Publish and notify", disabled: false }).waitFor()
   await lookAt(page, "en-publish")
   await page.getByRole("button", { name: "Publish and notify" }).press("Enter")

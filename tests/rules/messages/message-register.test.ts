@@ -2,6 +2,7 @@ import { IntlMessageFormat } from "intl-messageformat"
 import { describe, expect, it } from "vitest"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Words } from "@/lib/kernel/message-files"
+import { FIRST_HEADINGS } from "@/lib/platform/first-output"
 import { messagesOf } from "@/lib/platform/messages"
 
 /** The office's word for a thing, and other words for it that messages do not use. */
@@ -146,11 +147,19 @@ describe("English, in plain words", () => {
     ["list of people", /(?<!duty )\broster/i],
     ["deputy", /\bdelegates?\b/i],
     ["organisation", /\bunits? (and|or) post/i],
+    ["place card", /\bname cards?\b/i],
+    ["weekly schedule", /\bweek(ly)? list\b/i],
+    ["Review and notify", /\b(preview|review) and publish$/im],
     ["without a seat", /\bunseat/i],
     ["email, log: sentence case", /^[A-Z][a-z]+ (Log|Plan|List|Map|Card|Cards|Room|Rooms|Meeting|Meetings|Settings)$/m],
   ])("says %s", (_, not) => {
     expect(english.length).toBeGreaterThan(2000)
     expect(faults(english, not)).toEqual([])
+  })
+
+  it("says attendee, except in the headings of exports, which programs read", () => {
+    const onScreen = english.filter(({ key }) => !(key in FIRST_HEADINGS.en))
+    expect(faults(onScreen, /\bparticipants?\b/i)).toEqual([])
   })
 })
 

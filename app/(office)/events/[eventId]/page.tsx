@@ -90,7 +90,7 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
   if (guide)
     return (
       <ShortOverview guide={guide} overview={found} daysLeft={daysLeft}>
-        {waiting.length > 0 ? <NextPanel base={base} steps={[]} waiting={waiting} /> : null}
+        {waiting.length > 0 ? <NextPanel base={base} steps={[]} waiting={waiting} isSecondary /> : null}
         <OutdatedPrints base={base} sentences={outdated} />
       </ShortOverview>
     )

@@ -35,7 +35,7 @@ async function emptySchedule(startsOn: string, endsOn: string): Promise<Page> {
 }
 
 async function saveNew(page: Page, title: string, times?: [from: string, to: string]): Promise<void> {
-  const form = page.getByRole("dialog", { name: "New meeting" })
+  const form = page.getByRole("dialog", { name: "New session" })
   await form.getByLabel("Title").fill(title)
   if (times) {
     await form.getByLabel("Start", { exact: true }).fill(times[0])
@@ -118,7 +118,7 @@ test("by mouse, from an empty event: a room is added, and a session is drawn, mo
 test("by keyboard: a short session is created with its whole title, moved and resized, and both layouts show it", async () => {
   const page = await emptySchedule("2031-06-14", "2031-06-15")
   const title = "Lightning talk: what three years of composting in a very small courtyard have taught us"
-  await page.getByRole("button", { name: "Add a meeting in Main Hall" }).press("Enter")
+  await page.getByRole("button", { name: "Add a session in Main Hall" }).press("Enter")
   await saveNew(page, title, ["09:00", "09:05"])
   const [text, box] = [await boxOf(card(page, title).locator("[data-title]")), await boxOf(card(page, title))]
   expect(text.height).toBeGreaterThan(30)

@@ -158,7 +158,7 @@ test("an organiser in New York publishes a seated two-day event alone, in at mos
   }
   await lookAt(page, "lone-overview")
   const overview = page.url()
-  await page.getByRole("link", { name: "Preview and publish" }).click()
+  await page.getByRole("link", { name: "Review and notify" }).first().click()
   await pressButton(page, "Publish and notify")
   await seeText(page, "Everything is published.")
   await page.getByRole("link", { name: "Overview", exact: true }).click()

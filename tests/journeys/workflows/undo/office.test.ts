@@ -9,7 +9,7 @@ useBrowser()
 test("a change of the directory is named after a reload, taken back by keyboard, and made again from the office's history", async () => {
   const entered = async () => (await rows(`select 1 from "Person" where name = '闻人撤'`)).length
   const page = await signedIn("zuzhi", "/directory")
-  await pressButton(page, "新增人员")
+  await pressButton(page, "添加人员")
   await sendDialog(page, { name: "闻人撤" })
   await page.goto("/directory")
   const undo = page.getByRole("button", { name: "撤销", exact: true })

@@ -27,10 +27,12 @@ type Props = {
   steps: readonly NextStep[]
   /** Decisions that wait for the user: they go first. */
   waiting: readonly WaitingItem[]
+  /** The page has another primary button. */
+  isSecondary?: boolean
 }
 
 /** What to do next, as one named step with its button; below it what follows, and how far the preparation is. */
-export async function NextPanel({ base, steps, waiting }: Props) {
+export async function NextPanel({ base, steps, waiting, isSecondary }: Props) {
   const t = await getTranslations("overview")
   const open = steps.filter((step) => !step.done)
   const [decision, ...decisions] = waiting
@@ -61,7 +63,7 @@ export async function NextPanel({ base, steps, waiting }: Props) {
           {decision || !first ? null : <p className="m-0 text-[14px] text-ink-2">{t(`stepHints.${first.step}`)}</p>}
         </div>
         {decision ? (
-          <LinkButton tone="primary" href={decision.href}>
+          <LinkButton tone={isSecondary ? undefined : "primary"} href={decision.href}>
             {t("decide")}
           </LinkButton>
         ) : first ? (
