@@ -1,12 +1,11 @@
 import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"
 import path from "node:path"
-import type { EnglishPage, ManualPage } from "@/lib/kernel/manual"
+import { type EnglishPage, englishPageFor, type ManualPage, manualPageNamed } from "@/lib/kernel/manual"
 import { type MarkdownBlock, readMarkdown } from "@/lib/kernel/markdown"
 import { productRoot } from "./root"
 
 const inManual = (file: string): string => path.join(productRoot(), "docs/manual", file)
-const pictureFile = (page: ManualPage): string => inManual(`pictures/${page}.png`)
 
 /** A page of the manual, or without a name its list of contents. */
 export const readManual = async (page?: ManualPage): Promise<MarkdownBlock[]> =>
@@ -16,7 +15,9 @@ export const readManual = async (page?: ManualPage): Promise<MarkdownBlock[]> =>
 export const readEnglishHelp = async (page?: EnglishPage): Promise<MarkdownBlock[]> =>
   readMarkdown(await readFile(inManual(`en/${page ?? "README"}.md`), "utf8"))
 
-export const hasManualPicture = (page: ManualPage): boolean => existsSync(pictureFile(page))
-
-export const readManualPicture = async (page: ManualPage): Promise<Uint8Array<ArrayBuffer>> =>
-  new Uint8Array(await readFile(pictureFile(page)))
+/** The picture of a page, or null if it has none. The two manuals have pages of the same name. */
+export async function readManualPicture(name: string, inEnglish: boolean): Promise<Uint8Array<ArrayBuffer> | null> {
+  const page = inEnglish ? englishPageFor(name) : manualPageNamed(name)
+  const file = inManual(`${inEnglish ? "en/" : ""}pictures/${page}.png`)
+  return page && existsSync(file) ? new Uint8Array(await readFile(file)) : null
+}

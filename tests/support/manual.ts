@@ -9,4 +9,5 @@ export const manualSource = (name: string): string => readFileSync(path.join(MAN
 export const labelsIn = (name: string): string[] =>
   [...manualSource(name).matchAll(/「([^」]*)」/g)].map(([, label = ""]) => label)
 
-export const showsPicture = (name: string): boolean => manualSource(name).includes(`](pictures/${name}.png)`)
+export const showsPicture = (name: string, folder = ""): boolean =>
+  manualSource(folder + name).includes(`](pictures/${name}.png)`)

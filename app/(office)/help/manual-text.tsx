@@ -4,11 +4,11 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { withoutAreas } from "@/lib/core/office/rules/manual"
-import { englishPageFor, MANUAL_LANGUAGE, type ManualPage, manualPageNamed } from "@/lib/kernel/manual"
+import { englishPageFor, MANUAL_LANGUAGE, manualPageNamed } from "@/lib/kernel/manual"
 import type { MarkdownBlock, TextRun } from "@/lib/kernel/markdown"
 import { isInChina } from "@/lib/kernel/office-profile"
 import { currentLocale } from "@/lib/platform/i18n"
-import { hasManualPicture, readEnglishHelp, readManual } from "@/lib/platform/manual-files"
+import { readEnglishHelp, readManual } from "@/lib/platform/manual-files"
 
 /** The pieces never change their order, so they need no keys. */
 const inOrder = <Piece,>(pieces: readonly Piece[], draw: (piece: Piece) => ReactNode): ReactNode =>
@@ -25,7 +25,7 @@ function drawRun({ text, href }: TextRun, query: string): ReactNode {
   )
 }
 
-function drawBlock(block: MarkdownBlock, page: ManualPage | undefined, query: string): ReactNode {
+function drawBlock(block: MarkdownBlock, picture: string, query: string): ReactNode {
   switch (block.kind) {
     case "title":
       return <PageHead title={block.text} />
@@ -34,18 +34,18 @@ function drawBlock(block: MarkdownBlock, page: ManualPage | undefined, query: st
     case "paragraph":
       return <p className="my-3">{inOrder(block.runs, (run) => drawRun(run, query))}</p>
     case "picture":
-      return page && hasManualPicture(page) ? (
-        <a href={`/help/${page}/picture`} className="my-3 block">
+      return (
+        <a href={picture} className="my-3 block">
           {/* biome-ignore lint/performance/noImgElement: the optimiser would ask for it without the session */}
           <img
-            src={`/help/${page}/picture`}
+            src={picture}
             alt={block.text}
             width={1440}
             height={900}
             className="h-auto w-full rounded-md border border-line"
           />
         </a>
-      ) : null
+      )
     default: {
       const items = inOrder(block.items, (runs) => (
         <li className="my-1.5">{inOrder(runs, (run) => drawRun(run, query))}</li>
@@ -66,6 +66,7 @@ export async function ManualText({ name = "", lang }: { name?: string; lang?: st
   const isEnglishOnly = englishPage !== undefined && !page
   const inEnglish = isEnglishOnly || (locale !== MANUAL_LANGUAGE && lang !== MANUAL_LANGUAGE)
   const query = inEnglish || locale === MANUAL_LANGUAGE ? "" : FULL_MANUAL_QUERY
+  const picture = inEnglish ? `/help/${englishPage}/picture?lang=en` : `/help/${page}/picture`
   const blocks = inEnglish
     ? await readEnglishHelp(englishPage)
     : withoutAreas(await readManual(page), await areasOff(), page)
@@ -78,7 +79,7 @@ export async function ManualText({ name = "", lang }: { name?: string; lang?: st
       ) : null}
       {query ? <p className="mb-3 text-[14px] text-ink-2">{t("manual.language")}</p> : null}
       <article lang={inEnglish ? "en" : MANUAL_LANGUAGE} className="text-[16px] leading-7">
-        {inOrder(blocks, (block) => drawBlock(block, page, query))}
+        {inOrder(blocks, (block) => drawBlock(block, picture, query))}
       </article>
       {inEnglish && isInChina() ? (
         <Link

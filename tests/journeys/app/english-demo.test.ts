@@ -1,8 +1,10 @@
+import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { messagesOf } from "@/lib/platform/messages"
 import { openPage, PHONE } from "@/tests/support/browser"
 import { chineseIn } from "@/tests/support/chinese-text"
 import { twentyFourHourTimes } from "@/tests/support/clock-text"
+import { MANUAL } from "@/tests/support/manual"
 import { IN_LONDON, useEnglishDemo } from "../steps/english-demo"
 import { lookAt, pressButton, seeText } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
@@ -62,7 +64,7 @@ test("no page that the organiser can reach has Chinese or a congress on it", asy
   const event = await page.getByRole("link", { name: "Resolve a room conflict" }).getAttribute("href")
   await page.goto(`${event}/schedule`)
   await page.getByText("Finance committee").filter({ visible: true }).first().waitFor()
-  await lookAt(page, "en-schedule")
+  await lookAt(page, "help-conflicts")
   const underMore = ["start", "meetings", "materials", "readiness", "history"].map((path) => `${event}/${path}`)
   const { count, faults } = await crawl(page, ["/today", ...underMore])
   expect(faults).toEqual([])
@@ -94,7 +96,7 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
 
   await page.getByRole("link", { name: "Review and notify" }).first().click()
   await page.getByRole("button", { name: "Publish and notify", disabled: false }).waitFor()
-  await lookAt(page, "en-publish")
+  await lookAt(page, "help-notices")
   await page.getByRole("button", { name: "Publish and notify" }).press("Enter")
   await seeText(page, "Everything is published.")
 
@@ -104,6 +106,28 @@ test("the organiser resolves the conflict, assigns a task and publishes alone", 
   await page.getByRole("heading", { level: 1, name: "Opening plenary" }).waitFor()
   await page.locator("svg text", { hasText: "Abbott" }).first().waitFor()
   await lookAt(page, "en-seating")
+})
+
+test("the help pages show the screens of the demo", async () => {
+  const page = await signedIn("organiser", "/meetings", IN_LONDON)
+  await page.getByRole("link", { name: "Board of trustees" }).click()
+  await page.getByRole("heading", { level: 1, name: "Board of trustees" }).waitFor()
+  await lookAt(page, "help-meetings")
+  await page.goto("/today")
+  await page.getByRole("link", { name: "Assign tasks" }).click()
+  await seeText(page, "Print the badges")
+  await lookAt(page, "help-tasks")
+  await page.getByRole("link", { name: /^People/ }).click()
+  await seeText(page, "Amelia Abbott")
+  await lookAt(page, "help-guest-list")
+  await page.getByRole("link", { name: "Seating", exact: true }).click()
+  await page.getByRole("link", { name: "Annual dinner" }).first().click()
+  await page.locator("svg text", { hasText: "Abbott" }).first().waitFor()
+  await lookAt(page, "help-seating")
+
+  await page.goto("/help/seating")
+  const picture = await page.request.get(await page.getByRole("img", { name: /floor plan/ }).getAttribute("src"))
+  expect(await picture.body()).toEqual(readFileSync(`${MANUAL}/en/pictures/seating.png`))
 })
 
 test("in the United States, times have AM and PM on every page, until the organisation chooses 24 hours", async () => {

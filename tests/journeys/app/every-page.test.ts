@@ -127,6 +127,9 @@ test("the first screen of the demo says what to try, and each step leads to its 
     await page.getByRole("status").filter({ hasText: "示例数据" }).getByRole("link", { name: step }).click()
     await page.getByRole("heading", { level: 1, name: heading }).waitFor()
   }
+  const phone = await openPage({ viewport: PHONE })
+  await phone.goto(`/p/${link}`)
+  await lookAt(phone, "zh-phone")
   await seeText(await signedIn("mengang", "/today"), "建议以会务负责人的账号登录")
 })
 

@@ -29,17 +29,17 @@ async function addCommittee(): Promise<string> {
   return bodyId
 }
 
-test("each pictured screen shows the first label of its page, and 帮助 leads to that page", async () => {
+test("each pictured screen shows a label of its page, and 帮助 leads to that page", async () => {
   const [bodyId, eventId] = await Promise.all([addCommittee(), sample.eventId()])
   const opening = await sample.meetingId(eventId, "4")
   const page = await signedIn("zuzhi", `/meetings/new?body=${bodyId}`, { viewport: { width: 1440, height: 900 } })
   if (PICTURES) mkdirSync(PICTURES, { recursive: true })
   const seen: ManualPage[] = []
-  async function visit(name: ManualPage, address?: string): Promise<void> {
+  async function visit(name: ManualPage, address?: string, label = labelsIn(name)[0], help = name): Promise<void> {
     if (address) await page.goto(address)
-    const label = page.locator("main").getByText(labelsIn(name)[0])
-    await label.filter({ visible: true }).first().waitFor()
-    expect(await helpLink(page).getAttribute("href"), name).toBe(`/help/${name}`)
+    expect(labelsIn(name)).toContain(label)
+    await page.locator("main").getByText(label).filter({ visible: true }).first().waitFor()
+    expect(await helpLink(page).getAttribute("href"), name).toBe(`/help/${help}`)
     seen.push(name)
     if (!PICTURES) return
     // On a busy machine the network is idle before the menu has asked for its numbers.
@@ -67,8 +67,12 @@ test("each pictured screen shows the first label of its page, and 帮助 leads t
   await visit("schedule", `/events/${eventId}/schedule?day=2027-01-13`)
   await visit("seats", `/events/${eventId}/seating/${opening}`)
   await visit("printing", `/events/${eventId}/print?meeting=${opening}`)
+  await visit("conflicts", `/events/${eventId}/schedule?day=2027-01-13`, "冲突", "schedule")
+  await visit("people", `/events/${eventId}/people`, "导入名单")
+  await visit("notices", `/events/${eventId}/publish`, "变动事项")
+  await visit("tasks", `/events/${eventId}/tasks`)
   await visit("today", "/today")
-  expect(seen.toSorted()).toEqual(MANUAL_PAGES.filter(showsPicture).toSorted())
+  expect(seen.toSorted()).toEqual(MANUAL_PAGES.filter((name) => showsPicture(name)).toSorted())
 
   await helpLink(page).click()
   await page.getByRole("heading", { name: "撤销方法" }).waitFor()

@@ -7,9 +7,9 @@ import { withoutAreas } from "@/lib/core/office/rules/manual"
 import { englishPageFor, MANUAL_PAGES, manualPageNamed } from "@/lib/kernel/manual"
 import { type MarkdownBlock, readMarkdown, type TextRun } from "@/lib/kernel/markdown"
 import type { Words } from "@/lib/kernel/message-files"
-import { readEnglishHelp, readManual } from "@/lib/platform/manual-files"
+import { readEnglishHelp, readManual, readManualPicture } from "@/lib/platform/manual-files"
 import { messagesOf } from "@/lib/platform/messages"
-import { labelsIn, MANUAL, manualSource } from "@/tests/support/manual"
+import { labelsIn, MANUAL, manualSource, showsPicture } from "@/tests/support/manual"
 
 const ROOT = path.join(MANUAL, "../..")
 const FILES = ["README", ...MANUAL_PAGES]
@@ -106,7 +106,7 @@ describe("the pages of the manual", () => {
 })
 
 describe("the English help", () => {
-  const files = readdirSync(path.join(MANUAL, "en")).filter((file) => file !== "README.md")
+  const files = readdirSync(path.join(MANUAL, "en")).filter((file) => file !== "README.md" && file !== "pictures")
   const messages = new Set(textsOf(messagesOf("en")).map((text) => asLabel(text, "ordinary")))
 
   it("lists every page in its contents", () => {
@@ -127,6 +127,13 @@ describe("the English help", () => {
   it.each(files)("%s uses only the Markdown that the help page renders", (file) => {
     const runs = readMarkdown(manualSource(`en/${path.basename(file, ".md")}`)).flatMap(runsIn)
     expect(runs.filter(({ text }) => /[#*_`<>|[\]]|^\d+\. /m.test(text))).toEqual([])
+  })
+
+  it.each(["meetings", "conflicts", "seating", "notices", "tasks"])("shows its own picture of %s", async (name) => {
+    expect(showsPicture(name, "en/")).toBe(true)
+    const picture = await readManualPicture(name, true)
+    expect(picture?.length).toBeGreaterThan(10_000)
+    expect(picture?.length).not.toBe((await readManualPicture(name, false))?.length)
   })
 
   it.each(["getting-started", "meetings", "conflicts", "seating", "notices", "tasks"])("keeps /help/%s", (name) => {
