@@ -37,6 +37,8 @@ export type Scene = {
   eventId: string
   plan: ConflictPlan
   venues: readonly VenueDto[]
+  /** The event's own venue. */
+  venueName?: string
   days: readonly BoardDay[]
   /** The selected day. */
   today: BoardDay

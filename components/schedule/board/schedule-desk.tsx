@@ -61,6 +61,7 @@ type Props = {
   /** Its participants, from `packPeople`. */
   people: string
   venues: readonly VenueDto[]
+  venueName?: string
   /** Probably a phone. */
   narrow: boolean
   days: readonly BoardDay[]
@@ -100,6 +101,7 @@ export function ScheduleDesk({
   plan: planText,
   people,
   venues,
+  venueName,
   narrow: guessed,
   days,
   state,
@@ -160,6 +162,7 @@ export function ScheduleDesk({
     eventId,
     plan,
     venues,
+    venueName,
     days,
     today,
     findings,

@@ -21,7 +21,7 @@ export const eventTables = {
       bodyId: leftOut(perhaps("Body")),
     },
     {
-      internal: "createdAt archivedAt number shared",
+      internal: "createdAt archivedAt number shared venueId",
       nextTime: (event, next) => {
         const title = next.title || event.title
         const shortTitle = next.title ? nextShortTitle(event, title) : event.shortTitle

@@ -36,7 +36,7 @@ export function AddRoom({ scene, columns, onAdd }: Props): ReactNode {
       {scene.addRoom ? (
         <NewRoomDialog
           action={scene.addRoom}
-          venue={rooms.find(({ id }) => columns.includes(id))?.venueName}
+          venue={rooms.find(({ id }) => columns.includes(id))?.venueName ?? scene.venueName}
           layout={defaultHallNames().layouts[0]}
           onDone={onAdd}
         />

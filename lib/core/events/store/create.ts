@@ -15,12 +15,12 @@ export type CreateEventRefusal = { readonly code: "not_allowed" } | DaysRefusal
 export const isCopyShared = async (tx: Tx, sourceId: string): Promise<boolean> =>
   (await officeShares(tx)) && (await tx.event.count({ where: { id: sourceId, shared: false } })) === 0
 
-async function insertEvent(tx: Tx, actor: Actor, details: EventDetails, settings: EventSettings) {
+async function insertEvent(tx: Tx, actor: Actor, details: EventDetails, settings: EventSettings, venueId?: string) {
   const shortTitle = details.shortTitle || details.title.slice(0, 40)
   const members = actor.kind === "user" ? { create: { userId: actor.id } } : undefined
   const shared = await officeShares(tx)
   const event = await tx.event.create({
-    data: { ...details, shortTitle, settings, members, shared, createdAt: clock.now() },
+    data: { ...details, shortTitle, settings, members, shared, venueId, createdAt: clock.now() },
   })
   await writeAudit(tx, actor, {
     eventId: event.id,
@@ -36,9 +36,14 @@ export async function createEvent(
   actor: Actor,
   details: EventDetails,
   settings: EventSettings = initialSettings(),
+  /** Finds or creates its venue. */
+  findVenue?: (tx: Tx) => Promise<string | undefined>,
 ): Promise<Outcome<{ eventId: string }, CreateEventRefusal>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   const days = decideDays(details.startsOn, details.endsOn)
   if (!days.ok) return days
-  return inTransaction(async (tx) => accept({ eventId: (await insertEvent(tx, actor, details, settings)).id }))
+  return inTransaction(async (tx) => {
+    const event = await insertEvent(tx, actor, details, settings, await findVenue?.(tx))
+    return accept({ eventId: event.id })
+  })
 }

@@ -1,7 +1,8 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import { loadBranding } from "@/lib/core/branding/queries"
+import { loadBranding, loadOwnBrandings } from "@/lib/core/branding/queries"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { loadEventVenue } from "@/lib/core/events/queries/venue"
 import { datesText } from "@/lib/core/events/rules/days"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
@@ -80,6 +81,8 @@ export const invitePeople = (
     )
     if (to.length === 0) return refuse({ code: "nobody_to_invite" })
     const { welcome, address } = await loadBranding(event, tx)
+    const { own } = await loadOwnBrandings(event, tx)
+    const venue = await loadEventVenue(eventId, tx)
     const opening = body || event.settings.notices.invitationOpening
     const words = perLanguage((locale: Locale) => {
       const t = wordsFor(locale, "guestList")
@@ -98,7 +101,11 @@ export const invitePeople = (
           subject: event.settings.notices.invitationSubject || t("invitation.title", { title: event.shortTitle }),
           title: event.title,
           body: [...new Set([opening, welcome])].filter(Boolean).join("\n\n"),
-          summary: [datesText(event, locale), address].filter(Boolean),
+          summary: [
+            datesText(event, locale),
+            venue?.name ?? "",
+            own.address || (venue ? venue.address : address),
+          ].filter(Boolean),
           lines: form.lastDay ? [ask] : [],
           asksForReply: true,
         }),

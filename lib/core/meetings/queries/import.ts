@@ -1,5 +1,6 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { loadEventVenue } from "@/lib/core/events/queries/venue"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
@@ -46,10 +47,8 @@ export async function plannedSchedule(
   const kindNames = kindNamesWith((await officeSettingsOf(tx)).kindNames)
   const mayAddRooms = await canEditVenues(actor, tx)
   const venues = mayAddRooms ? await tx.venue.findMany({ select: { id: true, name: true }, orderBy: VENUE_ORDER }) : []
-  const usedRooms = new Set(existing.map(({ roomId }) => roomId))
-  const [usedVenue, otherVenue] = new Set(rooms.filter(({ id }) => usedRooms.has(id)).map((room) => room.venueId))
   const givenVenue = venues.find(({ name }) => name === input.answers?.[KEYS.defaultVenue])
-  const venueId = givenVenue?.id ?? (usedVenue && !otherVenue ? usedVenue : UNNAMED_VENUE)
+  const venueId = (givenVenue ?? (await loadEventVenue(event.id, tx)))?.id ?? UNNAMED_VENUE
   const creatable = mayAddRooms ? { venueId, capacity: assumedCapacity(roster.participants.length) } : undefined
   const assumed = eventTraits(event).hasQuickImports ? creatable : undefined
   const situation = { existing, rooms, venues, assumed, creatable, imported: await importedBefore(tx, event.id) }

@@ -1,3 +1,4 @@
+import { loadEventVenue } from "@/lib/core/events/queries/venue"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { everybodyText } from "@/lib/core/meetings/rules/attendees"
@@ -21,7 +22,8 @@ async function addRoom(tx: Tx, actor: Actor, { eventId, roomName: name }: Dinner
   if (name === "") return refuse({ code: "dinner_needs_room", input: "roomName" })
   const guests = await tx.participation.count({ where: { eventId } })
   const capacity = Math.max(1, Math.ceil((guests * 1.2) / CAPACITY_STEP)) * CAPACITY_STEP
-  const choice = { kind: "new", venueId: UNNAMED_VENUE, capacity, isAssumed: true } as const
+  const venueId = (await loadEventVenue(eventId, tx))?.id ?? UNNAMED_VENUE
+  const choice = { kind: "new", venueId, capacity, isAssumed: true } as const
   const made = await makeRooms(tx, actor, [{ key: name, name, count: 1, nearest: [], choice }])
   return made.ok ? accept(made.value.get(name) as string) : made
 }

@@ -3,7 +3,8 @@ import { sessionIn, usualSettings } from "@/lib/core/events/rules/next-session"
 import type { EventSettings } from "@/lib/core/events/schema"
 import { createEvent } from "@/lib/core/events/store/create"
 import { updateSettings } from "@/lib/core/events/store/update"
-import { saveVenue } from "@/lib/core/venues/store/venue"
+import { openVenues } from "@/lib/core/venues/store/open"
+import { venueNamed } from "@/lib/core/venues/store/venue"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { OrdinalInput, SessionInput } from "../schema"
@@ -23,10 +24,12 @@ export async function createSession(
   { eventType, venue, ...details }: SessionInput,
 ): Promise<Outcome<{ eventId: string }>> {
   const usual = usualSettings(details.title, eventType)
-  const created = await createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual))
-  // A venue of that name that exists already stays as it is.
-  if (created.ok && venue) await saveVenue(actor, venue)
-  return created
+  return createEvent(actor, details, withOrdinal(usual, sessionIn(details.title) ?? usual), async (tx) => {
+    if (!venue) return undefined
+    // A venue of that name that exists already stays as it is.
+    if ((await openVenues(tx, actor)).ok) return venueNamed(tx, actor, venue.name, venue.address)
+    return (await tx.venue.findUnique({ where: { name: venue.name } }))?.id
+  })
 }
 
 /** Changes the term and the ordinal, and no other setting. Refusals: those of updateSettings. */

@@ -7,6 +7,7 @@ import { ScheduleDesk } from "@/components/schedule/board/schedule-desk"
 import { PersonFixActions } from "@/components/schedule/person-fix"
 import { Provisional } from "@/components/ui/provisional"
 import { mayReadFindings, mayTakeFiles } from "@/lib/core/events/policy"
+import { loadEventVenue } from "@/lib/core/events/queries/venue"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -84,13 +85,14 @@ export default async function SchedulePage({
     searchParams,
   ])
   if (!found) notFound()
-  const [{ bound, publishedVersion }, undoable, labels, roomYes, offersPreview, places] = await Promise.all([
+  const [{ bound, publishedVersion }, undoable, labels, roomYes, offersPreview, places, venue] = await Promise.all([
     dependentsOf(eventId),
     found.mayEdit ? undoableFor(actor, { eventId, area: "meetings" }) : null,
     kindLabels(locale as Locale),
     approvalsOf(actor, eventId, found.plan.rooms),
     offersChangePreview(actor, eventId),
     loadSessionPlaces(found.event),
+    loadEventVenue(eventId),
   ])
   const days = daysOf(found.event, found.plan.meetings, locale as Locale)
   const today = dayOf(clock.now(), found.event.zone)
@@ -116,6 +118,7 @@ export default async function SchedulePage({
           plan={JSON.stringify({ ...found.plan, participants: [] })}
           people={packPeople(participants)}
           venues={venues}
+          venueName={venue?.name}
           narrow={narrow}
           days={days}
           state={{
