@@ -1,4 +1,5 @@
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { withPastDetails } from "@/lib/core/people/queries/past-details"
 import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import type { Actor } from "@/lib/kernel/actor"
@@ -7,6 +8,7 @@ import { db, transaction } from "@/lib/platform/db"
 import { frozenRelease, releaseHeads } from "@/lib/seating/queries/release"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { loadErased } from "@/lib/session/itineraries/queries/erased"
+import { withNewcomers } from "@/lib/session/itineraries/queries/newcomers"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { withErased } from "@/lib/session/itineraries/rules/erased"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
@@ -63,12 +65,13 @@ async function versionToPrint(
     select: { number: true, ...PLAN_KEY },
   })
   if (!row?.number) return refuse({ code: "no_such_version" })
-  return accept({
-    access,
-    plan: await withoutTakenOff(access.event, await storedPlan(db(), row)),
-    version: row.number,
-    release: null,
-  })
+  const published = await storedPlan(db(), row)
+  const isNewest =
+    wanted === "latest" ||
+    (await db().planVersion.count({ where: { eventId, status: "PUBLISHED", number: { gt: row.number } } })) === 0
+  // Lists for the doors name those who have registered since.
+  const plan = isNewest && hasGuestList(access.event) ? await withNewcomers(db(), access.event, published) : published
+  return accept({ access, plan: await withoutTakenOff(access.event, plan), version: row.number, release: null })
 }
 
 async function releaseToPrint(

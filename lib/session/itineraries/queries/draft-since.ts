@@ -4,6 +4,7 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { diffSnapshots } from "../rules/diff"
 import { draftPlan } from "./draft-plan"
+import { loadInformedNewcomerIds, withNewcomers } from "./newcomers"
 import { frozenPlan, type VersionHead } from "./versions"
 
 /** How many people's own schedules differ, and in how many places. */
@@ -18,7 +19,9 @@ const kept = new Recent<{ at: number; since: Promise<Since> }>(KEPT)
 async function compared(event: EventHead, versionId: string): Promise<Since> {
   const before = await frozenPlan(db(), event.id, versionId)
   if (!before) return NOTHING
-  const changes = [...diffSnapshots(before, await draftPlan(db(), event)).values()]
+  const informed = await loadInformedNewcomerIds(db(), event, before)
+  const draft = await draftPlan(db(), event)
+  const changes = [...diffSnapshots(await withNewcomers(db(), event, before, [...informed]), draft).values()]
   return { people: changes.length, changes: changes.reduce((sum, own) => sum + own.length, 0) }
 }
 

@@ -11,7 +11,7 @@ import { loadLiveAnswers } from "./live-answers"
 
 type Event = Parameters<typeof loadReplies>[1]
 
-/** Those who have a personal link and have said that they come, but are not in the published plan. `among`: only these. */
+/** Those who have a personal link, or a host with one, and have said that they come, but are not in the published plan. `among`: only these. */
 export async function loadNewcomerIds(
   tx: Tx,
   event: Event,
@@ -19,13 +19,14 @@ export async function loadNewcomerIds(
   among?: readonly string[],
 ): Promise<string[]> {
   const published = new Set(plan.people.map(({ id }) => id))
-  const participationId = among && { in: among.filter((id) => !published.has(id)) }
-  if (participationId?.in.length === 0) return []
-  const links = await tx.personalLink.findMany({
-    where: { participationId, participation: { eventId: event.id } },
-    select: { participationId: true },
+  const id = among && { in: among.filter((own) => !published.has(own)) }
+  if (id?.in.length === 0) return []
+  const hasLink = { links: { some: {} } }
+  const rows = await tx.participation.findMany({
+    where: { id, eventId: event.id, OR: [hasLink, { guestOf: hasLink }] },
+    select: { id: true },
   })
-  const ids = [...new Set(links.map((link) => link.participationId))].filter((id) => !published.has(id))
+  const ids = rows.map((row) => row.id).filter((own) => !published.has(own))
   const replies = await loadReplies(tx, event, ids)
   return ids.filter((id) => replies.get(id) === "COMING")
 }
@@ -55,4 +56,16 @@ export async function withNewcomers(
     }
   })
   return { ...plan, people: [...plan.people, ...people.map(openPart)], meetings }
+}
+
+/** The newcomers who were given the published schedule, and their guests. Unless the draft seats them, they need no new version. */
+export async function loadInformedNewcomerIds(tx: Tx, event: Event, plan: PlanSnapshot): Promise<Set<string>> {
+  const ids = await loadNewcomerIds(tx, event, plan)
+  if (ids.length === 0) return new Set()
+  const hasSchedule = { links: { some: { seenVersion: { gt: 0 } } } }
+  const rows = await tx.participation.findMany({
+    where: { id: { in: ids }, seats: { none: {} }, OR: [hasSchedule, { guestOf: hasSchedule }] },
+    select: { id: true },
+  })
+  return new Set(rows.map(({ id }) => id))
 }

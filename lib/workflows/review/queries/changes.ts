@@ -10,7 +10,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadVersions } from "@/lib/session/itineraries/policy"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
-import { loadNewcomerIds } from "@/lib/session/itineraries/queries/newcomers"
+import { loadInformedNewcomerIds, loadNewcomerIds } from "@/lib/session/itineraries/queries/newcomers"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { frozenPlan, latestPublished, type VersionHead } from "@/lib/session/itineraries/queries/versions"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
@@ -146,6 +146,13 @@ export type UnpublishedCount = { readonly count: number; readonly isSubmitted: b
 const FRESH = 60_000
 const counts = new Recent<{ state: string; at: number; count: number }>(32)
 
+/** A registration is no news to anybody, so it goes out with the next change and is not counted. */
+async function countChanges(event: EventHead, published: Published, now: Date): Promise<number> {
+  const { changes } = await loadPending(db(), event, published, now)
+  const informed = changes.length > 0 ? await loadInformedNewcomerIds(db(), event, published.snapshot) : new Set()
+  return changes.filter(({ parts }) => parts.some(({ kind, id }) => kind !== "person" || !informed.has(id))).length
+}
+
 /** How many changes of a published event wait for the review. Null when the actor may not see them. */
 export async function countUnpublished(actor: Actor, eventId: string, now: Date): Promise<UnpublishedCount | null> {
   const access = await eventFor(actor, eventId)
@@ -155,7 +162,7 @@ export async function countUnpublished(actor: Actor, eventId: string, now: Date)
   let known = counts.get(eventId)
   if (known?.state !== state || Math.abs(now.getTime() - known.at) > FRESH) {
     const published = (await isArchived(eventId, db())) ? null : await latestPublished(db(), eventId)
-    const count = published ? (await loadPending(db(), event, published, now)).changes.length : 0
+    const count = published ? await countChanges(event, published, now) : 0
     known = counts.set(eventId, { state, at: now.getTime(), count })
   }
   const where = { eventId, status: { in: OPEN } }

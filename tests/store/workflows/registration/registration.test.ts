@@ -3,13 +3,16 @@ import { expect, test, vi } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { planToPrint } from "@/lib/session/documents/queries/plan"
+import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
 import { registrationFor } from "@/lib/workflows/registration/queries/office"
 import { REGISTRATION_LIMITS as LIMITS } from "@/lib/workflows/registration/schema"
 import { decideRegistrations } from "@/lib/workflows/registration/store/admit"
 import { purgeRegistrations } from "@/lib/workflows/registration/store/jobs"
-import { listChanges } from "@/lib/workflows/review/queries/changes"
+import { countUnpublished, listChanges } from "@/lib/workflows/review/queries/changes"
 import { heldAtFirst } from "@/lib/workflows/review/rules/offers"
 import { NOW } from "@/tests/store/core/guest-list/conference"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -64,6 +67,19 @@ test("a registrant has the published schedule at once, and a review for another 
 
   await publish()
   expect((await mails(TOM)).at(-1).subject).toBe("[Forum] New time: Keynote")
+})
+
+test("a registration leaves nothing to publish, and the registrant and their guest are on the printed lists", async () => {
+  const { send, confirm, actor, eventId, event } = await registering()
+  await send("Tom Reed", TOM, { answers: { Workshop: "Maps" }, "guest0.name": "Sam Reed" })
+  await confirm(TOM)
+  expect((await countUnpublished(actor, eventId, NOW)).count).toBe(0)
+  expect((await draftSince(await event(), await latestPublished(db(), eventId))).changes).toBe(0)
+  const { plan } = accepted(await planToPrint(actor, eventId, "latest"))
+  const namesAt = (title) =>
+    plan.meetings.find((own) => own.title === title).attend.map((id) => plan.people.find((own) => own.id === id).name)
+  expect(namesAt("Maps")).toContain("Tom Reed")
+  expect(namesAt("Keynote")).toContain("Sam Reed")
 })
 
 test("whoever confirms first gets the last place, of a session and of the event", async () => {
