@@ -19,6 +19,7 @@ import { numberedMeetings } from "./rules/ordinal"
 import { peopleOfItem, resolveNumbers } from "./rules/resolve"
 import { roomIdsOf } from "./rules/rooms"
 import { indexRoster } from "./rules/roster-index"
+import { lacksSpeaker } from "./rules/session-people"
 import { scheduledOf } from "./rules/upcoming"
 import type { MeetingPlan } from "./schema"
 import { beginsTogether, kindRules } from "./schema/kinds"
@@ -105,6 +106,12 @@ const ofAgenda: DetailChecks<PlanPart & EventPart> = {
           .map(({ title }) => title),
       ),
     ),
+  },
+  speaker_lost: {
+    severity: "warning",
+    area: "people",
+    mendedAt: "meetings",
+    find: eachMeeting((meeting) => lacksSpeaker(meeting) && [{}]),
   },
   without_chair: {
     severity: "blocksGate",

@@ -88,6 +88,8 @@ export type MeetingPlan = {
   track?: string
   /** People sit where they like. */
   freeSeating?: boolean
+  /** A speaker has dropped out, and nobody took over. See `lacksSpeaker`. */
+  lostSpeaker?: boolean
   scopes: readonly ScopeItem[]
   scopeText: string
   chairText: string

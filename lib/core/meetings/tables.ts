@@ -48,6 +48,7 @@ export const meetingTables = {
       description: prose(),
       track: prose(),
       freeSeating: flag,
+      lostSpeaker: flag,
       scopeText: prose(),
       chairText: prose(),
       note: prose(),

@@ -12,6 +12,12 @@ export function billingOf({ role, moderator }: Pick<ScopeItem, "role" | "moderat
   return role === "SPEAK" ? "SPEAKER" : null
 }
 
+export const hasSpeaker = ({ scopes, agenda }: Pick<MeetingPlan, "scopes" | "agenda">): boolean =>
+  scopes.some(({ role }) => role === "SPEAK") || agenda.some(({ speaker }) => speaker !== "")
+
+/** True for a session whose last speaker has dropped out. */
+export const lacksSpeaker = (meeting: MeetingPlan): boolean => meeting.lostSpeaker === true && !hasSpeaker(meeting)
+
 /** The speakers, moderators and chairs of a session, each once. Those who report on agenda items are speakers. */
 export function sessionPeople(
   { scopes, chairText, agenda }: Pick<MeetingPlan, "scopes" | "chairText" | "agenda">,

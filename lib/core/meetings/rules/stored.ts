@@ -37,6 +37,7 @@ export const planOfRow = ({
   createdAt: _,
   imported: _imported,
   keptColumns,
+  lostSpeaker,
   ...row
 }: MeetingRow): MeetingPlan => ({
   ...row,
@@ -45,6 +46,7 @@ export const planOfRow = ({
   cancelled: cancelledAt !== null,
   ...(closed ? { closed } : {}),
   ...(keptColumns?.length ? { keptColumns } : {}),
+  ...(lostSpeaker ? { lostSpeaker } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
     ({ role, kind, ref, participationId, optional, moderator, optionId, ...call }) =>

@@ -68,7 +68,10 @@ export async function standInAt(
   }
   const row = await tx.meeting.update({
     where: { id: meetingId },
-    data: { chairText: role === "CHAIR" ? texts[0] : undefined, revision: { increment: 1 } },
+    data: {
+      ...(role === "CHAIR" ? { chairText: texts[0] } : { lostSpeaker: to === null }),
+      revision: { increment: 1 },
+    },
   })
   const after = await writtenMeeting(tx, row)
   opened.value.wrote([after])

@@ -58,6 +58,7 @@ const ofPlan: Record<string, Fault> = {
   agenda_too_long: inMeeting((n) => item("审议预算", 61 + n)),
   speech_too_long: inMeeting((n) => item("代表发言", 16 + (n % 45), "王建国")),
   item_without_speaker: inMeeting((n) => item(pick(["听取报告", "领导讲话", "宣读名单"], n), 10)),
+  speaker_lost: inMeeting(() => ({ lostSpeaker: true, agenda: [] })),
   without_chair: inMeeting(() => ({ chairText: "" })),
   scope_without_people: inMeeting((n) => ({
     scopes: [

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Meeting" ADD COLUMN     "lostSpeaker" BOOLEAN NOT NULL DEFAULT false;
