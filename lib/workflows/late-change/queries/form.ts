@@ -3,6 +3,7 @@ import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
+import { loadPartners } from "@/lib/core/guest-list/queries/party"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { findGroupSlots, foldSlots } from "@/lib/core/meetings/rules/group-slots"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
@@ -33,6 +34,8 @@ import { stateOf } from "./work-out"
 export type KnownAbsence = {
   /** The person's meetings to come that it covers. */
   readonly meetings: readonly MeetingTouched[]
+  /** The names of their partners, who still come after these apologies. */
+  readonly partners: readonly string[]
   /** What saving frees at once, such as a bed. */
   readonly offers: readonly AnswerPart[]
   /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
@@ -65,6 +68,8 @@ export type ChangePlaces = {
 export type ChangeForm = {
   readonly event: EventHead
   readonly groups: readonly GroupRow[]
+  /** The tables that the list names. */
+  readonly tableNames: readonly string[]
   readonly isPublished: boolean
   readonly places: ChangePlaces
   /** `group` tells people of one name apart. */
@@ -101,7 +106,9 @@ async function loadKnownAbsence(
   }
   const isAsked = absent && happened.what === "leave" && standingLeaveId === null
   const answers = isAsked ? await answersToAbsence(reading, absent, ({ passesRoles }) => !passesRoles) : []
+  const partners = person && happened.what === "leave" ? await loadPartners(reading.tx, person.id) : []
   return {
+    partners: partners.filter(({ hasDeclined }) => !hasDeclined).map(({ name }) => name),
     offers: answers
       .map(({ by, responder, lines }) => ({
         by,
@@ -133,9 +140,11 @@ export async function loadChangeForm(
   const tx = db()
   const { state, read } = entered.who || entered.moves ? await stateOf(event, tx) : {}
   const person = state?.participants.find((listed) => listed.id === entered.who && !hasLeftList(listed))
+  const tables = await tx.participation.groupBy({ by: ["tableName"], where: { eventId, tableName: { not: "" } } })
   return {
     event,
     groups: await groupsOf(eventId),
+    tableNames: tables.map(({ tableName }) => tableName).sort((a, b) => a.localeCompare(b, "en", { numeric: true })),
     isPublished: (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0,
     places: await changePlaces(eventId, now),
     person: person ? { id: person.id, name: person.name, group: person.groupName } : null,

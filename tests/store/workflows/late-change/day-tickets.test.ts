@@ -5,6 +5,7 @@ import { updateMeetingInput } from "@/lib/core/meetings/schema"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { db } from "@/lib/platform/db"
+import { seatingPlanFor } from "@/lib/seating/queries/plan"
 import { seatEverybody } from "@/lib/seating/store/seat-everybody"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { itinerariesOf } from "@/lib/session/itineraries/rules/itineraries"
@@ -36,7 +37,7 @@ const PROGRAMME = `Date,Start,End,Session,Room
 2027-01-14,19:00,21:00,Dinner,Refectory
 2027-01-15,11:00,12:00,Closing plenary,Hall`
 
-async function conference(isListFirst = true) {
+async function conference(isListFirst = true, people = PEOPLE) {
   await saveOfficeProfile(LONDON)
   const actor = await makeUser("planner", "ADMINISTRATOR")
   const details = { title: "Forum", shortTitle: "", startsOn: "2027-01-14", endsOn: "2027-01-15", zone: LONDON.zone }
@@ -45,9 +46,9 @@ async function conference(isListFirst = true) {
   const add = async (list: string) =>
     accepted(await editPlan(importRosterFile)(actor, eventId, Buffer.from(list), "people.csv"))
   accepted(await importRoomsFile(actor, Buffer.from("Room,Capacity\nHall,90\nStudio,50\nRefectory,60"), "rooms.csv"))
-  if (isListFirst) await add(PEOPLE)
+  if (isListFirst) await add(people)
   accepted(await importScheduleFile(actor, eventId, Buffer.from(PROGRAMME), "programme.csv"))
-  if (!isListFirst) await add(PEOPLE)
+  if (!isListFirst) await add(people)
   accepted(await seatEverybody(actor, { eventId }))
   const { draftRevision } = await event()
   accepted(await publishDraft(actor, { eventId, draftRevision, number: 1, answerBy: null }, NOW))
@@ -67,10 +68,10 @@ async function conference(isListFirst = true) {
         .get(id)
         .map(({ title }) => title)
     },
-    async join(name: string, unticked: string[]) {
+    async join(name: string, unticked: string[], details?: object) {
       const meetings = await db().meeting.findMany({ where: { title: { in: unticked } } })
       const answers = Object.fromEntries(meetings.map(({ id }) => [`meetings:attends ${id}`, ""]))
-      const happened = { what: "joins", name, category: "DEPUTY", diet: "No nuts" }
+      const happened = { what: "joins", name, category: "DEPUTY", diet: "No nuts", details }
       const change = changeInput.parse({ eventId, happened, answers })
       return accepted(await makeChange(actor, change, NOW))
     },
@@ -85,6 +86,16 @@ test("a newcomer comes on all days, and to the dinner that most have signed up f
   accepted(await undoAndReview(actor, { eventId, changeId }, NOW))
   await join("Ruth Adler", ["Dinner"])
   expect(await schedule("Ruth Adler")).toEqual(["Keynote", "Panel", "Closing plenary"])
+})
+
+test.each(["Kestrel Law", "Oakline"])("a newcomer sits at the table that the form names: %s", async (tableName) => {
+  const list = "Name,Dinner,Table\nAnn Young,Yes,Kestrel Law\nTom Reed,Yes,Oakline\nEve Hill,Yes,\nLiam Hart,No,"
+  const { actor, eventId, join } = await conference(true, list)
+  await join("Sam Late", [], { unit: "Late Homes", tableName })
+  const where = { participation: { person: { name: "Sam Late", unit: "Late Homes" } } }
+  const { seatId, plan } = await db().seatAssignment.findFirstOrThrow({ where, include: { plan: true } })
+  const { seats, tables } = (await seatingPlanFor(actor, eventId, plan.meetingId)).plan.geometry
+  expect(tables.find(({ id }) => id === seats.find((seat) => seat.id === seatId).table).name).toBe(tableName)
 })
 
 test("without layouts or a top table, only the dinner is seated, from table 1", async () => {

@@ -58,6 +58,7 @@ export default async function ChangePage({ params, searchParams }: Props) {
           label: categoryLabel(value, assemblyOf(event), people),
         }))}
         groups={form.groups.map(({ id, name }) => ({ value: id, label: name }))}
+        tableNames={form.tableNames}
         places={await placesToChoose(event, form.places)}
         returnable={await loadReturnable(actor, event)}
       />

@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { type ReactElement, useState } from "react"
 import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField, TextField } from "@/components/ui/field"
-import { SEXES } from "@/lib/core/people/schema/fields"
+import { FIELDS, SEXES } from "@/lib/core/people/schema/fields"
 import { NO_WORDS, Options, TypedFields, typedFor } from "./typed-fields"
 import type { ChangeFormProps, Choice, Saving } from "./types"
 
@@ -15,6 +15,7 @@ export function JoinsFields({
   needsApprover,
   categories,
   groups,
+  tableNames,
   footer,
   onSave,
 }: ChangeFormProps & Saving): ReactElement {
@@ -32,11 +33,12 @@ export function JoinsFields({
     rank: address.rank ?? "",
   })
   const [words, setWords] = useState({ ...NO_WORDS, phone: address.phone ?? "" })
+  const [details, setDetails] = useState({ unit: "", tableName: "" })
   const guest = own.category === "INVITED"
   const text = (field: "name" | "post", max: number) => (
     <TextField
       autoFocus={field === "name"}
-      label={t(`joins.${field}`)}
+      label={field === "name" ? t("joins.name") : people("outsideCongress.post")}
       value={own[field]}
       maxLength={max}
       required={field === "name"}
@@ -48,7 +50,7 @@ export function JoinsFields({
       className="grid items-start gap-3 sm:grid-cols-3"
       onSubmit={(event) => {
         event.preventDefault()
-        onSave({ ...own, rank: guest ? own.rank : "", ...typedFor("joins", words) })
+        onSave({ ...own, details, rank: guest ? own.rank : "", ...typedFor("joins", words) })
       }}
     >
       {text("name", 50)}
@@ -90,7 +92,23 @@ export function JoinsFields({
           <Options choices={groups} />
         </SelectField>
       ) : null}
+      <TextField
+        label={people("outsideCongress.unit")}
+        value={details.unit}
+        maxLength={FIELDS.unit.limit}
+        onChange={({ target }) => setDetails({ ...details, unit: target.value })}
+      />
       {text("post", 100)}
+      {tableNames.length > 0 ? (
+        <SelectField
+          label={people("outsideCongress.tableName")}
+          value={details.tableName}
+          onChange={({ target }) => setDetails({ ...details, tableName: target.value })}
+        >
+          <option value="">—</option>
+          <Options choices={tableNames.map((value) => ({ value, label: value }))} />
+        </SelectField>
+      ) : null}
       <TypedFields {...{ eventId, needsApprover, words }} what="joins" onChange={setWords} />
       <div className="col-span-full">{footer(own.name.trim() !== "")}</div>
     </form>

@@ -34,6 +34,7 @@ export type ChangeFormProps = Pick<ChangeForm, "person" | "absence" | "moves" | 
   scopes: readonly Choice[]
   categories: readonly Choice[]
   groups: readonly Choice[]
+  tableNames: readonly string[]
   places: PlaceChoices
   /** Whether leave has to name who approved it. */
   needsApprover: boolean
