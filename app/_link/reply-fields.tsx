@@ -5,7 +5,7 @@ import { isExpected } from "@/lib/core/guest-list/rules/columns"
 import { mostGuestsOf, occasionOfGuests, ofGuests } from "@/lib/core/guest-list/rules/own"
 import { dayText, valueText, type Words } from "@/lib/core/guest-list/rules/words"
 import { type Attendee, GUEST_LIST_LIMITS, type OwnReply } from "@/lib/core/guest-list/schema"
-import type { OwnQuestion, ShownForm } from "@/lib/core/guest-list/schema/own"
+import type { OwnQuestion, Partner, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -14,7 +14,9 @@ import { wordsFor } from "@/lib/platform/messages"
 type Props = { page: ShownForm; words: Words }
 
 /** The posted fields as `ownReplyInput` takes them. A guest comes if they are ticked, or if a new one has a name. */
-export function readReply(fields: URLSearchParams): Omit<OwnReply, "reply"> & { reply: string } {
+export function readReply(
+  fields: URLSearchParams,
+): Omit<OwnReply, "reply" | "partners"> & { reply: string; partners: unknown } {
   const text = (name: string): string => (fields.get(name) ?? "").replaceAll("\r\n", "\n")
   const answersOf = (prefix: string): Record<string, string[]> =>
     Object.fromEntries(
@@ -32,12 +34,19 @@ export function readReply(fields: URLSearchParams): Omit<OwnReply, "reply"> & { 
       diet: text(`${prefix}diet`),
       answers: answersOf(`${prefix}q.`),
     }))
+  const partners = fields.getAll("partner").map((id) => ({
+    id,
+    reply: fields.get(`partner.${id}.reply`) ?? undefined,
+    diet: text(`partner.${id}.diet`),
+    answers: answersOf(`partner.${id}.q.`),
+  }))
   const days = fields.has("asksDays") ? fields.getAll("days") : undefined
   return {
     reply: text("reply"),
     days,
     answers: answersOf("q."),
     guests,
+    partners,
     diet: text("diet"),
     accessNeeds: text("accessNeeds"),
   }
@@ -76,13 +85,14 @@ function QuestionFields({
 }: Props & { question: OwnQuestion; who?: Attendee; prefix: string }): ReactElement {
   const { id, label, kind, options } = question
   const name = `${prefix}q.${id}`
-  const values = who ? valuesOf(who, id) : []
+  const isOffered = (value: string): boolean => kind === "TEXT" || options.some((option) => option.id === value)
+  const values = who ? valuesOf(who, id).filter(isOffered) : []
   if (kind === "TEXT") return <LongText name={name} label={label} value={values[0]} max={GUEST_LIST_LIMITS.text} />
   const holdsOther =
     kind === "CHOICE" &&
     who !== undefined &&
     isExpected(who.reply) &&
-    who.answers.some((answer) => answer.questionId === id && !answer.isWaiting)
+    who.answers.some((answer) => values.includes(answer.value) && !answer.isWaiting)
   const hintOf = ({ id: optionId, places, startsAt }: OwnQuestion["options"][number]): string => {
     const demand = page.demands.get(optionId)
     const own = who && isExpected(who.reply) ? who.answers.find(({ value }) => value === optionId) : undefined
@@ -167,6 +177,34 @@ function GuestFields({ at, ...props }: Props & { at: number }): ReactElement {
   )
 }
 
+/** Half of a couple follows the holder's reply unless they differ already. In a larger party one person's no changes nobody else's. */
+function PartnerFields({ partner, ...props }: Props & { partner: Partner }): ReactElement {
+  const { page, words } = props
+  const { t } = words
+  const prefix = `partner.${partner.id}.`
+  const follows = page.partners.length === 1 && [page.own.reply, "NONE"].includes(partner.reply)
+  const chosen = follows ? "SAME" : partner.reply
+  return (
+    <Group title={t("own.partner.comes", { name: partner.name })}>
+      <Hidden values={{ partner: partner.id }} />
+      {(["SAME", "COMING", "DECLINED"] as const).map((reply) => (
+        <Radio key={reply} name={`${prefix}reply`} value={reply} defaultChecked={reply === chosen}>
+          {t(`own.partner.${reply}`)}
+        </Radio>
+      ))}
+      {ofGuests(page).map((question) => (
+        <QuestionFields key={question.id} {...props} {...{ question, prefix }} who={partner} />
+      ))}
+      <Line
+        name={`${prefix}diet`}
+        label={t("own.partner.diet", { name: partner.name })}
+        max={FIELDS.diet.limit}
+        value={dietOf(props, partner)}
+      />
+    </Group>
+  )
+}
+
 /** Days, choices, needs and guests: what an attendee's reply and a registration both ask. They work without scripts. */
 export function AnswerFields(props: Props): ReactElement {
   const { page, words } = props
@@ -197,6 +235,11 @@ export function AnswerFields(props: Props): ReactElement {
         max={FIELDS.accessNeeds.limit}
         value={page.needs.get(own.id)?.accessNeeds}
       />
+      {page.partners
+        .filter(({ isAnsweredFor }) => isAnsweredFor)
+        .map((partner) => (
+          <PartnerFields key={partner.id} {...props} partner={partner} />
+        ))}
       {[...Array(mostGuestsOf(page)).keys()].map((at) => (
         <GuestFields key={at} {...props} at={at} />
       ))}

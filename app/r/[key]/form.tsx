@@ -16,7 +16,7 @@ export type Typed = Newcomer & { readonly reply: OwnReply }
 /** A stranger has no guests on the list, so their ids are dropped. */
 export function readRegistration(fields: URLSearchParams): Typed {
   const text = (name: string): string => (fields.get(name) ?? "").trim()
-  const { guests, ...reply } = readReply(fields)
+  const { guests, partners: _, ...reply } = readReply(fields)
   return {
     name: text("name"),
     unit: text("unit"),

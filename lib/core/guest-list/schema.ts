@@ -27,6 +27,8 @@ export type Option = {
   readonly label: string
   readonly places: number | null
   readonly sessions: readonly OptionSession[]
+  /** The published plan has cancelled all its sessions, so it is no choice. Its answers count again if one is restored. */
+  readonly isCancelled?: boolean
 }
 export type Question = {
   readonly id: string
@@ -188,6 +190,18 @@ export const ownReplyInput = z.object({
       z.object({ id: idInput.optional(), name: z.string().trim().max(NAME_LIMIT), answers, diet: FIELDS.diet.input }),
     )
     .max(GUEST_LIST_LIMITS.guests),
+  /** For the partners whom they answer for. SAME: as they reply themselves. Without a `reply`, the partner's stays. */
+  partners: z
+    .array(
+      z.object({
+        id: idInput,
+        reply: z.enum(["SAME", "COMING", "DECLINED"]).optional(),
+        answers,
+        diet: FIELDS.diet.input,
+      }),
+    )
+    .max(GUEST_LIST_LIMITS.party)
+    .optional(),
   diet: FIELDS.diet.input,
   accessNeeds: FIELDS.accessNeeds.input,
 })

@@ -20,7 +20,7 @@ const reads = {
   NoticeRecipient: ["noticeId", "participationId", "readAt"],
   PlanVersion: ["id", "number"],
   PersonalLink: ["participationId", "lastOpenedAt"],
-  Participation: ["id", "personId", "category", "guestOfId"],
+  Participation: ["id", "personId", "category", "guestOfId", "partnerId"],
   Person: ["id", "email", "phone"],
 } as const satisfies Reads<Source>
 type Read = RowsRead<Source, typeof reads>
@@ -101,9 +101,14 @@ function facts(
     answers.filter(is).map(({ participationId }) => participationId)
   const sentTo = new Set(rows.NoticeRecipient.map(({ participationId }) => participationId))
   const persons = byId(rows.Person)
-  // Sending asks the same in SQL (store/create.ts).
-  const isToldByHost = ({ guestOfId, personId }: Read["Participation"][number]): boolean =>
-    Boolean(guestOfId) && !rowAt(persons, personId).email && !rowAt(persons, personId).phone
+  const toldParties = new Set(
+    rows.Participation.filter(({ id }) => sentTo.has(id)).flatMap(({ id, partnerId }) => [id, partnerId ?? id]),
+  )
+  // Sending asks the same in SQL (store/create.ts, and `loadPartyContacts` for partners).
+  const isToldByHost = ({ id, guestOfId, partnerId, personId }: Read["Participation"][number]): boolean =>
+    (Boolean(guestOfId) || toldParties.has(id) || toldParties.has(partnerId ?? id)) &&
+    !rowAt(persons, personId).email &&
+    !rowAt(persons, personId).phone
   const [first] = sortedBy(rows.Notice, ({ createdAt }) => [millisecondsOf(createdAt)])
   // The absence of somebody without a mandate is approved in nobody's name, and the rules for leave do not hold for it.
   const leaves = answers

@@ -3,12 +3,14 @@ import { AnswerFields, Group } from "@/app/_link/reply-fields"
 import { Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { dayText, type Words } from "@/lib/core/guest-list/rules/words"
+import { listed } from "@/lib/kernel/listed"
 import type { ReplyPage } from "@/lib/workflows/personal-page/store/reply"
 
 /** The form, which works without scripts. After the deadline it shows the answers and cannot be sent. */
 export function OwnReplyForm({ link, page, words }: { link: string; page: ReplyPage; words: Words }): ReactElement {
   const { own, form, isOpen } = page
   const { t, locale } = words
+  const others = page.partners.filter(({ isAnsweredFor }) => !isAnsweredFor).map(({ name }) => name)
   return (
     <LinkForm name="reply" action={`/p/${link}/reply`}>
       {page.position > 0 || page.isFull ? (
@@ -29,6 +31,9 @@ export function OwnReplyForm({ link, page, words }: { link: string; page: ReplyP
               {t(`own.${reply}`)}
             </Tick>
           ))}
+          {others.length > 0 ? (
+            <small className="block text-ink-2">{t("own.partner.others", { names: listed(others, locale) })}</small>
+          ) : null}
         </Group>
         <AnswerFields page={page} words={words} />
         {isOpen ? <Send>{t("own.save")}</Send> : null}

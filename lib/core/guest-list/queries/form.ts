@@ -1,11 +1,15 @@
+import { routedPeople } from "@/lib/core/channels/queries"
+import { hasOpenChannel } from "@/lib/core/channels/rules"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
+import { isExpected } from "../rules/columns"
 import type { Demand, Question, ReplyForm } from "../schema"
 import { loadAttendees, loadDemand } from "./attendees"
+import { loadPartyContacts } from "./party"
 import { loadQuestions, loadReplyForm } from "./questions"
 
 type FormPage = {
@@ -17,6 +21,19 @@ type FormPage = {
   /** How many, without guests, have not replied, and how many come. */
   readonly unanswered: number
   readonly coming: number
+  /** Of the unanswered, how many an invitation reaches, and how many have to be told by hand. The others hear through their party. */
+  readonly reached: number
+  readonly byHand: number
+}
+
+/** The ids of those who get an invitation. Whoever is invited for somebody without an address gets the only one. Callers check permissions. */
+export async function loadInvitees(tx: Tx, eventId: string, toAll: boolean): Promise<string[]> {
+  const ids = (await loadAttendees(tx, eventId))
+    .filter(({ guestOfId, reply }) => !guestOfId && (toAll ? isExpected(reply) : reply === "NONE"))
+    .map(({ id }) => id)
+  const invited = new Set(ids)
+  const contacts = await loadPartyContacts(tx, eventId)
+  return ids.filter((id) => !invited.has(contacts.get(id) ?? ""))
 }
 
 /** The reply form as its organiser edits it. Null unless the actor may edit the people of this ordinary event. */
@@ -24,7 +41,11 @@ export async function replyFormFor(actor: Actor, eventId: string): Promise<FormP
   const access = await eventFor(actor, eventId)
   if (!access || !hasGuestList(access.event) || !mayEditArea(actor, access.membership, "people")) return null
   const hosts = (await loadAttendees(db(), eventId)).filter(({ guestOfId }) => !guestOfId)
+  const { open, people } = await routedPeople(db(), eventId, await loadInvitees(db(), eventId, false))
+  const reached = people.filter(({ route }) => hasOpenChannel(open, route)).length
   return {
+    reached,
+    byHand: people.length - reached,
     event: access.event,
     form: await loadReplyForm(db(), eventId),
     questions: await loadQuestions(db(), eventId),

@@ -7,6 +7,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { takesAnswers } from "../rules/form"
 import type { BlankForm, OwnForm, OwnQuestion, PublishedOptions } from "../schema/own"
 import { loadAttendees } from "./attendees"
+import { loadPartners } from "./party"
 import { loadQuestions, loadReplyForm } from "./questions"
 
 /** What the reply form asks. An option that stands for a session is offered once that is published. Callers check permissions. */
@@ -46,9 +47,15 @@ export async function loadOwnForm(
   now: Date,
 ): Promise<OwnForm | null> {
   const blank = hasGuestList(event) ? await loadBlankForm(tx, event, published, now) : null
-  const people = blank?.form.isOpen ? await loadAttendees(tx, event.id, [participationId]) : []
+  if (!blank?.form.isOpen) return null
+  const party = await loadPartners(tx, participationId)
+  const people = await loadAttendees(tx, event.id, [participationId, ...party.map(({ id }) => id)])
   const own = people.find(({ id }) => id === participationId)
-  return blank && own ? { ...blank, own, guests: people.filter((person) => person !== own) } : null
+  const guests = people.filter(({ guestOfId }) => guestOfId === participationId)
+  const partners = party.flatMap(({ id, isAnsweredFor }) =>
+    people.filter((person) => person.id === id).map((person) => ({ ...person, isAnsweredFor })),
+  )
+  return own ? { ...blank, own, guests, partners } : null
 }
 
 /** Whether the holder of a link can answer on the reply form now. */

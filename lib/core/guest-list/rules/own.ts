@@ -1,6 +1,7 @@
 import { type Answers, type Attendee, type OwnReply, type Wanted, YES } from "../schema"
-import type { BlankForm, OwnForm } from "../schema/own"
+import type { BlankForm, OwnForm, Partner } from "../schema/own"
 import { valuesOf } from "./answers"
+import { spellingKey } from "./partners"
 
 /** The questions that a host answers for each guest. */
 export const ofGuests = ({ questions }: OwnForm): OwnForm["questions"] =>
@@ -47,6 +48,40 @@ export function wantedBy(reply: OwnReply, form: OwnForm): Wanted {
   }
 }
 
+/** Takes out the new guests whose name, or given name, is a partner's. What was typed for them counts for that partner. */
+export function withoutListedGuests(reply: OwnReply, form: OwnForm): OwnReply {
+  const partnerNamed = ({ id, name }: OwnReply["guests"][number]): Partner | undefined => {
+    const key = id ? "" : spellingKey(name)
+    return form.partners.find((partner) =>
+      [partner.name, ...partner.name.split(" ", 1)].some((own) => key !== "" && spellingKey(own) === key),
+    )
+  }
+  const partners = new Map(reply.partners?.map((partner) => [partner.id, partner]))
+  for (const guest of reply.reply === "COMING" ? reply.guests : []) {
+    const { id } = partnerNamed(guest) ?? {}
+    if (!id) continue
+    const { answers, diet = "" } = partners.get(id) ?? {}
+    partners.set(id, { id, reply: "COMING", answers: { ...answers, ...guest.answers }, diet: guest.diet || diet })
+  }
+  return { ...reply, guests: reply.guests.filter((guest) => !partnerNamed(guest)), partners: [...partners.values()] }
+}
+
+/** What the form changes for the partners whom its holder answers for. `joins`: they did not come so far, and now do. */
+export function wantedForPartners(reply: OwnReply, form: OwnForm): (Wanted & { diet: string; joins: boolean })[] {
+  return form.partners.flatMap((partner) => {
+    const given = reply.partners?.find(({ id }) => id === partner.id)
+    if (!given || !partner.isAnsweredFor) return []
+    const comes = given.reply === "SAME" ? reply.reply : given.reply
+    return {
+      id: partner.id,
+      reply: comes,
+      answers: offeredAnswers(given.answers, ofGuests(form), partner),
+      diet: given.diet,
+      joins: comes === "COMING" && partner.reply !== "COMING",
+    }
+  })
+}
+
 export type ReplyFault =
   | { readonly code: "party_too_large" | "reply_needs_day" }
   | { readonly code: "choice_on_other_day" | "guest_needs_host"; readonly option: string }
@@ -89,4 +124,4 @@ export const STRANGER: Attendee = {
   answers: [],
 }
 
-export const formOfStranger = (form: BlankForm): OwnForm => ({ ...form, own: STRANGER, guests: [] })
+export const formOfStranger = (form: BlankForm): OwnForm => ({ ...form, own: STRANGER, guests: [], partners: [] })

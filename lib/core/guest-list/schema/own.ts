@@ -14,9 +14,15 @@ export type BlankForm = {
   readonly days: readonly string[]
   readonly questions: readonly OwnQuestion[]
 }
-export type OwnForm = BlankForm & { readonly own: Attendee; readonly guests: readonly Attendee[] }
+/** `isAnsweredFor`: they have no address, and the form's holder replies for them. */
+export type Partner = Attendee & { readonly isAnsweredFor: boolean }
+export type OwnForm = BlankForm & {
+  readonly own: Attendee
+  readonly guests: readonly Attendee[]
+  readonly partners: readonly Partner[]
+}
 
-/** What the fields of a reply are drawn from. `needs`: of the attendee and their guests, by participation id. */
+/** What the fields of a reply are drawn from. `needs`: of the attendee and those whom they answer for, by participation id. */
 export type ShownForm = OwnForm & {
   readonly event: EventHead
   readonly demands: ReadonlyMap<string, Demand>

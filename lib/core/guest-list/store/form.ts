@@ -13,9 +13,8 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { inTransaction } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import { loadAttendees } from "../queries/attendees"
+import { loadInvitees } from "../queries/form"
 import { loadQuestions, loadReplyForm } from "../queries/questions"
-import { isExpected } from "../rules/columns"
 import { takesAnswers } from "../rules/form"
 import { dayText } from "../rules/words"
 import type { inviteInput, ReplyForm, replyFormInput } from "../schema"
@@ -76,9 +75,7 @@ export const invitePeople = (
     const { event } = access
     const form = await loadReplyForm(tx, eventId)
     if (!takesAnswers(form, event, now)) return refuse({ code: "reply_form_closed" })
-    const to = (await loadAttendees(tx, eventId)).filter(
-      ({ guestOfId, reply }) => !guestOfId && (toAll ? isExpected(reply) : reply === "NONE"),
-    )
+    const to = await loadInvitees(tx, eventId, toAll)
     if (to.length === 0) return refuse({ code: "nobody_to_invite" })
     const { welcome, address } = await loadBranding(event, tx)
     const { own } = await loadOwnBrandings(event, tx)
@@ -113,7 +110,7 @@ export const invitePeople = (
       }
     })
     const key = `invite:${eventId}:${dayOf(now, event.zone)}:${fingerprint(body)}`
-    const { mails, toCall } = await tellPeople(tx, event, { key, to: to.map(({ id }) => id), words }, now)
+    const { mails, toCall } = await tellPeople(tx, event, { key, to, words }, now)
     const subject = { kind: "event", id: eventId, title: event.shortTitle }
     await writeAudit(tx, actor, { eventId, action: "people.invite", subject, after: { people: to.length, mails } })
     return accept({ sent: mails, toCall: toCall.length })

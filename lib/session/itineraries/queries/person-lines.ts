@@ -1,11 +1,38 @@
+import { z } from "zod"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
-import { toMinutes } from "@/lib/kernel/interval"
+import { PARTY } from "@/lib/core/guest-list/queries/party"
+import { Prisma } from "@/lib/generated/prisma/client"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { itemsOf } from "@/lib/kernel/listed"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { listedNames } from "../rules/listed-names"
+import { findNamedSeats } from "../rules/party-seats"
+import type { PlanSnapshot } from "../schema"
+
+/** Those whom the person answers for. */
+export const rows: PersonLines["rows"] = () => Prisma.sql`SELECT id FROM (${PARTY}) party WHERE "isAnsweredFor"`
+const found = z.array(z.object({ id: z.string() }))
+
+/** The name of the person's table, and the seats of those whom they answer for. */
+function seatLines(
+  plan: PlanSnapshot,
+  participationId: string,
+  memberIds: readonly string[],
+  now: number,
+): PersonLine[] {
+  return findNamedSeats(plan, new Set([participationId, ...memberIds]), fromMinutes(now))
+    .filter(({ id, values }) => id !== participationId || values.table !== "")
+    .map(({ id, meetingId, startsAt, values }) => ({
+      at: toMinutes(new Date(startsAt)),
+      section: "day",
+      meetingId,
+      urgency: "planned",
+      sentence: { key: id === participationId ? "personLines.ownTable" : "personLines.partySeat", values },
+    }))
+}
 
 /** The next meeting that the person chairs, the next at which they speak, and a seat that was given up with their leave. */
-export const lines: PersonLines<PublishedNow>["lines"] = (_, { plan, meetings, participationId }) => {
+export const lines: PersonLines<PublishedNow>["lines"] = (given, { plan, meetings, participationId, now }) => {
   if (!plan) return []
   const name = listedNames(plan).get(participationId) ?? ""
   const all = meetings
@@ -38,5 +65,9 @@ export const lines: PersonLines<PublishedNow>["lines"] = (_, { plan, meetings, p
           }),
         )
     })
-  return all.filter((line, at) => all.findIndex(({ sentence }) => sentence.key === line.sentence.key) === at)
+  const memberIds = found.parse(given).map(({ id }) => id)
+  return [
+    ...all.filter((line, at) => all.findIndex(({ sentence }) => sentence.key === line.sentence.key) === at),
+    ...seatLines(plan, participationId, memberIds, now),
+  ]
 }

@@ -5,8 +5,14 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { loadDemand, loadWaitingParties } from "@/lib/core/guest-list/queries/attendees"
 import { loadOwnForm } from "@/lib/core/guest-list/queries/own"
-import { findReplyFault, type ReplyFault, wantedBy } from "@/lib/core/guest-list/rules/own"
-import type { OwnReply } from "@/lib/core/guest-list/schema"
+import {
+  findReplyFault,
+  type ReplyFault,
+  wantedBy,
+  wantedForPartners,
+  withoutListedGuests,
+} from "@/lib/core/guest-list/rules/own"
+import type { Attendee, OwnReply, Wanted } from "@/lib/core/guest-list/schema"
 import type { OwnForm, ShownForm } from "@/lib/core/guest-list/schema/own"
 import { countFreePlaces, countPlacesFor } from "@/lib/core/guest-list/store/event-limit"
 import { inQueuedTransaction } from "@/lib/core/guest-list/store/queue"
@@ -31,7 +37,7 @@ export async function loadHoldersForm(
   return form && { ...form, event }
 }
 
-type Needs = { readonly diet: string; readonly accessNeeds: string }
+type Needs = { readonly diet: string; readonly accessNeeds?: string }
 export type ReplyPage = ShownForm & {
   /** A yes would put them on the waiting list. */
   readonly isFull: boolean
@@ -43,7 +49,8 @@ export type ReplyPage = ShownForm & {
 export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<ReplyPage | null> {
   const form = await loadHoldersForm(delegate, now)
   if (!form) return null
-  const ids = [form.own, ...form.guests].map(({ id }) => id)
+  const answeredFor = form.partners.filter(({ isAnsweredFor }) => isAnsweredFor)
+  const ids = [form.own, ...form.guests, ...answeredFor].map(({ id }) => id)
   const needs = await db().participation.findMany({
     where: { id: { in: ids } },
     select: { id: true, diet: true, accessNeeds: true },
@@ -60,10 +67,11 @@ export async function replyPageFor(delegate: DelegateActor, now: Date): Promise<
 }
 
 /** The ticks that seating reads follow the written needs. */
-async function writeNeeds(tx: Tx, delegate: DelegateActor, { accessNeeds, ...typed }: Needs): Promise<void> {
+async function writeNeeds(tx: Tx, delegate: DelegateActor, { id, name }: Attendee, typed: Needs): Promise<void> {
   const diet = storedDiet(typed.diet)
-  const { participationId: id, eventId, name } = delegate
+  const { eventId } = delegate
   const before = await tx.participation.findUniqueOrThrow({ where: { id }, select: { diet: true, accessNeeds: true } })
+  const { accessNeeds = before.accessNeeds } = typed
   if (before.diet === diet && before.accessNeeds === accessNeeds) return
   const was = needsFrom(before.accessNeeds)
   const is = needsFrom(accessNeeds)
@@ -81,21 +89,29 @@ type Replied = Outcome<
 >
 
 /** Stores an attendee's answers. They count at once, and write no version. */
-export const answerReplyForm = (delegate: DelegateActor, reply: OwnReply, now: Date): Promise<Replied> =>
+export const answerReplyForm = (delegate: DelegateActor, typed: OwnReply, now: Date): Promise<Replied> =>
   inQueuedTransaction(delegate.eventId, async (tx): Promise<Replied> => {
     const person = await lockPresence(tx, delegate.eventId, delegate.participationId)
     const form = person && (await loadHoldersForm(delegate, now, tx))
     if (!form?.isOpen) return refuse({ code: "reply_form_closed" })
+    const reply = withoutListedGuests(typed, form)
     const isComing = reply.reply === "COMING"
     const fault = findReplyFault(reply, form)
     if (fault) return refuse(fault)
     await raiseDraft(tx, delegate.eventId)
-    if (isComing) await writeNeeds(tx, delegate, reply)
-    const free = isComing ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
-    const waits = form.own.reply !== "COMING" && reply.guests.length >= free
+    if (isComing) await writeNeeds(tx, delegate, form.own, reply)
+    const partners = wantedForPartners(reply, form)
+    for (const partner of form.partners) {
+      const needs = partners.find(({ id }) => id === partner.id)
+      if (needs) await writeNeeds(tx, delegate, partner, needs)
+    }
+    const joining = partners.filter(({ joins }) => joins)
+    const free = isComing || joining.length > 0 ? await countPlacesFor(tx, delegate.eventId, form.own.id) : Infinity
+    const waits = isComing && form.own.reply !== "COMING" && reply.guests.length + joining.length >= free
     const wanted = wantedBy(reply, form)
     const written = await writeAnswers({ tx, actor: delegate, event: form.event, now }, [
       waits ? { ...wanted, reply: "WAITING" } : wanted,
+      ...partners.map((partner): Wanted => (waits && partner.joins ? { ...partner, reply: "WAITING" } : partner)),
     ])
     // A yes to the dinner brings back a guest who comes only to that.
     const left = written.ok && free !== Infinity ? await countFreePlaces(tx, delegate.eventId) : Infinity

@@ -18,6 +18,7 @@ import { loadDaysLines } from "./event-days"
 import { arrangedInUse } from "./first-lines"
 import { toldByLateChanges, withTold } from "./late-told"
 import { loadMissedOnLeave, loadReturnLines } from "./missed-on-leave"
+import { loadPartySeatChanges, loadToldThroughParty } from "./party-lines"
 
 type Reading = Omit<Writing, "actor">
 
@@ -65,6 +66,7 @@ export async function remarksOf(
     ...others,
     ...(await loadReturnLines(reading, before, after, remarks)),
     ...moved,
+    ...(await loadPartySeatChanges(reading, before, after)),
   ]
 }
 
@@ -89,14 +91,16 @@ async function loadChangesToTell(
   return withoutUnheardSeats(news, await loadUnawareOfSeats(tx, reseated), event, step)
 }
 
-/** The same without those who have left the list, died or wait for a place. Whoever has declined gets no invitation. Callers check permissions. */
+/** The same without those who have left the list, died, wait for a place or hear through their party. Whoever has declined gets no invitation. Callers check permissions. */
 export async function addresseesOf(reading: Reading, step: VersionStep): Promise<Map<string, readonly Change[]>> {
   const news = await loadChangesToTell(reading, step)
   const { people } = await routedPeople(reading.tx, reading.event.id, [...news.keys()])
   const replies = await loadReplies(reading.tx, reading.event, [...news.keys()])
   const staysAway = (id: string): boolean =>
     replies.get(id) === "WAITING" || (replies.get(id) === "DECLINED" && news.get(id)?.[0]?.code === "person_added")
-  return new Map(people.filter(({ id }) => !staysAway(id)).map(({ id }) => [id, news.get(id) ?? []]))
+  const addressees = new Map(people.filter(({ id }) => !staysAway(id)).map(({ id }) => [id, news.get(id) ?? []]))
+  for (const id of await loadToldThroughParty(reading, step.after, addressees)) addressees.delete(id)
+  return addressees
 }
 
 /** These participation ids without those of the accounts `madeBy`, who are not told of their own change. Callers check permissions. */

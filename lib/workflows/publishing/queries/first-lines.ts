@@ -19,6 +19,7 @@ import { ownPartLines, roleLines } from "../rules/first-mail"
 import { programmeLines } from "../rules/programme"
 import type { Overview } from "../schema/news"
 import { loadAttachmentLines } from "./attachment-lines"
+import { loadPartyLines } from "./party-lines"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
@@ -68,6 +69,7 @@ export async function firstLinesOf(
   const ownOf = (all: Arrangements, id: string): Arrangement[] =>
     (all.get(id) ?? []).filter(({ detailOf }) => !detailOf)
   const meetingRoles = roleLines(plan, now, assemblyOf(event))
+  const partyLines = await loadPartyLines(reading, plan)
   const attachmentLines = await loadAttachmentLines(tx, event.id)
   // The notice of a small meeting names its files in its text.
   const fileLines = (locale: Locale, ids?: readonly string[]): string[] =>
@@ -76,6 +78,7 @@ export async function firstLinesOf(
     ...(isBesideSchedule
       ? Object.values(meetingRoles(id, wording(locale))).flat()
       : ownPart(id, entriesOf(id), wording(locale))),
+    ...partyLines(id, locale),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
       ownOf(arrangements, id)
         .slice(0, most)
@@ -117,6 +120,7 @@ export async function firstLinesOf(
       leftFor: (id) => [
         ...parts.flatMap(({ leftFor }) => leftFor(id)),
         ...ownPart(id, entriesOf(id), wording(locale), true),
+        ...partyLines(id, locale),
       ],
     }
   }

@@ -1,11 +1,13 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
 import { peopleOfEvent } from "@/components/core/directory/use-candidates"
 import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField, TextField } from "@/components/ui/field"
+import { Callout } from "@/components/ui/panel"
+import { listed } from "@/lib/kernel/listed"
 import { AnswerAreas } from "./answer-areas"
 import { RequestFields } from "./request-fields"
 import { NO_WORDS, Options, TypedFields, typedFor } from "./typed-fields"
@@ -24,6 +26,7 @@ type Props = ChangeFormProps &
 export function PersonFields(props: Props): ReactElement {
   const { eventId, zone, needsApprover, what, wanted, person, absence, scopes, groups, footer, onShow, onSave } = props
   const t = useTranslations("lateChange")
+  const locale = useLocale()
   const assembly = useAssembly()
   const [words, setWords] = useState(NO_WORDS)
   const [rank, setRank] = useState(wanted.rank ?? "")
@@ -41,6 +44,11 @@ export function PersonFields(props: Props): ReactElement {
       />
     </div>
   ) : null
+  const partners = absence?.partners.length ? (
+    <div className="col-span-full">
+      <Callout tone="amber" title={t("partnersStay", { names: listed(absence.partners, locale) })} />
+    </div>
+  ) : null
   if (person && absence?.request)
     return (
       <form className="grid gap-3" onSubmit={submit}>
@@ -51,6 +59,7 @@ export function PersonFields(props: Props): ReactElement {
           substitute={absence.substitute}
           onWords={setWords}
         />
+        {partners}
         {offers}
         {footer(true)}
       </form>
@@ -109,6 +118,7 @@ export function PersonFields(props: Props): ReactElement {
       ) : (
         <TypedFields {...{ eventId, needsApprover, what, words }} onChange={setWords} />
       )}
+      {partners}
       {offers}
       <div className="col-span-full">{footer(person !== null && !props.isUnknown)}</div>
     </form>

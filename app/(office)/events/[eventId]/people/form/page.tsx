@@ -34,7 +34,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
   const found = await replyFormFor(actor, eventId)
   const overview = await registrationFor(actor, eventId, clock.now(), locale)
   if (!found || !overview) notFound()
-  const { event, form, questions, demands, unanswered } = found
+  const { event, form, questions, demands, unanswered, reached, byHand } = found
   const sessions = found.sessions.map(({ id, title, startsAt }) => ({
     id,
     title,
@@ -56,7 +56,7 @@ export default async function ReplyFormPage({ params }: { params: Promise<{ even
               <FormDialog
                 tone="primary"
                 label={t("invite.open")}
-                lead={t("invite.lead", { count: unanswered })}
+                lead={t("invite.lead", { count: unanswered, reached, byHand, inParty: unanswered - reached - byHand })}
                 action={inviteAction}
                 fixed={{ eventId }}
                 submit={t("invite.send")}
