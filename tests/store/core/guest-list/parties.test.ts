@@ -1,15 +1,25 @@
-import { expect, test } from "vitest"
+import { expect, test, vi } from "vitest"
+import { GET as replyForm } from "@/app/p/[link]/reply/route"
+import { GET as home } from "@/app/p/[link]/route"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
+import { loadInvitees, replyFormFor } from "@/lib/core/guest-list/queries/form"
 import { createWithParty } from "@/lib/core/guest-list/store/edit"
 import { writtenBy } from "@/lib/core/imports/schema/preview"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { draftOf, sentOf } from "@/lib/core/people/rules/typed-value"
 import { participantInput } from "@/lib/core/people/schema"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { textIn } from "@/lib/kernel/worded"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { partiesOf } from "@/lib/seating/rules/parties"
+import { seatEverybody } from "@/lib/seating/store/seat-everybody"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { editPlan } from "@/lib/workflows/editing/store/edit-plan"
+import { replyPageFor } from "@/lib/workflows/personal-page/store/reply"
+import { remarksOf } from "@/lib/workflows/publishing/queries/addressees"
+import { firstLinesOf } from "@/lib/workflows/publishing/queries/first-lines"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { conference, NOW } from "./conference"
@@ -148,4 +158,81 @@ test.each([
   expect([added.ok, await parties(eventId)]).toEqual([expected.includes("M"), expected])
   if (added.ok) accepted(await undo())
   expect(await parties(eventId)).toBe("AB C D D")
+})
+
+const GALA = `Name,Email,Party,RSVP,Main course
+Beth Bishop,beth@example.org,Bishop,,Beef
+Ben Bishop,,Bishop,,Salmon
+Elena Eaton,elena@example.org,Eaton,Yes,Beef
+Ewan Eaton,ewan@example.org,Eaton,Yes,Beef`
+
+async function gala() {
+  const forum = await conference()
+  await forum.addProgramme()
+  accepted(await forum.addPeople(GALA))
+  await forum.openForm()
+  const replies = async () => (await loadAttendees(db(), forum.eventId)).map(({ reply }) => reply).join(" ")
+  return { ...forum, replies }
+}
+
+test("the reply form answers for a partner without an address, and for nobody else", async () => {
+  const { answer, idOf, byIds, table, replies, delegateOf } = await gala()
+  const partners = async (name, reply, answers = {}) => [{ id: await idOf(name), reply, answers, diet: "No nuts" }]
+  const shown = async (name) => (await replyPageFor(await delegateOf(name), NOW)).partners
+  expect(await shown("Beth Bishop")).toMatchObject([{ name: "Ben Bishop", isAnsweredFor: true }])
+  expect(await shown("Elena Eaton")).toMatchObject([{ name: "Ewan Eaton", isAnsweredFor: false }])
+  const beef = await byIds({ "Main course": "Beef" })
+  accepted(await answer("Beth Bishop", { partners: await partners("Ben Bishop", "SAME", beef) }))
+  expect((await table())["Ben Bishop"]).toMatchObject({ Reply: "Coming", "Main course": "Beef" })
+  accepted(await answer("Beth Bishop", { reply: "DECLINED", partners: await partners("Ben Bishop", "SAME") }))
+  accepted(await answer("Elena Eaton", { reply: "DECLINED", partners: await partners("Ewan Eaton", "SAME") }))
+  expect(await replies()).toBe("DECLINED DECLINED DECLINED COMING")
+  expect(await db().participation.count({ where: { diet: "No nuts" } })).toBe(1)
+})
+
+test("a typed guest who is in the party already is that person", async () => {
+  const { answer, replies } = await gala()
+  accepted(await answer("Beth Bishop", { guests: [{ name: "ben  bishop", answers: {}, diet: "" }] }))
+  expect(await replies()).toBe("COMING COMING COMING COMING")
+})
+
+test("a partner without an address hears of their seat through the other, and is not left to be told", async () => {
+  const { actor, eventId, publish, idOf, event, linkOf, setCell } = await gala()
+  expect(await replyFormFor(actor, eventId)).toMatchObject({ unanswered: 2 })
+  expect(await loadInvitees(db(), eventId, false)).toEqual([await idOf("Beth Bishop")])
+  accepted(await seatEverybody(actor, { eventId }))
+  await publish()
+  const [ben, beth] = [await idOf("Ben Bishop"), await idOf("Beth Bishop")]
+  expect(await db().handMessage.count({ where: { participationId: ben } })).toBe(0)
+  const reading = { tx: db(), event: await event(), now: NOW }
+  const plan = (await latestPublished(db(), eventId)).snapshot
+  const seatLine = expect.stringMatching(/^Ben Bishop at Dinner: Table \d+, seat \d+$/)
+  const { linesOf } = await firstLinesOf({ ...reading, plan }, () => [])
+  expect(linesOf(beth, "en", true)).toContainEqual(seatLine)
+  const remarks = await remarksOf(reading, { before: { ...plan, seating: [] }, after: plan, changeIds: [] })
+  expect(remarks.filter(({ id }) => id === beth).map(({ words }) => textIn(words, "en"))).toContainEqual(seatLine)
+  vi.spyOn(clock, "now").mockReturnValue(NOW)
+  const read = async (handler, name) => {
+    const link = await linkOf(name)
+    return (await handler(new Request(`http://localhost/p/${link}`), { params: Promise.resolve({ link }) })).text()
+  }
+  expect(await read(home, "Beth Bishop")).toContain("Ben Bishop at Dinner: Table")
+  expect(await read(replyForm, "Beth Bishop")).toMatch(/Will Ben Bishop come\?.*?checked="" value="SAME"/)
+  accepted(await setCell("Elena Eaton", "reply", "DECLINED"))
+  expect(await read(home, "Elena Eaton")).toContain("Your apologies do not cover Ewan Eaton")
+  vi.restoreAllMocks()
+})
+
+test("rows of places without a name are all kept, with their reply", async () => {
+  const { eventId, addPeople, preview } = await conference()
+  const rows = [
+    "Al,Orr,Oakline Homes,Oakline,Yes",
+    ...Array(3).fill("Guest,TBC,Oakline Homes,Oakline,Yes"),
+    ...Array(2).fill("TBC,,Mercer Law,Mercer,Yes"),
+    ...Array(2).fill("Guest,TBC,,Harbour Bank,Yes"),
+  ]
+  const text = ["First name,Surname,Company,Table,RSVP", ...rows].join("\n")
+  accepted(await addPeople(text))
+  expect((await loadAttendees(db(), eventId)).map(({ reply }) => reply)).toEqual(Array(8).fill("COMING"))
+  expect(writtenBy(await preview(text))).toBe(0)
 })

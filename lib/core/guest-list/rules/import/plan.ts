@@ -85,6 +85,11 @@ export class AnswerImport {
         return [entry, comes ? { ...read, reply: "COMING" } : read]
       }),
     )
+    // A place that waits for its name has a reply and a meal too, but brings nobody.
+    for (const entry of entries.filter(({ placeholder, row }) => placeholder && !row.isStopped)) {
+      const { reply, absentDays, answers, party } = reader.read(entry)
+      this.#rows.set(entry, { reply, absentDays, answers, party })
+    }
     // The name of a ticket says more than its days.
     const isTicket = ({ use, heading }: AnswerColumn): boolean =>
       use === "days" && !event.ownHeadings.days.includes(heading)

@@ -22,6 +22,10 @@ export const GUEST_HEADING =
 const NOBODY = /^(?:none|n\/?a|nil|[-–—]+)$/i
 const SOMEBODY = /^(?:tb[acd]|(?:a |my )?(?:guest|partner|plus[ -]?one|wife|husband|spouse)|\?|待定)$/i
 
+/** True for a name that only stands for somebody, such as "Guest TBC" or "Guest 2". */
+export const isStandInName = (name: string): boolean =>
+  name.split(/[\s()]{1,9}/).every((word, at) => SOMEBODY.test(word) || (at > 0 && /^\d{0,2}$/.test(word)))
+
 /** The guests that a cell names, "" for each whose name is not known: "Tom Quill", "+2", "Yes". */
 export function readGuests(cell: string): string[] {
   return cell

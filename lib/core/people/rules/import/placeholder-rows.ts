@@ -4,6 +4,7 @@ import type { ListedPerson } from "../../schema"
 import type { Imported } from "./changes"
 import type { PersonRow } from "./columns"
 import { type Entry, entriesOf, isLine } from "./entry"
+import { isStandInName } from "./party"
 import { expandUnit, isPendingName, type PlaceRequest, readPlaceCount, readPlaceRequest } from "./placeholder-text"
 
 export const COUNT_HEADING =
@@ -17,7 +18,8 @@ const keptUnder = ({ kept }: PersonRow, pattern: RegExp): string | undefined =>
 function requestIn(row: PersonRow, mayBeBlank: boolean, units: readonly string[]): PlaceRequest | null {
   const written = writtenIn(row, "name")
   const isMarked = row.line.problems?.some(({ code }) => code === "place_held") === true
-  const unit = row.values.unit?.[0] ?? ""
+  // Without an organisation, the place is held for the table that the row names.
+  const unit = row.values.unit?.[0] || (isStandInName(written) && row.values.tableName) || ""
   if (isMarked) return readPlaceRequest(written, true, units)
   if (unit === "" && isLine(row)) return null
   const isBlank = written === "" && mayBeBlank && !row.values.sex && !row.values.familyName && !row.values.givenName
@@ -27,7 +29,7 @@ function requestIn(row: PersonRow, mayBeBlank: boolean, units: readonly string[]
 /** Reads the name and the unit of a form or a row. Null if they are those of a person. */
 export function readPlaceFields(name: string, unit: string): PlaceRequest | null {
   if (unit === "") return readPlaceRequest(name)
-  if (name === "" || name === unit || isPendingName(name)) {
+  if (name === "" || name === unit || isPendingName(name) || isStandInName(name)) {
     const contact = { name: "", phone: "", email: "" }
     const request = readPlaceRequest(unit, true)
     return request?.isExplicit ? request : { unit, post: "", count: 1, contact, remark: "", isExplicit: true }
