@@ -6,7 +6,8 @@ import { db } from "@/lib/platform/db"
 import { type ColumnWithCells, isExpected } from "../rules/columns"
 import type { Words } from "../rules/words"
 
-async function loadSeatCells(planId: string, t: Words["t"]): Promise<Map<string, AddedCell>> {
+/** The seats of a plan in the draft, by participation id. Callers check permissions. */
+export async function loadSeatCells(planId: string, t: Words["t"]): Promise<Map<string, AddedCell>> {
   const plan = await db().seatingPlan.findUniqueOrThrow({
     where: { id: planId },
     select: { layout: true, hall: { select: { description: true } } },

@@ -5,10 +5,13 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import { loadArrivals } from "@/lib/core/guest-list/queries/arrivals"
 import { loadAttendees } from "@/lib/core/guest-list/queries/attendees"
 import { loadQuestions } from "@/lib/core/guest-list/queries/questions"
+import { loadSeatCells } from "@/lib/core/guest-list/queries/seats"
 import { loadWaitedFor } from "@/lib/core/guest-list/queries/waited-for"
-import { daysText } from "@/lib/core/guest-list/rules/words"
+import { findPartners } from "@/lib/core/guest-list/rules/partners"
+import { daysText, type Words } from "@/lib/core/guest-list/rules/words"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
+import type { AddedCell } from "@/lib/core/people/schema/columns"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -17,7 +20,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { mayKeepDoor } from "../policy"
-import { planOfDay } from "../rules/desk-day"
+import { type DraftedSeats, planOfDay } from "../rules/desk-day"
 import type { DeskLine } from "../schema/desk"
 import { digestOfLink } from "./roll"
 
@@ -25,6 +28,18 @@ export type Desk = EventAccess & {
   readonly day: string
   readonly days: readonly string[]
   readonly lines: readonly DeskLine[]
+}
+
+async function loadSeatsOfArrived(
+  eventId: string,
+  arrivals: ReadonlyMap<string, unknown>,
+  t: Words["t"],
+): Promise<DraftedSeats> {
+  const where = { eventId, assignments: { some: { participationId: { in: [...arrivals.keys()] } } } }
+  const found = new Map<string, Map<string, AddedCell>>()
+  for (const { id, meetingId } of await db().seatingPlan.findMany({ where, select: { id: true, meetingId: true } }))
+    found.set(meetingId, new Map([...(await loadSeatCells(id, t))].filter(([personId]) => arrivals.has(personId))))
+  return found
 }
 
 /** The front desk on this day, or else today or the event's nearest day. Null unless the actor may check people in at this ordinary event. */
@@ -42,13 +57,14 @@ export async function deskFor(
   const day = days.find((iso) => iso === wanted) ?? days.find((iso) => iso >= dayOf(now, event.zone)) ?? event.endsOn
   const words = { t: wordsFor(locale, "guestList"), locale }
   const plan = (await latestPublished(db(), eventId))?.snapshot
-  const planOf = planOfDay(
-    { plan, questions: await loadQuestions(db(), eventId), presence: await presenceOf(eventId) },
-    day,
-    words.t,
-  )
   const arrivals = new Map(
     (await loadArrivals(db(), event)).filter((came) => came.day === day).map((came) => [came.id, came]),
+  )
+  const drafted = await loadSeatsOfArrived(eventId, arrivals, words.t)
+  const planOf = planOfDay(
+    { plan, drafted, questions: await loadQuestions(db(), eventId), presence: await presenceOf(eventId) },
+    day,
+    words.t,
   )
   const rows = await db().$queryRaw<{ id: string; unit: string; hashes: string[] }[]>`
     SELECT place.id, person.unit, ARRAY(SELECT "tokenHash" FROM "PersonalLink" WHERE "participationId" = place.id AND "revokedAt" IS NULL) AS hashes
@@ -61,22 +77,33 @@ export async function deskFor(
     groupPosition: 0,
     listNumber: at + 1,
   }))
+  const speakerIds = new Set(
+    plan?.meetings.flatMap(({ cancelled, speak, moderate = [] }) => (cancelled ? [] : [...speak, ...moderate])),
+  )
+  const speaker = wordsFor(locale, "attendance")("badge.SPEAKER")
   const hasReplies = people.some(({ reply }) => reply === "COMING")
+  const partnersOf = findPartners(people)
   const lines = nameOrder(people, event.settings).map((person): DeskLine => {
     const { id, name, guestOfId, reply, absentDays } = person
     const { isCalled, isExcused, sessions } = planOf(person)
     const isAway = reply === "DECLINED" || reply === "REPLACED" || reply === "WAITING"
+    const [partner, ...further] = partnersOf(id)
     const came = arrivals.get(id)
+    const isPlain = speakerIds.has(id)
+      ? [0, days.length].includes(absentDays.length)
+      : days.length === 1 && absentDays.length === 0
+    const hasDays = !isAway && !isPlain
     return {
       id,
       name,
       guestOfId,
+      partnerId: partner && further.length === 0 ? partner.id : null,
       unit: details.get(id)?.unit ?? "",
       searchKey: knownSearchKey(name),
       codes: details.get(id)?.hashes.map(digestOfLink) ?? [],
       unexpected: isAway ? reply : isExcused ? "EXCUSED" : absentDays.includes(day) && !isCalled ? "OTHER_DAYS" : null,
       isUnanswered: hasReplies && reply === "NONE",
-      days: isAway || (days.length === 1 && absentDays.length === 0) ? "" : daysText(absentDays, days, words),
+      days: [speakerIds.has(id) && speaker, hasDays && daysText(absentDays, days, words)].filter(Boolean).join(" · "),
       sessions: isAway
         ? []
         : [...sessions, ...(waitedFor.get(id) ?? []).map((title) => words.t("places.waitsFor", { title }))],

@@ -1,19 +1,28 @@
 import type { Translator } from "next-intl"
 import type { Attendee, Question } from "@/lib/core/guest-list/schema"
+import type { AddedCell } from "@/lib/core/people/schema/columns"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { attendersOf, heldMeetings, seatsAtMeeting } from "./roll"
 
-type Known = { readonly plan?: PlanSnapshot; readonly questions: readonly Question[]; readonly presence: Presence }
+/** The draft's seats of those who have arrived, by meeting id and participation id. A cell's value is the seat's id. */
+export type DraftedSeats = ReadonlyMap<string, ReadonlyMap<string, AddedCell>>
+
+type Known = {
+  readonly plan?: PlanSnapshot
+  readonly drafted: DraftedSeats
+  readonly questions: readonly Question[]
+  readonly presence: Presence
+}
 
 /** `isCalled`: a session of the day is for them. `isExcused`: they have leave from each such session. */
 type OwnDay = { readonly isCalled: boolean; readonly isExcused: boolean; readonly sessions: readonly string[] }
 
 /** What somebody attends on a day: by the published plan, and by their choices if they were added after it. */
 export function planOfDay(
-  { plan, questions, presence }: Known,
+  { plan, drafted, questions, presence }: Known,
   day: string,
   t: Translator<"guestList">,
 ): (person: Attendee) => OwnDay {
@@ -24,6 +33,7 @@ export function planOfDay(
       ids: new Set(attendersOf(meeting)),
       seats: plan && seatsAtMeeting(plan, meeting.id)?.seats,
     }))
+  const cancelledIds = new Set(plan?.meetings.filter(({ cancelled }) => cancelled).map(({ id }) => id))
   const options = new Map(
     questions
       .flatMap((question) => question.options)
@@ -32,21 +42,30 @@ export function planOfDay(
   return ({ id, answers }) => {
     const chosen = answers.flatMap(({ value, isWaiting }) => (isWaiting ? [] : (options.get(value) ?? [])))
     const isChosen = (meetingId: string): boolean => chosen.some((session) => session.id === meetingId)
-    const own = meetings.filter((meeting) => meeting.ids.has(id) || isChosen(meeting.id))
+    const own = meetings.filter(
+      (meeting) => meeting.ids.has(id) || isChosen(meeting.id) || drafted.get(meeting.id)?.has(id),
+    )
     const attended = own.filter(
       ({ id: meetingId, startsAt }) =>
         absentOf([id], presence, { meetingId, startsAt: new Date(startsAt) }).length === 0,
     )
     const published = attended.flatMap(({ id: meetingId, title, seats }) => {
       const seat = seats?.get(id)
+      const arrived = drafted.get(meetingId)
+      const given = arrived?.get(id)
+      // The chair that the desk has given counts at once, for somebody whose published seat is missing or occupied.
+      const isLost = (): boolean => !seat || [...(arrived?.values() ?? [])].some(({ values }) => values[0] === seat.id)
+      if (given && given.values[0] !== seat?.id && isLost()) return `${title}: ${given.text}`
       if (seat) return `${title}: ${t("seat", { ...seatValues(seatName(seat)), label: seat.label })}`
       return isChosen(meetingId) ? title : []
     })
-    const others = chosen.filter((session) => own.every((meeting) => meeting.id !== session.id))
+    const isOff = (session: { id: string }): boolean => cancelledIds.has(session.id)
+    const others = chosen.filter((session) => !isOff(session) && own.every((meeting) => meeting.id !== session.id))
+    const cancelled = chosen.filter(isOff).map(({ title }) => t("places.cancelledChoice", { title }))
     return {
       isCalled: own.length + others.length > 0,
       isExcused: own.length > 0 && attended.length === 0,
-      sessions: [...published, ...others.map(({ title }) => title)],
+      sessions: [...published, ...others.map(({ title }) => title), ...cancelled],
     }
   }
 }

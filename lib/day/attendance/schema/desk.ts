@@ -9,7 +9,7 @@ export const deskCheckInInput = z.object({
   ids: z
     .array(idInput)
     .min(1)
-    .max(GUEST_LIST_LIMITS.guests + 1),
+    .max(GUEST_LIST_LIMITS.guests + GUEST_LIST_LIMITS.party),
   isHere: z.boolean(),
 })
 
@@ -24,10 +24,13 @@ export type DeskLine = {
   /** The digests of the codes on their badge and phone. */
   readonly codes: readonly string[]
   readonly guestOfId: string | null
+  /** The other half of a couple. Null in a larger party, whose members arrive one by one. */
+  readonly partnerId: string | null
   /** Why they are not expected on this day; null if they are. */
   readonly unexpected: Extract<ReplyState, "DECLINED" | "REPLACED" | "WAITING"> | "OTHER_DAYS" | "EXCUSED" | null
   /** They have not replied, and others have. */
   readonly isUnanswered: boolean
+  /** Their days, or that they are a speaker. */
   readonly days: string
   /** The day's sessions that they have chosen or have a seat at, each with that seat. */
   readonly sessions: readonly string[]

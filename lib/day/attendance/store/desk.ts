@@ -15,16 +15,17 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { equalsIgnoringCase } from "@/lib/platform/like"
 import { mayKeepDoor } from "../policy"
 import type { deskCheckInInput, walkInInput } from "../schema/desk"
+import { seatArrivals } from "./seat-arrivals"
 
 type OnDay = { readonly eventId: string; readonly day: string }
 
-const atDesk = (
+const atDesk = <T>(
   actor: Actor,
   { eventId, day }: OnDay,
   now: Date,
-  work: (writing: Writing) => Promise<Outcome<null>>,
-): Promise<Outcome<null>> =>
-  inEventAs(actor, eventId, mayKeepDoor, async (tx, event) => {
+  work: (writing: Writing) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> =>
+  inEventAs(actor, eventId, mayKeepDoor, async (tx, event): Promise<Outcome<T>> => {
     if (!hasGuestList(event)) return refuse({ code: "no_guest_list" })
     if (eventDays(event).every(({ iso }) => iso !== day)) return refuse({ code: "no_such_day" })
     return work({ tx, actor, event, now })
@@ -70,7 +71,7 @@ export const checkInAtDesk = (
     if (!written.ok || !isHere) return written
     const party = await loadAttendees(writing.tx, input.eventId, ids)
     const arrived = party.filter(({ id, reply }) => ids.includes(id) && ["DECLINED", "WAITING", "NONE"].includes(reply))
-    if (arrived.length === 0) return written
+    if (arrived.length === 0) return seatArrivals(writing, input.day, ids)
     const admitted = await writeAnswers(
       writing,
       arrived.map(({ id }) => ({ id, reply: "COMING" })),
@@ -84,12 +85,16 @@ export const checkInAtDesk = (
             away.map(({ id }) => ({ id, reply: "DECLINED" })),
           )
         : admitted
-    return kept.ok ? written : kept
+    return kept.ok ? seatArrivals(writing, input.day, ids) : kept
   })
 
 /** Adds somebody to the list for this day, also beyond the event's limit, and checks them in. */
-export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now: Date): Promise<Outcome<null>> =>
-  atDesk(actor, input, now, async (writing) => {
+export const addWalkIn = (
+  actor: Actor,
+  input: z.output<typeof walkInInput>,
+  now: Date,
+): Promise<Outcome<{ name: string }>> =>
+  atDesk(actor, input, now, async (writing): Promise<Outcome<{ name: string }>> => {
     const { tx, event } = writing
     const cleaned = cleanValues(input)
     if (!cleaned.ok) return cleaned
@@ -100,5 +105,8 @@ export const addWalkIn = (actor: Actor, input: z.output<typeof walkInInput>, now
     await raiseDraft(tx, event.id)
     const absentDays = eventDays(event).flatMap(({ iso }) => (iso === day ? [] : iso))
     const added = await addNewcomer(writing, { name, unit, email, phone: "" }, { reply: "COMING", absentDays })
-    return added.ok ? writeCheckIns(writing, day, [added.value], true) : added
+    if (!added.ok) return added
+    const written = await writeCheckIns(writing, day, [added.value], true)
+    const seated = written.ok ? await seatArrivals(writing, day, [added.value]) : written
+    return seated.ok ? accept({ name }) : seated
   })

@@ -105,3 +105,23 @@ test("somebody who had declined and is checked in counts as coming, and their gu
   expect((await lines())[0]).toMatchObject({ name: "Eve Hill", unexpected: null, sessions: ["Coins"] })
   expect((await table())["Sam Hill"].Reply).toBe("Declined")
 })
+
+test("a walk-in gets a free chair, and somebody who had declined gets one beside their partner", async () => {
+  const forum = await conference()
+  const { actor, eventId, idOf } = forum
+  await forum.addProgramme()
+  accepted(await forum.addPeople("Name,Party,RSVP\nAl Orr,Orr,Yes\nBo Orr,Orr,No\nCy Pym,,Yes"))
+  accepted(await seatEverybody(actor, { eventId }))
+  await forum.publish()
+  const door = await makeUser("door", "DOOR", { eventId })
+  const onDay = { eventId, day: THURSDAY }
+  accepted(await editPlan(checkInAtDesk)(door, { ...onDay, ids: [await idOf("Bo Orr")], isHere: true }, MORNING))
+  accepted(await editPlan(addWalkIn)(door, { ...onDay, name: "Ida Moss", unit: "", email: "" }, MORNING))
+  const { lines } = await deskFor(door, eventId, THURSDAY, MORNING, "en")
+  const seats = Object.fromEntries(
+    lines.map(({ name, sessions }) => [name, sessions.find((text) => text.startsWith("Dinner: Table"))]),
+  )
+  expect(new Set(Object.values(seats).filter(Boolean)).size).toBe(4)
+  expect(seats["Bo Orr"].split(",")[0]).toBe(seats["Al Orr"].split(",")[0])
+  expect(lines.find(({ name }) => name === "Al Orr").partnerId).toBe(await idOf("Bo Orr"))
+})

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactElement, useRef, useState } from "react"
+import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
@@ -27,10 +28,12 @@ export function DeskList({
   eventId,
   day,
   lines,
+  printsBadges,
 }: {
   eventId: string
   day: string
   lines: readonly DeskLine[]
+  printsBadges: boolean
 }): ReactElement {
   const t = useTranslations("attendance.desk")
   const tell = useToast()
@@ -83,6 +86,7 @@ export function DeskList({
           fixed={{ eventId, day }}
           submit={t("walkIn.send")}
           done={t("walkIn.done")}
+          onDone={({ name }) => setQuery(name)}
         >
           <TextField
             name="name"
@@ -97,7 +101,11 @@ export function DeskList({
       </div>
       <ul className="m-0 list-none p-0">
         {found.slice(0, SHOWN).map((line) => (
-          <DeskRow key={line.id} {...{ line, lines, turn }} />
+          <DeskRow
+            key={line.id}
+            {...{ line, lines, turn }}
+            badge={printsBadges ? paperAddress(eventId, "attendance", { paper: "badges", person: line.id }) : undefined}
+          />
         ))}
       </ul>
       <p aria-live="polite" className="m-0 border-line-2 border-t px-4 py-3 text-ink-2 text-sm">

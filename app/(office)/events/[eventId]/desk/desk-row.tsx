@@ -2,6 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import type { ReactElement } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
+import { FileLink } from "@/components/ui/file-link"
 import { isAwaited } from "@/lib/day/attendance/rules/desk"
 import type { DeskLine } from "@/lib/day/attendance/schema/desk"
 import { clockLabel } from "@/lib/kernel/clock-label"
@@ -9,15 +10,18 @@ import { clockLabel } from "@/lib/kernel/clock-label"
 type Props = {
   line: DeskLine
   lines: readonly DeskLine[]
+  /** The address of their badge, if the user may print it. */
+  badge?: string
   turn: (people: readonly DeskLine[], isHere: boolean) => void
 }
 
-export function DeskRow({ line, lines, turn }: Props): ReactElement {
+export function DeskRow({ line, lines, badge, turn }: Props): ReactElement {
   const locale = useLocale()
   const t = useTranslations("attendance.desk")
   const { id, name, unit, guestOfId, days, sessions, unexpected, cameAt, isAtDesk } = line
   const host = lines.find((other) => other.id === guestOfId)
   const guests = lines.filter((other) => other.guestOfId === id && isAwaited(other))
+  const partner = lines.find((other) => other.id === line.partnerId && isAwaited(other))
   const button = (label: string, people: readonly DeskLine[], isHere: boolean): ReactElement => (
     <Button
       size="sm"
@@ -43,12 +47,18 @@ export function DeskRow({ line, lines, turn }: Props): ReactElement {
         {cameAt ? (
           <Badge tone="pine">{t(isAtDesk ? "cameAt" : "cameToSession", { time: clockLabel(cameAt, locale) })}</Badge>
         ) : null}
+        {cameAt === "" && partner ? button(t("withPartner", { name: partner.name }), [line, partner], true) : null}
         {cameAt === "" && guests.length > 0
           ? button(t("withGuests", { count: guests.length }), [line, ...guests], true)
           : null}
         {cameAt === ""
           ? button(t(unexpected === "DECLINED" || unexpected === "WAITING" ? "admit" : "checkIn"), [line], true)
           : null}
+        {badge ? (
+          <FileLink size="sm" tone="quiet" href={badge} aria-label={`${t("badge")} · ${name}`}>
+            {t("badge")}
+          </FileLink>
+        ) : null}
         {isAtDesk ? button(t("takeBack"), [line], false) : null}
       </span>
     </li>
