@@ -39,6 +39,11 @@ export function RulesPanel({ floor }: { floor: Floor }): ReactElement | null {
   )
   const active = rules.list.filter((rule) => rule.active)
   if (active.length === 0) return add
+  const nameOf = (id: string): string => {
+    const guest = floor.guests.get(id)
+    if (!guest) return t("rules.absent")
+    return guest.attends ? guest.shownName : t("rules.notComing", { name: guest.shownName })
+  }
   const remove = (rule: Constraint): unknown =>
     save.run({ ...floor.target, seen: rules.seen, constraints: rules.list.filter((other) => other !== rule) })
   return (
@@ -47,10 +52,7 @@ export function RulesPanel({ floor }: { floor: Floor }): ReactElement | null {
         {active.map((rule) => {
           const text = isAboutPeople(rule)
             ? t(`rules.sentences.${rule.kind}`, {
-                names: words.listed(
-                  rule.people.map((id) => floor.guests.get(id)?.shownName ?? t("rules.absent")),
-                  "andMorePeople",
-                ),
+                names: words.listed(rule.people.map(nameOf), "andMorePeople"),
               })
             : words.sentence(rule)
           const isJudged = floor.steps.known === plan.revision && !floor.steps.busy

@@ -67,7 +67,7 @@ export async function constraintsFor(
   }
 }
 
-function namedIn(constraint: Constraint): readonly string[] {
+export function namedIn(constraint: Constraint): readonly string[] {
   if (constraint.kind === "tellers") return [...constraint.people, ...constraint.candidates]
   return "people" in constraint ? constraint.people : "who" in constraint ? constraint.who.people : []
 }

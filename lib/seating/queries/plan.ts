@@ -24,6 +24,7 @@ import { awayIdsOf, engineInput, type SeatingSituation, type StoredPlan, without
 import type { SeatingNote, SeatingPlanDto, SeatingSettings, SeatMove, Unseated } from "../schema"
 import type { ConstraintVerdict } from "../schema/constraint"
 import type { Infeasible } from "../schema/infeasible"
+import { namedIn } from "./constraints"
 import { historyOf } from "./history"
 import { groupsDto, peopleDto } from "./people"
 import { planCursor } from "./revision"
@@ -101,7 +102,8 @@ async function planDto(
   const input = engineInput(situation, hall.geometry, event.settings, plan.settings)
   const seated = new Set(plan.seats.map((seat) => seat.participationId))
   const attending = attendingOf(attendIds)
-  const shown = participants.filter((person) => attending.has(person.id) || seated.has(person.id))
+  const named = new Set(plan.constraints.flatMap(namedIn))
+  const shown = participants.filter(({ id }) => attending.has(id) || seated.has(id) || named.has(id))
   const { id, revision, hallId, closed, away, seats, holds, reserves, settings } = plan
   return {
     id,

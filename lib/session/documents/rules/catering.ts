@@ -7,6 +7,7 @@ import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import { hallOfChart } from "@/lib/session/itineraries/rules/chart-hall"
+import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { ReportPaper, ReportTable } from "../schema/report"
 import { findDinner } from "./dinner/dinner"
 import { absencesOf, meetingOf, type Paper, placeWords, timeWords, toldApart } from "./paper"
@@ -86,6 +87,16 @@ function guestsByDish(paper: Paper, guests: readonly (Place & Needs)[]): ReportT
   return { kind: "table", title: t("catering.mealsBySeat"), columns, rows }
 }
 
+const subtitleOf = (paper: Paper, meeting: SnapshotMeeting): string =>
+  [
+    paper.plan.event.title !== meeting.title && paper.plan.event.title,
+    timeWords(paper, meeting),
+    placeWords(paper, meeting.roomId),
+    paper.t("catering.confidential"),
+  ]
+    .filter(Boolean)
+    .join(" · ")
+
 /**
  * The caterer's list of one meeting, and whom it names: people with a need, or everybody where dishes are chosen. `needs` is by
  * participation id. Where dishes are chosen, `report` is kept short, and `detailed` has a row for each guest and all totals.
@@ -124,12 +135,17 @@ export function cateringList(
     ...dishes.map((dish) => group.filter(({ meal }) => meal === dish).length),
   ]
   const byPlace = [...groupedBy(guests, ({ place }) => place)]
+  const withTotal = [...byPlace, [t("catering.total"), guests] as const]
+  const mealColumns = [
+    column("where", 20),
+    ...dishes.map((dish) => ({ header: dish ?? t("catering.noMeal"), width: 14 })),
+  ]
   const ofMeals: ReportTable[] = [
     {
       kind: "table",
       title: t("catering.meals"),
-      columns: [column("where", 20), ...dishes.map((dish) => ({ header: dish ?? t("catering.noMeal"), width: 14 }))],
-      rows: [...byPlace.map(([place, group]) => mealRow(place, group)), mealRow(t("catering.total"), guests)],
+      columns: mealColumns,
+      rows: withTotal.map(([place, group]) => mealRow(place, group)),
     },
     {
       kind: "table",
@@ -157,7 +173,7 @@ export function cateringList(
       kind: "table",
       title: t("catering.counts"),
       columns: [column("where", 20), column("people", 14), column("diet", 14), column("access", 14)],
-      rows: [...byPlace.map(([place, group]) => countRow(place, group)), countRow(t("catering.total"), guests)],
+      rows: withTotal.map(([place, group]) => countRow(place, group)),
     },
     ...(["diet", "access"] as const).flatMap((need): ReportTable[] => {
       const rows = countAlike(guests.map((guest) => guest[need]))
@@ -169,7 +185,12 @@ export function cateringList(
     ...(meals.length > 0 ? ofMeals.slice(1) : []),
   ]
   const short: ReportTable[] = [
-    ...ofMeals.slice(0, 1),
+    {
+      kind: "table",
+      title: t("catering.meals"),
+      columns: [...mealColumns, { header: t("catering.total"), width: 10 }],
+      rows: withTotal.map(([place, group]) => [...mealRow(place, group), group.length]),
+    },
     {
       kind: "table",
       title: t("catering.needs"),
@@ -192,13 +213,10 @@ export function cateringList(
     },
     guestsByDish(paper, guests),
   ]
-  const subtitle = [timeWords(paper, meeting), placeWords(paper, meeting.roomId), t("catering.confidential")]
-    .filter(Boolean)
-    .join(" · ")
   return {
     report: {
       title: t("catering.title", { meeting: meeting.title }),
-      subtitle,
+      subtitle: subtitleOf(paper, meeting),
       blocks: meals.length > 0 ? short : detailed,
     },
     detailed,

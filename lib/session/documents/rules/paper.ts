@@ -207,12 +207,12 @@ export function groupToldApart(paper: Paper, person: Participant): string {
 export const groupWords = (paper: Paper, person: Participant): string =>
   person.groupShortName || person.groupName || categoryWords(paper, person.category)
 
-/** `groupToldApart` for a list of names. At an ordinary event it leaves out the category that nearly everybody has. */
+/** `groupToldApart` for a list of names. At an ordinary event it leaves out that somebody is an attendee or a guest. */
 export const groupNote = (paper: Paper, person: Participant): string =>
   isPlainAttendee(paper, person) ? shortAddition(paper, person.id) : groupToldApart(paper, person)
 
 export const isPlainAttendee = (paper: Paper, { category, groupName }: Participant): boolean =>
-  paper.assembly === "ordinary" && category === "DEPUTY" && groupName === ""
+  paper.assembly === "ordinary" && (category === "DEPUTY" || category === "INVITED") && groupName === ""
 
 /** The unit whose place somebody fills, or else their employer. */
 export const representedUnit = ({ forUnit, unit }: Participant): string => forUnit ?? unit

@@ -1,5 +1,6 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
+import { hasGuestList } from "@/lib/core/events/rules/assembly"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { isRemote } from "@/lib/core/meetings/rules/remote"
 import { ON_LIST } from "@/lib/core/people/queries/listing"
@@ -172,7 +173,7 @@ export async function loadPlaces(
       unit: forUnit || place.unit,
       askedFor,
       expectedName: isHeadsPlace ? head.name : "",
-      isObserver: place.category !== "DEPUTY",
+      isObserver: hasGuestList(event) ? place.category === "OBSERVER" : place.category !== "DEPUTY",
       isOnline:
         meeting !== null &&
         away?.standing !== "onLeave" &&

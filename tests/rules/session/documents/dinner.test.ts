@@ -258,6 +258,7 @@ it("gives the caterer totals, then needs, then the guests by table and dish", ()
     ["Dietary and access needs", 1],
     ["Meals by seat", 16],
   ])
+  expect([blocks[0].rows[0].at(-1), blocks[0].rows.at(-1).at(-1)]).toEqual([10, NAMES.length])
   expect(blocks[1].rows).toEqual([["Table 2", "2", NAMES[11], "Fish", "Nut allergy", ""]])
   expect(blocks[2].rows[2][2]).toContain(`1\u00a0${NAMES[10]}`)
 })
