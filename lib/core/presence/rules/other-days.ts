@@ -3,7 +3,7 @@ import { countsAt, type Presence, type Said } from "./at-meeting"
 import { exclusionOf } from "./dated"
 import { leaveSpan, type Occasion } from "./scope"
 
-/** `ownMeetingIds`: the sessions that name the person, or that they have chosen. */
+/** `ownMeetingIds`: the sessions that name the person, those that they have chosen, and the meals of the days on which they speak or chair. */
 export type PlaceDays = {
   readonly id: string
   readonly zone: Zone
