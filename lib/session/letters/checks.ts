@@ -38,7 +38,7 @@ export const letterChecks = detailChecks<Part>("letters", ["plan", "event", "now
     if (amended) return []
     const sent = String(letter.sentAt !== null)
     const parts = staleParts(letter, part).map((what) => ({
-      also: plannedParts(part, letter.meetingId)[what],
+      also: what === "requirements" ? "" : plannedParts(part, letter.meetingId)[what],
       values: { what, sent },
     }))
     if (parts.length > 0 || !letter.signed || !letter.schedule) return parts

@@ -80,6 +80,8 @@ export const letterContent = letterFields.extend({
   schedule: z.string().max(40).optional(),
   /** Of a letter that calls a small meeting: a fingerprint of the organiser's paragraph of attendees as it was quoted; "" without one. */
   quoted: z.string().max(40).optional(),
+  /** Of such a letter: the meeting's requirements as they were quoted, line by line. */
+  quotedRequirements: z.array(z.string().max(4000)).max(500).optional(),
   /** Of corrected minutes: who corrects them and why, and whether all readers are told. */
   correction: z.object({ by: z.string(), reason: z.string(), toAll: z.boolean() }).optional(),
   /** Of issued minutes: a fingerprint of what stood typed when they were last opened for a correction. */
@@ -117,7 +119,10 @@ export const editLetterInput = z.discriminatedUnion("edit", [
   letterInput.extend({ edit: z.enum(["refill", "remove"]) }),
 ])
 export const submitLetterInput = letterInput.extend({ signerId: idInput })
-/** `serial`: a higher number than the next, where the office gives numbers elsewhere too. */
-export const signLetterInput = letterInput.extend({ serial: z.int().min(1).max(99_999).optional() })
+/** `serial`: a higher number than the next, where the office gives numbers elsewhere too. `onPaperBy`: who has signed a printout. */
+export const signLetterInput = letterInput.extend({
+  serial: z.int().min(1).max(99_999).optional(),
+  onPaperBy: z.string().trim().min(1).max(50).optional(),
+})
 /** `file`: "pdf", "docx", or the id of an uploaded annex. */
 export const letterFileInput = z.object({ eventId: z.string(), letterId: z.string(), file: z.string().default("pdf") })

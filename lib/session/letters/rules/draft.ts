@@ -19,6 +19,7 @@ import { clauses, enumerated, phrases } from "@/lib/kernel/listed"
 import { officialDate, officialSpan, officialTime } from "@/lib/kernel/official/dates"
 import { placeIn } from "@/lib/kernel/official/place"
 import { pick } from "@/lib/kernel/pick"
+import { isSame } from "@/lib/kernel/same"
 import type { Zone } from "@/lib/kernel/zoned"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import type { CalendarVersion, EventLine } from "@/lib/session/itineraries/rules/event-lines"
@@ -26,7 +27,7 @@ import { eventLines } from "@/lib/session/itineraries/rules/event-lines"
 import type { LetterContent, LetterKind } from "../schema"
 import { type letterContent, PLANNED_PARTS } from "../schema"
 import { noticePeriod } from "./notice-period"
-import { attendeeLines, bodyInTitle, filesLine, onlineLine, requirementLines } from "./small-meeting"
+import { attendeeLines, bodyInTitle, filesLine, onlineLine, requirementLines, typedLines } from "./small-meeting"
 // Official papers are written in Chinese, whatever the user's language.
 
 /** `attendees`: the paragraph of a small meeting (`loadAttendeeText`). The checks of an event do without it. */
@@ -100,19 +101,48 @@ function attendeeText({ attendees, plan, event }: LetterContext): string | undef
 const paragraphMark = (context: LetterContext): string =>
   context.attendees?.isOwn ? fingerprint(attendeeText(context) ?? "") : ""
 
+/** The requirements that the plan gives a letter: those of a small meeting, and the usual ones. */
+const plannedRequirements = ({ event, plan }: LetterContext): string[] =>
+  requirementLines(isSmallMeeting(event) ? (plan.meetings[0]?.note ?? "") : "", event.settings.arriveEarlyMinutes)
+
+/** The present requirements, followed by the lines that the letter has besides those it quoted. */
+function refilledRequirements(
+  { requirements, quotedRequirements = [] }: LetterContent,
+  now: readonly string[],
+): string {
+  const own = typedLines(requirements).filter((line) => !quotedRequirements.includes(line))
+  return numbered([...new Set([...now, ...own])])
+}
+
+type StalePart = (typeof PLANNED_PARTS)[number] | "requirements"
+
 /** The parts about which the plan now says something else. */
-export function staleParts({ planned, meetingId, quoted }: LetterContent, context: LetterContext) {
+export function staleParts(letter: LetterContent, context: LetterContext): StalePart[] {
+  const { planned, meetingId, quoted, quotedRequirements } = letter
   const now = plannedParts(context, meetingId)
   const isRewritten = quoted !== undefined && Boolean(context.attendees) && quoted !== paragraphMark(context)
-  return PLANNED_PARTS.filter((part) => planned[part] !== now[part] || (part === "people" && isRewritten))
+  const parts = PLANNED_PARTS.filter((part) => planned[part] !== now[part] || (part === "people" && isRewritten))
+  return quotedRequirements && !isSame(quotedRequirements, plannedRequirements(context))
+    ? [...parts, "requirements"]
+    : parts
 }
 
 /** What replaces the stale parts of a letter. */
 export function refilledParts(letter: LetterContent, context: LetterContext): Partial<LetterContent> {
   const planned = plannedParts(context, letter.meetingId)
-  const fresh = { ...planned, people: attendeeText(context) ?? planned.people }
+  const lines = plannedRequirements(context)
+  const fresh = {
+    ...planned,
+    people: attendeeText(context) ?? planned.people,
+    requirements: refilledRequirements(letter, lines),
+  }
   const quoted = letter.quoted === undefined ? undefined : paragraphMark(context)
-  return { planned, quoted, ...pick(fresh, staleParts(letter, context)) }
+  return {
+    planned,
+    quoted,
+    quotedRequirements: letter.quotedRequirements && lines,
+    ...pick(fresh, staleParts(letter, context)),
+  }
 }
 
 /** Changes when a meeting of the annex with the schedule gets another time, title or room. */
@@ -207,7 +237,7 @@ export function draftedLetter(
   const attendees = attendeeLines(context.plan.participants, body || bodyInTitle(whole))
   const observers = attendees.find((line) => line.startsWith("列席")) ?? ANY_OBSERVERS
   const requirements = [
-    ...requirementLines(small?.note ?? "", settings.arriveEarlyMinutes),
+    ...plannedRequirements(context),
     small ? onlineLine(small, stillListed(context.plan.participants)) : "",
     filesLine(files),
   ].filter(Boolean)
@@ -222,6 +252,7 @@ export function draftedLetter(
       people:
         attendeeText(context) ?? (small ? numbered(attendees) : planned.people.replace(ANY_OBSERVERS, () => observers)),
       quoted: small && paragraphMark(context),
+      quotedRequirements: small && plannedRequirements(context),
       requirements: numbered(requirements),
       ...noticePeriod(kind, meetingId, context),
       annexes: usualAnnexes(context, meetingId),
@@ -260,3 +291,7 @@ export function letterRecipients({ categories, touched, meetingId }: LetterConte
 
 export const listsPeople = ({ annexes }: LetterContent): boolean =>
   annexes.includes("list") || annexes.includes("seats")
+
+/** Whether a letter's author may record who has signed it on paper. An event that is reviewed needs the signer's own account. */
+export const takesPaperSignature = ({ event }: LetterContext): boolean =>
+  isSmallMeeting(event) || !event.settings.secondCheck

@@ -11,10 +11,17 @@ export const namesArrival = (typed: string): boolean =>
     typed,
   )
 
+/** The lines of a typed list, without their numbers and final marks. */
+export const typedLines = (typed: string): string[] =>
+  typed
+    .split(/[\r\n]/)
+    .map((line) => withoutNumber(line).replace(/[。；;.！!]$/, ""))
+    .filter(Boolean)
+
 /** What was typed, line by line, and the usual requirements of which it does not speak. */
 export const requirementLines = (typed: string, earlyMinutes: number): string[] =>
   [
-    ...typed.split(/[\r\n]/).map((line) => withoutNumber(line).replace(/[。；;.！!]$/, "")),
+    ...typedLines(typed),
     namesArrival(typed) ? "" : earlyMinutes > 0 ? `请提前${earlyMinutes}分钟入场` : "请准时参加",
     typed.includes("请假") ? "" : "因故不能参加的，请事先履行请假手续",
   ].filter(Boolean)

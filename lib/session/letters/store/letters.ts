@@ -37,6 +37,7 @@ import {
   refilledParts,
   scheduleMark,
   staleParts,
+  takesPaperSignature,
   tellsOfChange,
 } from "../rules/draft"
 import { letterBody } from "../rules/paper"
@@ -192,21 +193,25 @@ export function checkComplete(letter: LetterContent, paper: LetterPaper): Outcom
 }
 
 /**
- * 签发, by somebody who wrote none of it: gives it the next number of its series and year, and freezes it. Refusals: letter_own,
- * letter_lacks, letter_stale, letter_number_used, letter_unprintable.
+ * 签发, by somebody who wrote none of it: gives it the next number of its series and year, and freezes it. With
+ * `onPaperBy`, its author records a signature on paper. Refusals: letter_own, letter_lacks, letter_stale, letter_number_used, letter_unprintable.
  */
 export const signLetter = (actor: Actor, input: z.output<typeof signLetterInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const open = await openLetter(tx, actor, input, (user, membership) => mayCheckVersion(user, membership, []))
+    const { onPaperBy } = input
+    const open = await openLetter(tx, actor, input, (user, membership) =>
+      onPaperBy ? maySendNotices(user, membership) : mayCheckVersion(user, membership, []),
+    )
     if (!open.ok) return open
     const { letter, letters, ground } = open.value
     if (letter.signed) return refuse({ code: "changed_meanwhile" })
-    if (letter.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
+    if (onPaperBy ? !takesPaperSignature(ground) : letter.authorIds.includes(actorId(actor)))
+      return refuse({ code: "letter_own" })
     if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
     const numbered = await takeNumber(tx, letter, input.serial, dayOf(now, ground.event.zone))
     if (!numbered.ok) return numbered
     const number = numbered.value
-    const signature = { number, signedBy: actor.name, signedAt: now }
+    const signature = { number, signedBy: onPaperBy ?? actor.name, signedAt: now }
     const paper = await paperOfLetter({ ...letter, ...signature }, ground, now, tx)
     const complete = checkComplete(letter, paper)
     if (!complete.ok) return complete
@@ -217,7 +222,10 @@ export const signLetter = (actor: Actor, input: z.output<typeof signLetterInput>
     const schedule = hasSchedule ? scheduleMark(ground, letter.meetingId) : undefined
     const content = letterContent.parse({ ...letter, schedule })
     await tx.letter.update({ where: { id: letter.id }, data: { ...signature, paper, content }, select: { id: true } })
-    await writeAudit(tx, actor, { ...letterRecord(input.eventId, "letter.sign", letter), after: { number } })
+    await writeAudit(tx, actor, {
+      ...letterRecord(input.eventId, onPaperBy ? "letter.sign_on_paper" : "letter.sign", letter),
+      after: { number, ...(onPaperBy && { name: onPaperBy }) },
+    })
     return accept(null)
   })
 

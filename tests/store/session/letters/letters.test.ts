@@ -50,6 +50,9 @@ async function moveDebate(time = "15:00"): Promise<void> {
 it("needs a second person, loses its signature by an edit, follows the plan, and is frozen once sent", async () => {
   const id = await draft("meeting", session.debate)
   expect(codeOf(await signLetter(session.organiser, await seen(id), NOW))).toBe("letter_own")
+  expect(codeOf(await signLetter(session.organiser, { ...(await seen(id)), onPaperBy: "周明" }, NOW))).toBe(
+    "letter_own",
+  )
   accepted(await sign(id))
   await moveDebate()
   expect(codeOf(await send(id))).toBe("letter_stale")

@@ -6,7 +6,7 @@ import { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
 import { lettersFor } from "@/lib/session/letters/queries"
 import { staleParts } from "@/lib/session/letters/rules/draft"
-import { draftLetter, editLetter } from "@/lib/session/letters/store/letters"
+import { draftLetter, editLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
 import { chaseTheSilent } from "@/lib/session/unit-receipts/store/chase"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -82,6 +82,24 @@ it("says when the table differs from the paragraph, and outdates a draft once th
   expect(stale).toEqual(["people"])
   accepted(await editLetter(office.admin, { eventId, letterId, revision, edit: "refill" }))
   expect(await loadLetter(eventId)).toMatchObject({ people: rewritten, stale: [] })
+})
+
+it("a draft follows the meeting's requirements, keeps its own lines, and can be signed on paper", async () => {
+  const { eventId, meetingId } = await holdByUnit(office, UNITS)
+  await office.correct(meetingId, { note: "请于3月26日12:00前报名" })
+  const { letterId } = accepted(await draftLetter(office.admin, { eventId, kind: "meeting", meetingId }))
+  const shown = async () => ({ eventId, letterId, revision: (await loadLetter(eventId)).revision })
+  const drafted = await loadLetter(eventId)
+  const fields = { issuer: "区政府办公室", series: "区政办", requirements: `${drafted.requirements}\n请着正装。` }
+  accepted(await editLetter(office.admin, { ...(await shown()), edit: "fields", fields }))
+  await office.correct(meetingId, { note: "请于3月27日17:00前报名" })
+  const sign = async () => signLetter(office.admin, { ...(await shown()), onPaperBy: "罗建国" }, MONDAY)
+  expect((await sign()).refusal.code).toBe("letter_stale")
+  accepted(await editLetter(office.admin, { ...(await shown()), edit: "refill" }))
+  accepted(await sign())
+  const { requirements, signedBy } = await loadLetter(eventId)
+  expect(requirements).toMatch(/^1．请于3月27日17:00前报名；.*请着正装。$/s)
+  expect([requirements.includes("26日"), signedBy]).toEqual([false, "罗建国"])
 })
 
 it("names the units that come for one item below the letter's paragraph", async () => {

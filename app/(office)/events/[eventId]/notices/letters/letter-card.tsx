@@ -1,5 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
-import type { ComponentProps } from "react"
+import type { ComponentProps, ReactNode } from "react"
 import { ScanBox } from "@/app/(office)/_scans/scan-box"
 import { DryRunButton } from "@/components/core/notices/dry-run-button"
 import { SubmitToSign } from "@/components/session/documents/submit-to-sign"
@@ -20,7 +20,7 @@ import { colonOf, listed } from "@/lib/kernel/listed"
 import { dayLabel, momentLabel } from "@/lib/kernel/zoned"
 import type { StoredLetter } from "@/lib/session/letters/queries"
 import type { LetterContext } from "@/lib/session/letters/rules/draft"
-import { letterRecipients, staleParts } from "@/lib/session/letters/rules/draft"
+import { letterRecipients, staleParts, takesPaperSignature } from "@/lib/session/letters/rules/draft"
 import { letterBody } from "@/lib/session/letters/rules/paper"
 import { letterVersion } from "@/lib/session/letters/schema/scan"
 import {
@@ -115,6 +115,26 @@ function StaleParts({
   )
 }
 
+function RecordSignature({
+  fixed,
+  isPrimary,
+}: Pick<ComponentProps<typeof LetterForm>, "fixed"> & { isPrimary: boolean }): ReactNode {
+  const t = useTranslations("letters")
+  return (
+    <FormDialog
+      tone={isPrimary ? "primary" : undefined}
+      label={t("onPaper.label")}
+      lead={t("onPaper.lead")}
+      submit={t("onPaper.label")}
+      action={signLetterAction}
+      fixed={fixed}
+    >
+      <TextField name="onPaperBy" label={t("submit.signer")} required maxLength={50} />
+      <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
+    </FormDialog>
+  )
+}
+
 /** A letter with its text, where it stands, and what this user can do next. */
 export function LetterCard({ actor, membership, ground, letter, checkers, open }: Props) {
   const t = useTranslations("letters")
@@ -125,6 +145,7 @@ export function LetterCard({ actor, membership, ground, letter, checkers, open }
   const mayEdit = sentAt === null && maySendNotices(actor, membership)
   const signs = !signed && mayCheckVersion(actor, membership, letter.authorIds)
   const signers = signed ? [] : checkers.filter(({ id }) => !letter.authorIds.includes(id))
+  const takesPaper = mayEdit && !signed && takesPaperSignature(ground)
   const asked = signers.filter(({ isMember }) => isMember).map(({ name }) => name)
   const stale = sentAt === null ? staleParts(letter, ground) : []
   const count = letterRecipients(letter, ground).length
@@ -173,7 +194,8 @@ export function LetterCard({ actor, membership, ground, letter, checkers, open }
               <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
             </FormDialog>
           ) : null}
-          {mayEdit && !signed && !signs ? (
+          {takesPaper ? <RecordSignature fixed={fixed} isPrimary={!signs && signers.length === 0} /> : null}
+          {mayEdit && !signed && !signs && (signers.length > 0 || !takesPaper) ? (
             <SubmitToSign signers={signers} action={submitLetterAction} fixed={fixed} />
           ) : null}
           {mayEdit && signed ? (
