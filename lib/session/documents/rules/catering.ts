@@ -87,6 +87,26 @@ function guestsByDish(paper: Paper, guests: readonly (Place & Needs)[]): ReportT
   return { kind: "table", title: t("catering.mealsBySeat"), columns, rows }
 }
 
+const hasChart = ({ plan }: Paper, meetingId: string): boolean =>
+  plan.seating.some((chart) => chart.meetingId === meetingId)
+
+/** Where people sit as they like, the tables have no columns for places and seats. */
+function fitToSeating(paper: Paper, meetingId: string, tables: ReportTable[]): ReportTable[] {
+  if (hasChart(paper, meetingId)) return tables
+  const dropped = [paper.t("catering.columns.where"), paper.t("catering.columns.seat")]
+  return tables.map((table) => {
+    const isKept = (_: unknown, at: number): boolean => at > 1 || !dropped.includes(table.columns[at]?.header ?? "")
+    return { ...table, columns: table.columns.filter(isKept), rows: table.rows.map((row) => row.filter(isKept)) }
+  })
+}
+
+const countRow = (label: string, group: readonly Needs[]): (string | number)[] => [
+  label,
+  group.length,
+  group.filter(({ diet }) => diet !== "").length,
+  group.filter(({ access }) => access !== "").length,
+]
+
 const subtitleOf = (paper: Paper, meeting: SnapshotMeeting): string =>
   [
     paper.plan.event.title !== meeting.title && paper.plan.event.title,
@@ -122,19 +142,13 @@ export function cateringList(
     header: t(`catering.columns.${key}`),
     width,
   })
-  const countRow = (label: string, group: readonly Needs[]): (string | number)[] => [
-    label,
-    group.length,
-    group.filter(({ diet }) => diet !== "").length,
-    group.filter(({ access }) => access !== "").length,
-  ]
   const meals = [...new Set(guests.flatMap(({ meal }) => meal ?? []))].sort()
   const dishes = meals.length > 0 && guests.some(({ meal }) => !meal) ? [...meals, undefined] : meals
   const mealRow = (label: string, group: readonly Needs[]): (string | number)[] => [
     label,
     ...dishes.map((dish) => group.filter(({ meal }) => meal === dish).length),
   ]
-  const byPlace = [...groupedBy(guests, ({ place }) => place)]
+  const byPlace = hasChart(paper, meetingId) ? [...groupedBy(guests, ({ place }) => place)] : []
   const withTotal = [...byPlace, [t("catering.total"), guests] as const]
   const mealColumns = [
     column("where", 20),
@@ -217,9 +231,9 @@ export function cateringList(
     report: {
       title: t("catering.title", { meeting: meeting.title }),
       subtitle: subtitleOf(paper, meeting),
-      blocks: meals.length > 0 ? short : detailed,
+      blocks: fitToSeating(paper, meetingId, meals.length > 0 ? short : detailed),
     },
-    detailed,
+    detailed: fitToSeating(paper, meetingId, detailed),
     people: (meals.length > 0 ? guests : named).map(({ id }) => id),
   }
 }

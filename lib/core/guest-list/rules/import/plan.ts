@@ -41,6 +41,19 @@ const REGISTERED = {
   lasting: [],
 }
 
+/** The name of a ticket says more than its days. */
+const isTicket = ({ use, heading }: AnswerColumn, event: EventAsks): boolean =>
+  use === "days" && !event.ownHeadings.days.includes(heading)
+
+/** A place that waits for its name has a reply and a meal too, but brings nobody. */
+const readPlaceholders = (entries: readonly Entry[], reader: ValueReader): [Entry, RowAnswers][] =>
+  entries
+    .filter(({ placeholder, row }) => placeholder && !row.isStopped)
+    .map((entry) => {
+      const { reply, absentDays, answers, party } = reader.read(entry)
+      return [entry, { reply, absentDays, answers, party }]
+    })
+
 /** Reads the further columns of a file as answers. Made before the people are planned, because a row with an open question waits. */
 export class AnswerImport {
   readonly #columns: AnswerColumn[]
@@ -85,16 +98,10 @@ export class AnswerImport {
         return [entry, comes ? { ...read, reply: "COMING" } : read]
       }),
     )
-    // A place that waits for its name has a reply and a meal too, but brings nobody.
-    for (const entry of entries.filter(({ placeholder, row }) => placeholder && !row.isStopped)) {
-      const { reply, absentDays, answers, party } = reader.read(entry)
-      this.#rows.set(entry, { reply, absentDays, answers, party })
-    }
-    // The name of a ticket says more than its days.
-    const isTicket = ({ use, heading }: AnswerColumn): boolean =>
-      use === "days" && !event.ownHeadings.days.includes(heading)
+    for (const [entry, read] of readPlaceholders(entries, reader)) this.#rows.set(entry, read)
     this.#read = this.#columns
-      .filter((column) => column.use !== "text" && column.use !== "guestMeal" && !isTicket(column) && !column.isKept)
+      .filter(({ use, isKept }) => use !== "text" && use !== "guestMeal" && !isKept)
+      .filter((column) => !isTicket(column, event))
       .map(({ heading }) => heading)
     // A guest's dish in a row without a guest stays as text.
     const ofGuests = this.#columns.flatMap(({ heading, mealHeading }) => (mealHeading ? heading : []))
