@@ -24,6 +24,7 @@ const CHAIN_HEAD = /^\s*[#＃] ?接龙/u
 /** WeChat copies a message as its sender, its time and its text, each in a line. */
 const TIME_LINE = /^(?:\d{4}[-/年])?(?:\d\d?[-/月]\d\d?日?\s)?[上下]?午?\s?\d\d?:\d\d(?::\d\d)?\s?$/u
 const FORM_TITLE = /^[^:：\t]*(?:回执单?|报名表?)\s*$/u
+const NAME_HEADING = /^(?:姓名|name)$/iu
 const HEADING_CELL = /^(?:序号|编号|姓名|name|post|job title|organi[sz]ation)$/iu
 
 /** The lines between the head of a 接龙 and its first entry are the organiser's own, and may have numbers too. */
@@ -82,6 +83,21 @@ function isSenderLine(tokens: readonly Token[], isAboveTime: boolean): boolean {
     : words.some(({ kind }) => kind === "unit") && words.every(({ kind }) => kind === "unit" || kind === "filler")
 }
 
+/**
+ * The tokens of a form's row, whose heading says which cell has the name. Another cell that seems to name an unknown person is a
+ * remark such as 已向罗区长请假, and stays unread, unless it says who stands in for whom.
+ */
+function inRow(tokens: readonly Token[], text: string, nameColumn: number, lookup: Lookup): Token[] {
+  const columnOf = ({ from }: Token): number => text.slice(0, from).split("\t").length - 1
+  const hasName = tokens.some((token) => isPerson(token) && columnOf(token) === nameColumn)
+  if (!hasName || tokens.some(({ kind }) => ["for", "by", "swap", "was"].includes(kind))) return [...tokens]
+  const strangers = tokens.filter(({ kind, text: name }) => kind === "name" && lookup.findPeople(name).length === 0)
+  const remarks = new Set(strangers.map(columnOf).filter((column) => column !== nameColumn))
+  return tokens.map((token) =>
+    token.kind !== "mark" && remarks.has(columnOf(token)) ? { ...token, kind: "word" } : token,
+  )
+}
+
 /** Cuts pasted replies into what each unit says. `spans` marks the headings, numbers and senders, by line. */
 export function splitReplies(
   lines: readonly string[],
@@ -92,6 +108,7 @@ export function splitReplies(
   const replies: Reply[] = []
   const senders: string[] = []
   let above = NOBODY
+  let nameColumn = -1
   const spans = lines.map((text, line): Span[] => {
     const number = (NUMBERING.exec(text) ?? /^\s*\d{1,3}(?:[.．、]|(?=\s))/u.exec(text))?.[0].length ?? 0
     const isRow = text.includes("\t")
@@ -99,9 +116,11 @@ export function splitReplies(
     senders.push(above.unit)
     const whole: Span[] = [{ from: 0, to: text.length, use: "understood" }]
     const cells = text.split("\t").map((cell) => cell.replace(/\s/gu, ""))
+    if (!isRow || cells.some((cell) => HEADING_CELL.test(cell)))
+      nameColumn = cells.findIndex((cell) => NAME_HEADING.test(cell))
     if (preamble.has(line) || TIME_LINE.test(text) || (isRow && cells.some((cell) => HEADING_CELL.test(cell))))
       return whole
-    const tokens = tokenise(text, number, lookup)
+    const tokens = inRow(tokenise(text, number, lookup), text, isRow ? nameColumn : -1, lookup)
     if (
       FORM_TITLE.test(text) &&
       number === 0 &&
