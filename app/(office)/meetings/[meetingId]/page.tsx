@@ -56,13 +56,14 @@ export default async function MeetingPage({ params }: Params) {
   const isNoticeDone = isOut && untold?.people === 0
   const notice = untold && <NoticePanel meetingId={meetingId} untold={untold} />
   const { cancelled } = head
+  const lateChange =
+    isOut && !cancelled && !isClosed && mayRunEvent(actor, membership) ? (
+      <LinkButton href={`/events/${event.id}/change`}>{own("lateChange")}</LinkButton>
+    ) : null
   const actions = (
     <>
       {isOut || isClosed ? <MeetingStateControl eventId={event.id} meetingId={meetingId} /> : null}
-      {isOut && !cancelled && !isClosed && mayRunEvent(actor, membership) ? (
-        <LinkButton href={`/events/${event.id}/change`}>{own("lateChange")}</LinkButton>
-      ) : null}
-      <SmallMeetingButtons meetingId={meetingId} />
+      <SmallMeetingButtons meetingId={meetingId} lateChange={lateChange} />
     </>
   )
   return (

@@ -42,7 +42,7 @@ test("a weekly meeting skips a date, is sent once, and is moved from a phone", a
   await page.setViewportSize(PHONE)
   await page.getByRole("link", { name: /22 Mar/ }).click()
   await seeText(page, /22 Mar 09:00–10:00 ·/)
-  await page.getByRole("link", { name: "Correct" }).click()
+  await page.getByRole("link", { name: "Edit", exact: true }).click()
   await page.getByLabel("This and the following").check()
   await page.getByLabel("Starts").fill("11:00")
   await page.getByLabel("Ends", { exact: true }).first().fill("12:00")

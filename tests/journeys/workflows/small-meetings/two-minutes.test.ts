@@ -77,6 +77,7 @@ test("the form adds a room in place, shows errors at their field, and keeps what
   await seeText(page, "尚未发出")
   expect(await rows(`select 1 from "Meeting" where title = '党组会'`)).toHaveLength(1)
 
+  await page.locator(".page-head summary").click()
   await page.getByRole("link", { name: "照此再开一次" }).click()
   await page.getByLabel("会议名称").fill("座谈会")
   await page.getByLabel("日期", { exact: true }).fill("2027-04-07")
@@ -138,6 +139,7 @@ test("a meeting of 20 from pasted names is sent and printed in at most 8 clicks"
     `insert into "CarRequest" (id, "fromId", "toId", shape, at, "groupName", "groupCount", "meetingId", "originKind", state, "askedById", "askedByName", "createdAt")
      select 'ride', 'a', 'b', 'ONE_WAY', "startsAt", '财经委', 3, id, 'meeting', 'APPROVED', '', '', now() from "Meeting" where title = '财经委预算审查座谈会'`,
   )
+  await page.locator(".page-head summary").click()
   await pressButton(page, "取消会议")
   await pressButton(page, "确认取消会议")
   await seeText(page, /财经委.*不再需要用车/)
