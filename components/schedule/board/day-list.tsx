@@ -21,7 +21,8 @@ export function DayList({ scene }: { scene: Scene }): ReactNode {
     <>
       <ul data-day-list className="mt-0 mb-2 grid list-none grid-cols-1 gap-1.5 p-0">
         {meetings.map((meeting) => {
-          const blocking = marksOf(meeting.id).findings.filter(blocksPublishing)
+          const { findings, vacancy } = marksOf(meeting.id)
+          const blocking = findings.filter(blocksPublishing)
           const people = [words.billing(meeting), words.places(meeting) || meeting.scopeText].filter(Boolean)
           return (
             <li
@@ -39,6 +40,7 @@ export function DayList({ scene }: { scene: Scene }): ReactNode {
               </div>
               <div className="text-ink-2 text-sm">{words.rooms(meeting)}</div>
               <div className="text-ink-2 text-sm">{people.join(" · ")}</div>
+              {vacancy ? <div className="font-semibold text-sm">▲ {vacancy}</div> : null}
               {blocking.map((finding) => (
                 <div key={finding.key} className="text-seal text-sm">
                   {scene.words.finding(finding)}

@@ -42,7 +42,7 @@ export const MeetingTile = memo(
     const t = useTranslations("board")
     const panel = useTranslations("schedule.meeting")
     const kinds = useTranslations("findings.titles")
-    const { findings, people, fresh } = marks
+    const { findings, people, fresh, vacancy } = marks
     const blocking = findings.filter(blocksPublishing)
     const blocked = blocking.length > 0
     const plenary = isPlenary(meeting)
@@ -73,6 +73,7 @@ export const MeetingTile = memo(
       >
         <span className="block truncate font-medium" style={wordsBeside}>
           {blocked ? <span aria-hidden="true">● </span> : null}
+          {vacancy ? <span title={vacancy}>▲ </span> : null}
           {meeting.pinned ? <span title={t("pinned")}>◆ </span> : null}
           {meeting.title}
         </span>
@@ -86,7 +87,7 @@ export const MeetingTile = memo(
         </span>
         {/* What sight takes from the row and the hatching. */}
         <span className="sr-only">
-          {t("block", { room, findings: findings.map(wordsOf).join(t("fit.semicolon")) || t("clean") })}
+          {t("block", { room, findings: findings.map(wordsOf).join(t("fit.semicolon")) || vacancy || t("clean") })}
         </span>
         {editable ? (
           <>
@@ -105,6 +106,7 @@ export const MeetingTile = memo(
     a.width === b.width &&
     a.beside === b.beside &&
     a.marks.fresh === b.marks.fresh &&
+    a.marks.vacancy === b.marks.vacancy &&
     a.marks.people === b.marks.people &&
     sameFindings(a.marks.findings, b.marks.findings),
 )

@@ -1,6 +1,10 @@
 "use client"
 
+import { useTranslations } from "next-intl"
 import { useMemo } from "react"
+import { lacksSpeaker, sessionPeople } from "@/lib/core/meetings/rules/session-people"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { meetingsIn } from "@/lib/schedule/conflicts/rules/meetings-in"
 import { isOpenIn } from "@/lib/schedule/conflicts/rules/open"
 import { peopleAt } from "@/lib/schedule/conflicts/rules/prepare"
@@ -12,6 +16,8 @@ export type Marks = {
   findings: readonly Finding[]
   /** Null for a session that is open to all. */
   people: number | null
+  /** Says that a speaker or chair does not come, or that the last speaker has gone. Otherwise "". */
+  vacancy: string
   /** Somebody else has just changed it. */
   fresh: boolean
 }
@@ -20,6 +26,7 @@ const NONE: readonly Finding[] = []
 
 /** Looks up what the views of a day mark on a meeting. */
 export function useMarks({ findings, words, fresh, plan }: Scene): (meetingId: string) => Marks {
+  const t = useTranslations("board")
   return useMemo(() => {
     const troubled = new Map<string, Finding[]>()
     for (const finding of findings)
@@ -30,10 +37,23 @@ export function useMarks({ findings, words, fresh, plan }: Scene): (meetingId: s
       const meeting = prepared.meetings.get(id)
       return meeting ? peopleAt(meeting, prepared.roster, prepared.presence, prepared.peopleOf(id)).people.length : 0
     }
+    const describeVacancy = (id: string): string => {
+      const meeting = prepared.meetings.get(id)
+      if (!meeting || meeting.cancelled || meeting.closed) return ""
+      if (lacksSpeaker(meeting)) return t("noSpeaker")
+      const { people, numberOf } = prepared.roster
+      const names = sessionPeople(meeting, (who) => people[numberOf.get(who) ?? -1]?.name)
+        .filter((person) =>
+          absentOf([person.id ?? ""], prepared.presence, heldOf(meeting)).some((away) => !away.substituteId),
+        )
+        .map(({ name }) => name)
+      return names.length > 0 ? t("notComing", { names: names.join(t("touches.comma")) }) : ""
+    }
     return (id) => ({
+      vacancy: describeVacancy(id),
       findings: troubled.get(id) ?? NONE,
       people: open.has(id) ? null : countComing(id),
       fresh: fresh.has(id),
     })
-  }, [findings, words, fresh, plan])
+  }, [findings, words, fresh, plan, t])
 }

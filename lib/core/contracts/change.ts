@@ -91,6 +91,8 @@ export type Change = {
   readonly chosen: (key: string) => string | undefined
 }
 
+export const NEW_NAME = "new:"
+
 /** One sentence of an answer. */
 export type AnswerLine = {
   /** Unique within the noun, and the same whenever the same thing is asked. */
@@ -106,6 +108,8 @@ export type AnswerLine = {
     readonly options: readonly { readonly value: string; readonly label: Worded }[]
     /** People to search, where they are too many for a list. The `options` then only say what it means to choose nobody. */
     readonly people?: readonly Candidate[]
+    /** A name that is not among the `people` can be chosen too. Its value begins with `NEW_NAME`. */
+    readonly takesNew?: boolean
   }
 }
 

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
+import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { isHere, UNDATED } from "@/lib/core/presence/rules/is-here"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
@@ -9,7 +10,19 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
-import type { Absence, Answer, AnswerLine, Change, Named, Occasion, Renaming, Responder, Told, Writing } from "./change"
+import {
+  type Absence,
+  type Answer,
+  type AnswerLine,
+  type Change,
+  type Named,
+  NEW_NAME,
+  type Occasion,
+  type Renaming,
+  type Responder,
+  type Told,
+  type Writing,
+} from "./change"
 import { kindsOf } from "./change-kinds"
 import { wordsOf } from "./words"
 
@@ -30,6 +43,8 @@ export type Role = {
   readonly empty?: "allowed" | "usual"
   /** Only a substitute is proposed for it, as for a chair or a report. Otherwise its line stays open until somebody is chosen. */
   readonly personal?: boolean
+  /** Somebody who is not on the list yet can take it over. The noun then needs `enlist`. */
+  readonly takesNew?: boolean
   /** JSON that the way back needs beyond the two people. */
   readonly memo?: unknown
 }
@@ -52,6 +67,8 @@ type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> &
     readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
     /** Writes one passing with its audit row. False: `from` does not hold the role, so it stays as it is. */
     readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
+    /** Puts a successor of this name on the list. */
+    readonly enlist?: (writing: Writing, name: string) => Promise<Outcome<Named>>
     /** The noun whose own facts tell this role. The notice of the change then only records it. */
     readonly toldBy?: (key: string) => string | undefined
     /** The meetings as they will be, for roles that are part of them. */
@@ -103,6 +120,13 @@ export function successorOf(
   return among(wanted) ?? among(absence?.substitute?.id) ?? proposed ?? null
 }
 
+/** The same, or else the new name that the user has typed. It has the id "" until the answer is applied. */
+export function successorOrNew(change: Change, role: Role): Named | null {
+  const wanted = change.chosen(role.key)
+  const name = role.takesNew && wanted?.startsWith(NEW_NAME) ? wanted.slice(NEW_NAME.length).trim() : ""
+  return name === "" ? successorOf(change, role) : { id: "", name: name.slice(0, NAME_LIMIT) }
+}
+
 /** The line and the notices of a role that changes hands. */
 function saidOf(
   { key, name, meetingId }: Pick<Role, "key" | "name" | "meetingId">,
@@ -117,7 +141,7 @@ function saidOf(
     line: { key, words: words(from ? (to ? "passes" : "vacated") : "returns") },
     told: [
       ...(from ? [{ id: from.id, words: words("lost"), about: key, meetingId, was: "holder", is: "" }] : []),
-      ...(to ? [{ id: to.id, words: words("gained"), about: key, meetingId, was: "", is: "holder" }] : []),
+      ...(to?.id ? [{ id: to.id, words: words("gained"), about: key, meetingId, was: "", is: "holder" }] : []),
     ],
   }
 }
@@ -129,17 +153,16 @@ const leftToNoun = ({ toldBy }: Roles, lines: readonly Told[]): Told[] =>
     return part ? { ...line, part, about: `role ${line.about}` } : line
   })
 
-function choiceOf({ name, successors, empty }: Role, to: Participant | null): AnswerLine["choice"] {
-  const people = [...new Set([...(to ? [to] : []), ...successors])].map(
-    ({ id, name: own, unit, post, groupShortName }) => ({
-      id,
-      name: own,
-      unit: unit || groupShortName,
-      post,
-    }),
-  )
+function choiceOf({ name, successors, empty, takesNew }: Role, to: Named | null): AnswerLine["choice"] {
+  const people = preferring(successors, [to?.id]).map(({ id, name: own, unit, post, groupShortName }) => ({
+    id,
+    name: own,
+    unit: unit || groupShortName,
+    post,
+  }))
   const nobody = { value: "", label: say((t) => t(empty ? "role.nobody" : "role.later")) }
-  const choice = { label: name, value: to?.id ?? "" }
+  const choice = { label: name, value: to ? to.id || NEW_NAME + to.name : "" }
+  if (takesNew) return { ...choice, options: [nobody], people: withSearchKeys(people), takesNew }
   if (people.length > LISTED) return { ...choice, options: [nobody], people: withSearchKeys(people) }
   const options = people.map(({ id, name: own, unit, post }) => ({
     value: id,
@@ -150,7 +173,7 @@ function choiceOf({ name, successors, empty }: Role, to: Participant | null): An
 
 function proposalOf(change: Change, from: Named, role: Role) {
   const { key, name, empty, memo } = role
-  const to = successorOf(change, role)
+  const to = successorOrNew(change, role)
   const choice = choiceOf(role, to)
   if (!to && !empty) {
     const words = say((t, locale) => t("role.open", { role: textIn(name, locale), from: from.name }))
@@ -227,7 +250,7 @@ export const passingRoles = (roles: Roles): Responder => ({
   ...pick(roles, ["title", "page", "beforeSeats", "holders"]),
   passesRoles: true,
   async answer(change, tx) {
-    const { held, pass, recast } = roles
+    const { held, pass, recast, enlist } = roles
     const absence = change.absence ?? leavingGroup(change)
     if (!absence) return renamingAnswer(roles, change, tx)
     const proposals = (await held(absence, change, tx)).map((role) => proposalOf(change, named(absence.person), role))
@@ -238,14 +261,22 @@ export const passingRoles = (roles: Roles): Responder => ({
         roles,
         proposals.flatMap(({ told }) => told),
       ),
-      affectedIds: passings.flatMap(({ from, to }) => (to ? [from.id, to.id] : [from.id])),
-      recast: recast?.(change, passings),
+      affectedIds: passings.flatMap(({ from, to }) => (to?.id ? [from.id, to.id] : [from.id])),
+      recast: recast?.(
+        change,
+        passings.map((passing) => (passing.to?.id ? passing : { ...passing, to: null })),
+      ),
       async apply(applying) {
+        const done: Passing[] = []
         for (const passing of passings) {
-          const passed = await pass(applying, passing)
+          const to = passing.to?.id === "" && enlist ? await enlist(applying, passing.to.name) : accept(passing.to)
+          if (!to.ok) return to
+          const complete = { ...passing, to: to.value }
+          const passed = await pass(applying, complete)
           if (!passed.ok) return passed
+          done.push(complete)
         }
-        return accept(keptPassings.parse(passings))
+        return accept(keptPassings.parse(done))
       },
     }
   },

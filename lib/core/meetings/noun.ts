@@ -17,6 +17,7 @@ export const meetings = {
   },
   changes: [
     { kinds: [...AWAY, "renamed"], tables: "MeetingScope", answeredBy: ["roles"] },
+    { kinds: AWAY, answeredBy: ["speakerless"] },
     { kinds: ["added"], tables: "MeetingScope", answeredBy: ["groups"] },
     { kinds: ["moved", "relocated"], answeredBy: ["unlistedSpeakers"] },
     { kinds: ["moved"], answeredBy: ["remarks"] },

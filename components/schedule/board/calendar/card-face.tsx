@@ -12,16 +12,24 @@ export const cardColours = ({ fill, edge }: TrackColour = NO_TRACK): CSSProperti
 /** Up to this length, in minutes, a card's details follow its title on the same line. */
 const SHORT = 30
 
-type Props = { title: ReactNode; minutes: number; time: string; details: readonly string[]; places?: string }
+type Props = {
+  title: ReactNode
+  minutes: number
+  time: string
+  details: readonly string[]
+  places?: string
+  warning?: string
+}
 
 /** The text of a card. The title is never shortened. */
-export function CardFace({ title, minutes, time, details, places }: Props): ReactNode {
+export function CardFace({ title, minutes, time, details, places, warning }: Props): ReactNode {
   const isShort = minutes <= SHORT
   return (
     <span className="block break-words">
       <span data-title className={`font-semibold text-base leading-tight ${isShort ? "mr-1" : "block"}`}>
         {title}
       </span>{" "}
+      {warning ? <span className={`font-semibold ${isShort ? "" : "block"}`}>▲ {warning} </span> : null}
       <span className={`text-ink-2 ${isShort ? "" : "line-clamp-4"}`}>
         <span className="inline-block">{time}</span>
         {details.filter(Boolean).map((detail) => ` · ${detail}`)}

@@ -62,12 +62,13 @@ export function SessionCard({ scene, meeting, isBand, marks, words, place }: Pro
           words.billing(meeting),
         ]}
         places={audience}
+        warning={marks.vacancy}
       />
       {/* What sight takes from the column, the colour and the outline. */}
       <span className="sr-only">
         {t("block", {
           room: [words.rooms(meeting), meeting.track].filter(Boolean).join(t("fit.comma")),
-          findings: marks.findings.map(scene.words.finding).join(t("fit.semicolon")) || t("clean"),
+          findings: marks.findings.map(scene.words.finding).join(t("fit.semicolon")) || marks.vacancy || t("clean"),
         })}
       </span>
       {isEditable ? (

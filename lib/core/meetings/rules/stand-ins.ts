@@ -33,3 +33,6 @@ export function handedOn(
   const renamed = withName(text, from.name, to.name, people)
   return postOf(from.id) === "" ? renamed : renamed.replace(postOf(from.id), () => postOf(to.id)).trim()
 }
+
+/** What a late change keeps of the sessions that it has cancelled for want of a speaker: their ids. */
+export const keptCancellations = z.array(z.string()).catch([])

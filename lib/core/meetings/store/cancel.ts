@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
 import type { TermRefusal } from "@/lib/core/events/rules/terms"
 import { checkEventTerm } from "@/lib/core/events/store/check-term"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
@@ -43,3 +44,20 @@ export const cancelMeeting = (actor: Actor, input: CancelMeeting, now: Date) => 
 
 /** Restores a cancelled meeting. Refuses `room_taken` when its room is no longer free. */
 export const restoreMeeting = (actor: Actor, input: CancelMeeting) => setCancelled(actor, input, null)
+
+/** Cancels or restores these meetings, whatever their revision. */
+export async function changeMeetings(
+  { tx, actor, event, now }: Writing,
+  meetingIds: readonly string[],
+  change: typeof cancelMeeting,
+): Promise<Outcome<unknown>> {
+  const meetings = await tx.meeting.findMany({
+    where: { id: { in: [...meetingIds] } },
+    select: { id: true, revision: true },
+  })
+  for (const { id, revision } of meetings) {
+    const changed = await change(actor, { eventId: event.id, meetingId: id, revision }, now)
+    if (!changed.ok) return changed
+  }
+  return accept(null)
+}

@@ -1,11 +1,13 @@
-import type { Absence, Change, OnChange, Responder } from "@/lib/core/contracts/change"
-import { type Passing, passingRoles, type Role } from "@/lib/core/contracts/roles"
+import type { Absence, AnswerLine, Change, OnChange, Responder } from "@/lib/core/contracts/change"
+import { type Passing, passingRoles, type Role, successorOrNew } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { eventTraits } from "@/lib/core/events/rules/assembly"
-import { isSmallMeeting } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
+import { findFreePeople } from "../rules/free-people"
 import {
   holdsRole,
   mentions,
@@ -20,19 +22,27 @@ import { fixedTimesIn } from "../rules/note-times"
 import { isOpenSession } from "../rules/open-session"
 import { resolveScope } from "../rules/resolve"
 import { indexRoster } from "../rules/roster-index"
-import { placeOfRole } from "../rules/stand-ins"
+import { hasSpeaker } from "../rules/session-people"
+import { keptCancellations, placeOfRole } from "../rules/stand-ins"
 import type { MeetingPlan } from "../schema"
+import { cancelMeeting, changeMeetings, restoreMeeting } from "./cancel"
 import { joinGroups } from "./join-groups"
-import { standInAt } from "./stand-in"
+import { enlistSpeaker, standInAt } from "./stand-in"
 import { unlistedSpeakers } from "./unlisted-speakers"
 
 const say = wordsOf("meetings")
 
-/** Successors come to the meeting anyway, or may come. First for the chair are those who share it, for a speaker colleagues of the same unit. */
+const isConference = (event: EventHead): boolean => eventTraits(event).hasOpenSessions && !isSmallMeeting(event)
+
+const missedMeetings = (absence: Absence, { before, now }: Change): MeetingPlan[] =>
+  before.meetings
+    .filter(({ closed, cancelled, to }) => !closed && !cancelled && (to ?? Infinity) > toMinutes(now))
+    .filter((meeting) => absence.covers(meeting))
+
+/** Successors come to the meeting anyway, or at a conference are free then. First for the chair are those who share it, for a speaker colleagues of the same unit. */
 function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event, after }: Change): Role {
   const people = after.participants
-  const traits = eventTraits(event)
-  const isOpen = isOpenSession(meeting, traits)
+  const isOpen = isOpenSession(meeting, eventTraits(event)) && !isConference(event)
   const { person, substitute } = absence
   const chairs = resolveScope(meeting.scopes, people, ["CHAIR"])
   const there = resolveScope(meeting.scopes, people, ["ATTEND", "CHAIR"])
@@ -40,10 +50,11 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
   const moderates = meeting.scopes.some(
     (item) => item.role === role && item.moderator && item.participationId === person.id,
   )
-  const free = absence
-    .others(meeting)
-    .filter((other) => isOpen || other === substitute || there.has(other.id))
-    .filter(({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)))
+  const coming = absence.others(meeting).filter((other) => isOpen || other === substitute || there.has(other.id))
+  const elsewhere = isConference(event) ? findFreePeople(meeting, after).filter(({ id }) => id !== person.id) : []
+  const free = [...new Set([...coming, ...elsewhere])].filter(
+    ({ id }) => !named.includes(id) && (role === "CHAIR" || !chairs.has(id)),
+  )
   const near = free.filter(({ id, unit }) => (role === "CHAIR" ? chairs.has(id) : unit !== "" && unit === person.unit))
   const items = meeting.agenda.filter(({ speaker }) => mentions(speaker, person.name, people)).map(({ title }) => title)
   return {
@@ -56,7 +67,8 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, { event
     successors: [...new Set([...near, ...free])],
     personal: true,
     // A session of a conference can go ahead without one of its speakers.
-    empty: traits.hasOpenSessions && !isSmallMeeting(event) ? "allowed" : undefined,
+    empty: isConference(event) ? "allowed" : undefined,
+    takesNew: isConference(event) && role === "SPEAK",
     memo: {
       inScope: named.includes(person.id),
       texts: textsOfRole(meeting, role),
@@ -108,18 +120,14 @@ const roles = passingRoles({
     ]
   },
   held: async (absence, change) =>
-    change.before.meetings
-      .filter((meeting) => !meeting.closed)
-      .filter(
-        (meeting) => !meeting.cancelled && (meeting.to ?? Infinity) > toMinutes(change.now) && absence.covers(meeting),
-      )
-      .flatMap((meeting) =>
-        NAMED_ROLES.filter(
-          (role) =>
-            holdsRole(meeting, role, absence.person, change.before.participants) ||
-            (role === "CHAIR" && leavesNoChair(meeting, change)),
-        ).map((role) => roleAt(meeting, role, absence, change)),
-      ),
+    missedMeetings(absence, change).flatMap((meeting) =>
+      NAMED_ROLES.filter(
+        (role) =>
+          holdsRole(meeting, role, absence.person, change.before.participants) ||
+          (role === "CHAIR" && leavesNoChair(meeting, change)),
+      ).map((role) => roleAt(meeting, role, absence, change)),
+    ),
+  enlist: enlistSpeaker,
   recast: ({ after }, passings) =>
     after.meetings.flatMap((meeting) => {
       const own = passings.filter(({ key }) => placeOfRole(key).meetingId === meeting.id)
@@ -130,6 +138,59 @@ const roles = passingRoles({
   pass: (writing, passing) =>
     standInAt(writing, placeOfRole(passing.key).meetingId, placeOfRole(passing.key).role, passing),
 })
+
+/** The sessions of a conference that the absence leaves without a speaker. */
+function findSpeakerless(change: Change): MeetingPlan[] {
+  const { absence, event, before } = change
+  if (!absence || !isConference(event)) return []
+  return missedMeetings(absence, change)
+    .filter((meeting) => holdsRole(meeting, "SPEAK", absence.person, before.participants))
+    .filter((meeting) => {
+      const role = roleAt(meeting, "SPEAK", absence, change)
+      const vacating = { key: role.key, from: absence.person, to: null, back: false, memo: undefined }
+      return !successorOrNew(change, role) && !hasSpeaker(withPassing(meeting, vacating, before.participants))
+    })
+}
+
+const CANCEL = "cancel"
+
+/** Asks whether such a session stays on. */
+const speakerless: Responder = {
+  title: () => say((t) => t("onChange.title")),
+  page: "schedule",
+  beforeSeats: true,
+  async answer(change) {
+    const sessions = findSpeakerless(change).map(({ id, title }) => ({ id, title, key: `speakerless ${id}` }))
+    const cancelled = sessions.filter(({ key }) => change.chosen(key) === CANCEL)
+    const options = [
+      { value: "", label: say((t) => t("onChange.keep")) },
+      { value: CANCEL, label: say((t) => t("onChange.cancel")) },
+    ]
+    const lines = sessions.map((session): AnswerLine => {
+      const { key, title } = session
+      const isOff = cancelled.includes(session)
+      return {
+        key,
+        words: say((t) => t(isOff ? "onChange.cancelled" : "onChange.speakerless", { title })),
+        tone: isOff ? undefined : "warning",
+        choice: { label: say((t) => t("onChange.keepOrCancel", { title })), value: isOff ? CANCEL : "", options },
+      }
+    })
+    const ids = cancelled.map(({ id }) => id)
+    if (ids.length === 0) return { lines }
+    return {
+      lines,
+      async apply(writing) {
+        const changed = await changeMeetings(writing, ids, cancelMeeting)
+        return changed.ok ? accept(ids) : changed
+      },
+    }
+  },
+  async undo(undoing, kept) {
+    const restored = await changeMeetings(undoing, keptCancellations.parse(kept), restoreMeeting)
+    return restored.ok ? accept({ lines: [] }) : restored
+  },
+}
 
 /** Points out the times in the remarks of a meeting that starts at another time. */
 const remarks: Responder = {
@@ -149,4 +210,4 @@ const remarks: Responder = {
   }),
 }
 
-export const onChange = { roles, groups: joinGroups, unlistedSpeakers, remarks } satisfies OnChange
+export const onChange = { roles, speakerless, groups: joinGroups, unlistedSpeakers, remarks } satisfies OnChange

@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import type { Writing } from "@/lib/core/contracts/change"
+import type { Named, Writing } from "@/lib/core/contracts/change"
 import type { Passing } from "@/lib/core/contracts/roles"
+import { addSpeakers, findSpeaker } from "@/lib/core/people/store/speakers"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { writtenMeeting } from "../queries/plan"
@@ -82,4 +83,18 @@ export async function standInAt(
     ...summaryChanges(await opened.value.summary(before), await opened.value.summary(after)),
   })
   return accept(true)
+}
+
+/** Lists a new speaker. A name that is typed for several sessions is one person. */
+export async function enlistSpeaker({ tx, actor, event }: Writing, name: string): Promise<Outcome<Named>> {
+  const opened = await openMeetings(tx, actor, event.id)
+  if (!opened.ok) return opened
+  const known = await findSpeaker(tx, event.id, name)
+  if (known) {
+    const { id } = await tx.participation.findFirstOrThrow({ where: { eventId: event.id, personId: known.id } })
+    return accept({ id, name: known.name })
+  }
+  const [id = ""] = await addSpeakers(tx, actor, event, [{ name, unit: "" }])
+  opened.value.wrotePeople()
+  return accept({ id, name })
 }

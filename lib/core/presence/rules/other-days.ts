@@ -1,5 +1,5 @@
 import type { Zone } from "@/lib/kernel/zoned"
-import { countsAt, type Presence, type Said } from "./at-meeting"
+import { countsAt, type Presence, presenceIndex, type Said } from "./at-meeting"
 import { exclusionOf } from "./dated"
 import { leaveSpan, type Occasion } from "./scope"
 
@@ -28,3 +28,7 @@ export function comesOnOtherDays(presence: Presence, id: string, occasion: Occas
   const exclusions = presence.get(id)?.filter((entry) => entry.exclusion && countsAt(entry, occasion)) ?? []
   return exclusions.length > 0 && exclusions.every(({ isOtherDay }) => isOtherDay)
 }
+
+/** As if everybody came on all days. */
+export const withoutOtherDays = (presence: Presence): Presence =>
+  presenceIndex([...presence.values()].flat().filter(({ isOtherDay }) => !isOtherDay))

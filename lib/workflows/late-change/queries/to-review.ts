@@ -4,21 +4,22 @@ import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { headingOf, leaveIdOf } from "../rules/record"
+import { listAbsentSpeakers } from "./absent-speakers"
 import { loadUnarranged } from "./unpublished"
 
-/** The late changes of an event that nobody has reviewed yet. An absent person who still has a seat is listed for that. */
-export async function changesToReview(
-  event: CurrentEvent,
-  { actor, now, locale }: WaitingInput,
-): Promise<WaitingItem[]> {
+/** The late changes of an event that nobody has reviewed yet. An absent person who still has a seat or a session is listed for that. */
+export async function changesToReview(event: CurrentEvent, input: WaitingInput): Promise<WaitingItem[]> {
+  const { actor, now, locale } = input
   const eventId = event.id
   const t = wordsFor(locale, "lateChange")
-  const items: WaitingItem[] = []
+  const speakers = await listAbsentSpeakers(event, input)
+  const items = [...speakers]
   const changes = await loadUnarranged(db(), eventId)
   const access = changes.length > 0 ? await eventFor(actor, eventId) : null
   if (!access) return items
   for (const { id, record } of changes) {
     const { subject, meetings } = record
+    if (leaveIdOf(record) && speakers.some((item) => item.id === subject.id)) continue
     const coming = { id: { in: meetings.map(({ meetingId }) => meetingId) }, startsAt: { gt: now } }
     const where = { participationId: subject.id, plan: { meeting: coming } }
     if (leaveIdOf(record) && (await db().seatAssignment.count({ where })) > 0) continue

@@ -1,6 +1,6 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { writeEventDetails } from "@/lib/core/events/store/update"
-import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
+import { cancelMeeting, changeMeetings, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { daysWords } from "@/lib/workflows/publishing/queries/event-days"
@@ -9,22 +9,6 @@ import type { Answered, ChangeRecord } from "../schema/record"
 
 const writeLastDay = ({ tx, actor, event }: Writing, endsOn: string): Promise<Outcome<unknown>> =>
   writeEventDetails(tx, actor, event.id, { ...pick(event, ["title", "shortTitle", "startsOn", "zone"]), endsOn })
-
-async function changeMeetings(
-  { tx, actor, event, now }: Writing,
-  meetingIds: string[],
-  change: typeof cancelMeeting,
-): Promise<Outcome<unknown>> {
-  const meetings = await tx.meeting.findMany({
-    where: { id: { in: meetingIds } },
-    select: { id: true, revision: true },
-  })
-  for (const { id, revision } of meetings) {
-    const changed = await change(actor, { eventId: event.id, meetingId: id, revision }, now)
-    if (!changed.ok) return changed
-  }
-  return accept(null)
-}
 
 /** Gives the event its new last day, and cancels the meetings that go with that. */
 export async function writeDays(writing: Writing, days: ChangeRecord["days"]): Promise<Outcome<unknown>> {

@@ -1,3 +1,4 @@
+import { keptCancellations } from "@/lib/core/meetings/rules/stand-ins"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { subjectsOf } from "@/lib/workflows/late-change/rules/record"
 import { chairsOrSpeaks } from "@/lib/workflows/late-change/rules/sits-or-speaks"
@@ -43,11 +44,15 @@ function recastBy({ was }: PlanPair, { what, subject, recastIds, toArrange }: Ch
 }
 
 function tieOfRecord(pair: PlanPair, id: string, record: ChangeRecord): Tie {
-  const { places, days, halls, ranks } = record
+  const { places, days, halls, ranks, answers } = record
+  const cancelledIds = [
+    ...(days?.cancelledIds ?? []),
+    ...keptCancellations.parse(answers.find(({ by }) => by === "meetings.speakerless")?.kept),
+  ]
   const subjects = subjectsOf(record)
   return [
     keyOf("record", id),
-    ...[...places.map(({ meetingId }) => meetingId), ...(days?.cancelledIds ?? [])].map((own) => keyOf("place", own)),
+    ...[...places.map(({ meetingId }) => meetingId), ...cancelledIds].map((own) => keyOf("place", own)),
     ...recastBy(pair, record).map((meetingId) => keyOf("roles", meetingId)),
     ...halls.map(({ meetingId }) => keyOf("seats", meetingId)),
     ...[...subjects, ...ranks.map(({ participationId }) => participationId)].map((who) => keyOf("person", who)),

@@ -2,6 +2,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { readPlan } from "@/lib/core/meetings/queries/known-plan"
+import { namedIds } from "@/lib/core/meetings/rules/link-people"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { actorId } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
@@ -32,6 +33,8 @@ export type Prepared = {
   readonly blockers: readonly JudgedFinding[]
   /** The titles of the meetings whose new seats cannot go out without the edits of their charts that are held back. */
   readonly tangled: readonly string[]
+  /** The ids of the persons whom the decisions have put on the list. They differ in each preview. */
+  readonly enlistedIds: readonly string[]
   /** Identifies the draft, the changes and the decisions. */
   readonly mark: string
 }
@@ -46,7 +49,7 @@ async function prepareFirst(writing: Writing): Promise<Outcome<Prepared>> {
   const { draftRevision } = event
   const proposal = { snapshot, draftRevision, lateChangeIds: await unpublishedChanges(tx, event.id) }
   const blockers = await loadBlockers(writing, event)
-  return accept({ event, proposal, followUps: [], blockers, tangled: [], mark: String(draftRevision) })
+  return accept({ event, proposal, followUps: [], blockers, tangled: [], enlistedIds: [], mark: String(draftRevision) })
 }
 
 /**
@@ -68,8 +71,11 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
   if (!followed.ok) return followed
   const { followUps, marks, hasWritten } = followed.value
   const event = (hasWritten && (await eventFor(actor, writing.event.id, tx))?.event) || writing.event
-  const hasSameRoster = parts.every(({ kind }) => kind !== "person")
-  const read = { ...(await readPlan(event, tx)), ...(hasSameRoster && pending.read && { roster: pending.read.roster }) }
+  const plan = await readPlan(event, tx)
+  const newIds = plan.meetings.flatMap(namedIds).filter((id) => !pending.pair.people.is.has(id))
+  const hasSameRoster = newIds.length === 0 && parts.every(({ kind }) => kind !== "person")
+  const read = { ...plan, ...(hasSameRoster && pending.read && { roster: pending.read.roster }) }
+  const enlisted = newIds.length > 0 ? (await read.roster()).participants.filter(({ id }) => newIds.includes(id)) : []
   const draft = hasWritten ? planFormat.freeze(await draftPlan(tx, event, read, pending.presence)) : null
   const whole = draft ? new PlanPair(published.snapshot, draft) : pending.pair
   const lateChangeIds = (await unpublishedChanges(tx, event.id)).filter((id) => !heldKeys.has(keyOf("record", id)))
@@ -84,7 +90,7 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
   const records = pending.records.filter(({ id }) => lateChangeIds.includes(id))
   const authorIds = records.flatMap((change) => change.authorIds)
   const isAllLate = parts.length > 0 && pending.changes.every((change) => heldKeys.has(change.key) || isLate(change))
-  const isReported = isAllLate && records.length > 0
+  const isReported = isAllLate && (records.length > 0 || parts.some(({ kind }) => kind === "return"))
   const proposal = {
     snapshot,
     lateChangeIds,
@@ -110,6 +116,7 @@ export async function prepareVersion(writing: Writing, choices: ReviewChoices): 
     proposal,
     followUps,
     tangled,
+    enlistedIds: enlisted.map(({ personId }) => personId),
     blockers: blockersOf(blockers, meetingIds, heldKeys),
     mark: fingerprint(JSON.stringify([writing.event.draftRevision, published.number, keys, marks])),
   })

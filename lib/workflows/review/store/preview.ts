@@ -27,7 +27,8 @@ async function findVersion(writing: Writing, input: PreviewInput): Promise<Outco
   const { tx, actor, event, now } = writing
   const where = { eventId: event.id, status: { in: ["PROPOSED" as const, "CHECKED" as const] } }
   const open = input.ofSubmitted && (await tx.planVersion.findFirst({ where, select: { id: true } }))
-  if (open) return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], mark: "" })
+  if (open)
+    return accept({ event, versionId: open.id, followUps: [], blockers: [], tangled: [], enlistedIds: [], mark: "" })
   const prepared = await prepareVersion(writing, input)
   if (!prepared.ok) return prepared
   const { proposal, ...trial } = prepared.value
@@ -47,13 +48,13 @@ export async function tryVersion(
   const keys = collectMessageKeys(tx)
   const found = await findVersion(writing, input)
   if (!found.ok) return found
-  const { event, versionId, followUps, blockers, tangled, mark } = found.value
+  const { event, versionId, followUps, blockers, tangled } = found.value
   if (versionId) {
     await publish(tx, actor, event, versionId, now, input.answerBy)
     await settleEntries(tx, event, now)
   }
   return accept({
-    shown: shownOf(mark, addressees),
+    shown: shownOf(found.value, addressees),
     followUps,
     consequences: merged(consequences),
     blockers: [

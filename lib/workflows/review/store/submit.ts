@@ -17,8 +17,13 @@ import { type PublishNowInput, type Reviewed, reviewChoices } from "../schema"
 import { type Prepared, prepareVersion } from "./prepare"
 
 /** What a preview has shown: the changes with their decisions, and who is told. */
-export const shownOf = (mark: string, { sent, toCall }: Addressees): string =>
-  `${mark} ${fingerprint([...sent.keys(), ...toCall.keys()].sort().join())}`
+export const shownOf = (
+  { mark, enlistedIds }: Pick<Prepared, "mark" | "enlistedIds">,
+  { sent, toCall }: Addressees,
+): string => {
+  const ids = [...sent.keys(), ...toCall.keys()].filter((id) => !enlistedIds.includes(id))
+  return `${mark} ${fingerprint(ids.sort().join())}`
+}
 
 /** Refuses a version with open problems, and one that is not what its review showed. */
 async function prepareReviewed(writing: Writing, review: Reviewed | undefined): Promise<Outcome<Prepared>> {
@@ -82,9 +87,11 @@ export const publishDraft = (actor: Actor, input: PublishNowInput, now: Date): P
     const addressees = collectAddressees(tx)
     const prepared = await prepareReviewed({ tx, actor, event, now }, review)
     if (!prepared.ok) return prepared
-    const { proposal, mark } = prepared.value
+    const { proposal } = prepared.value
     const about = isAhead ? { note: ahead, urgent: true } : { note: "" }
     const { versionId } = await writeProposal(tx, actor, prepared.value.event, { ...proposal, ...about }, now)
     const published = await publish(tx, actor, prepared.value.event, versionId, now, answerBy)
-    return review && review.shown !== shownOf(mark, addressees) ? refuse({ code: "draft_changed" }) : accept(published)
+    return review && review.shown !== shownOf(prepared.value, addressees)
+      ? refuse({ code: "draft_changed" })
+      : accept(published)
   })

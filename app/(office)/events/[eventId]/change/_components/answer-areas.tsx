@@ -1,7 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
 import { SelectField } from "@/components/ui/field"
-import type { AnswerLine } from "@/lib/core/contracts/change"
+import { type AnswerLine, NEW_NAME } from "@/lib/core/contracts/change"
+import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { textIn } from "@/lib/kernel/worded"
 import { byTitle } from "@/lib/workflows/late-change/rules/by-title"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
@@ -65,9 +66,12 @@ export function Line({
           className="w-full sm:w-72"
           label={textIn(choice.label, locale)}
           from={choice.people}
-          value={[choice.value]}
+          value={[
+            choice.value.startsWith(NEW_NAME) ? { id: "", name: choice.value.slice(NEW_NAME.length) } : choice.value,
+          ]}
+          newName={choice.takesNew ? "newSuccessor" : undefined}
           empty={choice.options.map(({ label }) => textIn(label, locale)).join()}
-          onChange={([chosen]) => onChoose(chosen?.id ?? "")}
+          onChange={([chosen]) => onChoose(chosen ? chosen.id || NEW_NAME + chosen.name.slice(0, NAME_LIMIT) : "")}
         />
       ) : onChoose && choice ? (
         <SelectField
