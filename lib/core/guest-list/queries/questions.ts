@@ -1,10 +1,28 @@
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { Recent } from "@/lib/kernel/recent"
 import type { Tx } from "@/lib/platform/db"
-import type { Question, ReplyForm } from "../schema"
+import { namesSessions } from "../rules/answers"
+import type { Option, Question, ReplyForm } from "../schema"
 
 const SESSION = Prisma.sql`json_build_object(
   'id', m.id, 'title', m.title, 'kind', m.kind, 'day', to_char(m."startsAt" AT TIME ZONE e.zone, 'YYYY-MM-DD'))`
+
+/** By version. */
+const cancelledIn = new Recent<ReadonlySet<string>>(32)
+
+/** The ids of the sessions that the newest version has cancelled. */
+async function loadCancelledIds(tx: Tx, eventId: string): Promise<ReadonlySet<string>> {
+  const where = { eventId, status: "PUBLISHED" as const }
+  const version = await tx.planVersion.findFirst({ where, orderBy: { number: "desc" }, select: { id: true } })
+  if (!version) return new Set()
+  const known = cancelledIn.get(version.id)
+  if (known) return known
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT line.id FROM "PlanVersion", jsonb_to_recordset(snapshot->'meetings') AS line (id text, cancelled boolean)
+    WHERE "PlanVersion".id = ${version.id} AND line.cancelled`
+  return cancelledIn.set(version.id, new Set(rows.map(({ id }) => id)))
+}
 
 /**
  * The questions of an event in their order. Unless the organiser has chosen a session, dishes belong to the meal that people sign up
@@ -22,8 +40,15 @@ export async function loadQuestions(tx: Tx, eventId: string): Promise<Question[]
     .flatMap(({ options }) => options.flatMap(({ sessions }) => sessions))
     .filter(({ kind }) => kindRules(kind).meal === "isMeal")
   const usual = others.every(({ id }) => id === meal?.id) ? meal : null
+  const cancelledIds = questions.some(namesSessions) ? await loadCancelledIds(tx, eventId) : new Set()
+  const marked = (option: Option): Option =>
+    option.sessions.length > 0 && option.sessions.every(({ id }) => cancelledIds.has(id))
+      ? { ...option, isCancelled: true }
+      : option
   return questions.map((question) =>
-    question.kind === "MEAL" ? { ...question, servedAt: question.servedAt ?? usual } : question,
+    question.kind === "MEAL"
+      ? { ...question, servedAt: question.servedAt ?? usual }
+      : { ...question, options: question.options.map(marked) },
   )
 }
 

@@ -1,4 +1,4 @@
-import type { Answers, AnswersRefusal, Attendee, Question, Wanted } from "../schema"
+import type { Answers, AnswersRefusal, Attendee, Option, Question, Wanted } from "../schema"
 
 export const valuesOf = ({ answers }: Pick<Attendee, "answers">, questionId: string): string[] =>
   answers.flatMap((answer) => (answer.questionId === questionId ? answer.value : []))
@@ -7,6 +7,14 @@ export const areSame = (first: readonly string[], second: readonly string[]): bo
   first.length === second.length && first.every((value) => second.includes(value))
 
 export const namesSessions = ({ options }: Question): boolean => options.some(({ sessions }) => sessions.length > 0)
+
+/** The cancelled options in whose place the reply form offers another. */
+export const findReplaceable = (questions: readonly Question[]): Option[] =>
+  questions
+    .filter(
+      ({ kind, isAsked, options }) => kind === "CHOICE" && isAsked && options.some(({ isCancelled }) => !isCancelled),
+    )
+    .flatMap(({ options }) => options.filter(({ isCancelled }) => isCancelled))
 
 /** Whether somebody who comes is at the session where a question's dishes are served. */
 export function isServed(

@@ -76,7 +76,12 @@ export function cameColumn(arrivals: readonly Arrival[], { t, locale }: Words): 
 }
 
 /** "4 left", or "full, 2 waiting". Undefined without a limit. */
-export function placesText({ places }: Option, demand: Demand | undefined, t: Words["t"]): string | undefined {
+export function placesText(
+  { places, isCancelled }: Option,
+  demand: Demand | undefined,
+  t: Words["t"],
+): string | undefined {
+  if (isCancelled) return t("places.cancelled")
   if (places === null) return undefined
   const left = places - (demand?.taken ?? 0)
   return left > 0 ? t("places.left", { count: left }) : t("places.full", { waiting: demand?.waiting.length ?? 0 })
@@ -123,6 +128,9 @@ export function questionColumn(
       if (values.length === 0) return null
       const own = attendee.answers.filter(({ questionId }) => questionId === id)
       const counted = isExpected(attendee.reply) ? own.flatMap(({ value, isExcused }) => (isExcused ? [] : value)) : []
+      const cancelled = values.filter((value) =>
+        question.options.some((option) => option.id === value && option.isCancelled),
+      )
       const waiting = own.find(({ isWaiting }) => isWaiting)
       const position = (demands.get(waiting?.value ?? "")?.waiting.indexOf(waiting?.id ?? "") ?? -1) + 1
       return {
@@ -131,6 +139,12 @@ export function questionColumn(
         ...(counted.length < values.length && { filters: counted }),
         ...(own.some(({ isExcused }) => isExcused) && { note: t("places.excused") }),
         ...(position > 0 && { note: t("places.waiting", { position }) }),
+        ...(cancelled.length > 0 && {
+          note:
+            values.length > 1
+              ? t("places.cancelledChoice", { title: valuesText(question, cancelled, t) })
+              : t("places.cancelled"),
+        }),
       }
     },
   }

@@ -67,12 +67,13 @@ export const totalOfQuestion = (question: Question, demands: ReadonlyMap<string,
   title: question.label,
   lines: question.options
     .filter(({ label }) => question.kind !== "YES_NO" || label !== NO)
-    .map(({ id, places }) => ({
-      label: valueText(question, id, t),
+    .map(({ id, places, isCancelled }) => ({
+      label: isCancelled
+        ? t("places.cancelledChoice", { title: valueText(question, id, t) })
+        : valueText(question, id, t),
       only: `${question.id}:${id}`,
       count: demands.get(id)?.taken ?? 0,
-      places,
-      waiting: demands.get(id)?.waiting.length,
+      ...(!isCancelled && { places, waiting: demands.get(id)?.waiting.length }),
     })),
 })
 

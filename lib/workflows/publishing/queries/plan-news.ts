@@ -1,4 +1,7 @@
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { loadQuestions, loadReplyForm } from "@/lib/core/guest-list/queries/questions"
+import { findReplaceable } from "@/lib/core/guest-list/rules/answers"
+import { takesAnswers } from "@/lib/core/guest-list/rules/form"
 import type { MailWords } from "@/lib/core/notices/rules/compose"
 import { FIRST_ROLES, factId, INVITATION, PLAN_PART } from "@/lib/core/notices/schema/heard"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -17,6 +20,7 @@ import {
   changeSentences,
   type FactChange,
   findNewTableSeat,
+  hasLostChoice,
   hasOwnWording,
 } from "../rules/change-sentences"
 import { expectedAt, isBeyondOpening, type NoticeOccasion, occasionsOf } from "../rules/meeting-notice"
@@ -86,8 +90,18 @@ async function loadChanges(
   return found
 }
 
+/** The cancelled sessions in whose place people can still choose another. */
+async function loadReplaceableIds({ tx, event, plan, now }: PublishedReading): Promise<Set<string>> {
+  const isAnyOff = plan.meetings.some(({ cancelled, live }) => cancelled && live?.optionIds.length)
+  if (!isAnyOff || !takesAnswers(await loadReplyForm(tx, event.id), event, now)) return new Set()
+  const options = findReplaceable(await loadQuestions(tx, event.id))
+  return new Set(options.flatMap(({ sessions }) => sessions.map(({ id }) => id)))
+}
+
 /** Thousands are told the same, so each sentence is worded once. */
-function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, locale: Locale) => NewsLine {
+function lineWriter(
+  replaceableIds: ReadonlySet<string>,
+): (key: string, version: HeardVersion, fact: FactChange, locale: Locale) => NewsLine {
   const wording = perLanguage((locale) => ({
     locale,
     t: wordsFor(locale, "notices"),
@@ -98,7 +112,9 @@ function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, lo
     const { participationId, changes, after } = fact
     const meeting = key === INVITATION ? after.meetings[0] : after.meetings.find(({ id }) => key.endsWith(id))
     const isPersonal = hasOwnWording(meeting, participationId) || findNewTableSeat(fact) !== undefined
+    const choosesAgain = hasLostChoice(fact, meeting?.id ?? "") && replaceableIds.has(meeting?.id ?? "")
     const same = JSON.stringify([
+      choosesAgain,
       locale,
       version,
       changes,
@@ -108,7 +124,7 @@ function lineWriter(): (key: string, version: HeardVersion, fact: FactChange, lo
     const line = known.get(same) ?? {
       factId: factId({ part: PLAN_PART, key }),
       headline: changeHeadline(fact, wording(locale).t),
-      ...changeSentences(fact, wording(locale)),
+      ...changeSentences(fact, wording(locale), choosesAgain),
     }
     known.set(same, line)
     return line
@@ -209,7 +225,7 @@ export async function loadPlanNews(
   if (beliefs.size === 0) return new Map()
   const changed = await loadChanges(reading, beliefs, step)
   const openings = await loadOpenings(reading, beliefs, changed)
-  const write = lineWriter()
+  const write = lineWriter(await loadReplaceableIds(reading))
   const ofDays = daysLines(reading, changed)
   const daysOf = (versions: readonly HeardVersion[] = []): PlanNews["lines"] => {
     const line = versions.map((version) => ofDays.get(version)).find(Boolean)

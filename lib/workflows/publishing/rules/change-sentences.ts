@@ -70,6 +70,11 @@ export const hasOwnWording = (meeting: SnapshotMeeting | undefined, id: string):
   meeting !== undefined &&
   (roleIn(meeting, id) !== "ATTEND" || (meeting.calls ?? []).some(({ participationId }) => participationId === id))
 
+/** Whether this meeting is cancelled, and the person had signed up for it. */
+export const hasLostChoice = ({ participationId, changes, before }: FactChange, meetingId: string): boolean =>
+  changes.some(({ code }) => code === "meeting_cancelled") &&
+  before.meetings.some(({ id, live }) => id === meetingId && live?.signedUp.includes(participationId))
+
 /** The person's seat at a table, in a meeting that is new to them. */
 export function findNewTableSeat({ participationId, changes, after }: FactChange): SeatLabel | undefined {
   const added = changes.find((change) => change.code === "meeting_added")
@@ -88,7 +93,7 @@ const OF_MEETING = [
 ]
 
 /** Words the changes of one fact as a clerk would write them. */
-export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLine, "factId"> {
+export function changeSentences(fact: FactChange, wording: Wording, choosesAgain = false): Omit<NewsLine, "factId"> {
   const { participationId: id, changes, before, after } = fact
   const { locale, t } = wording
   const { zone } = after.event
@@ -162,6 +167,7 @@ export function changeSentences(fact: FactChange, wording: Wording): Omit<NewsLi
     }
   }
   const rest = changes.map(sentenceOf).filter(Boolean)
+  if (choosesAgain) rest.push(t("changes.chooseAgain"))
   const seat = findNewTableSeat(fact)
   if (seat) rest.push(sentenceOf({ code: "seat_given", meetingId, title: is.title, seat }))
   // The address comes last, so that no punctuation follows it.

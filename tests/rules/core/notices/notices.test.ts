@@ -67,7 +67,7 @@ it("writes a mail with the changes, the link and the deadline; nothing slips int
     "李龚：",
     "请看改动。",
     "· 座位 3排5座 → 4排2座",
-    `您的日程和座位：${ownPageMark("p1")}`,
+    `您的日程：${ownPageMark("p1")}`,
     "请于 2027-01-11 18:00 前打开上述页面提交回执。",
     "云溪县人大常委会办公室",
   ])
@@ -77,7 +77,7 @@ it.each([
   ["follow-up", "县人大办", "有新情况。", ["查看并反馈督办事项：{@p1}", "县人大办"]],
   ["cars", "", "已派车。", ["您的用车安排：{@p1}"]],
   ["incident", "县人大办", "停电。", ["您的个人页面：{@p1}", "县人大办"]],
-  ["notice", "县人大办", "请到会。\n县人大办", ["您的日程和座位：{@p1}"]],
+  ["notice", "县人大办", "请到会。\n县人大办", ["您的日程：{@p1}"]],
 ])("names the link of a mail about %s by its subject, and has the office sign once", (kind, office, body, ending) => {
   const head = { eventId: "e", eventTitle: "督办", to: "", name: "李龚", title: "提醒", lines: [], pageOf: "p1" }
   const input = { ...head, kind, office, body, answerBy: null, wantsAnswer: false }

@@ -55,13 +55,13 @@ it("without a standing link, a link renewed before the mail leaves is sent; with
   accepted(await revokeLink(session.organiser, session.eventId, session.people.张三 ?? ""))
   const { ligong, zhangsan } = await sent()
   expect(addressIn(ligong)).toBe(fresh)
-  expect(zhangsan).not.toMatch(/您的日程和座位：|\{@/)
+  expect(zhangsan).not.toMatch(/您的日程：|\{@/)
   expect(zhangsan).toContain("张三：")
 })
 
 it("addresses that earlier versions stored are replaced by the upgrade, waiting mails still arrive", async () => {
   const [link] = accepted(await linkTokensFor(session.organiser, session.eventId, [li()]))
-  const text = (path = "") => `李龚：\n\n您的日程和座位：http://10.0.0.8:3000${path}\n\n会务组`
+  const text = (path = "") => `李龚：\n\n您的日程：http://10.0.0.8:3000${path}\n\n会务组`
   const lost = createHash("sha256").update("gone").digest("base64url")
   const old = { subject: "s", eventId: session.eventId, name: "李龚" }
   await db().outboxMessage.deleteMany()
