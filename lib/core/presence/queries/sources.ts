@@ -26,6 +26,10 @@ const unusualPlaces = (tx: Tx, whose: Whose): Promise<Place[]> => tx.$queryRaw`
     WHERE ${placeIsAmong(whose)} AND e.kind <> 'office' AND NOT place."tasksOnly")
   SELECT *, CASE WHEN "absentDays" = '{}' THEN '{}' ELSE ARRAY(
     SELECT "meetingId" FROM "MeetingScope" WHERE "participationId" IN (marked.id, "ownerId")
+    UNION SELECT meal.id FROM "MeetingScope" billed JOIN "Meeting" talk ON talk.id = billed."meetingId"
+      JOIN "Meeting" meal ON meal."eventId" = talk."eventId" AND meal.kind = 'MEAL'
+        AND (meal."startsAt" AT TIME ZONE marked.zone)::date = (talk."startsAt" AT TIME ZONE marked.zone)::date
+      WHERE billed."participationId" = "ownerId" AND billed.role IN ('SPEAK', 'CHAIR') AND talk."cancelledAt" IS NULL
     UNION SELECT "meetingId" FROM "QuestionAnswer" answer JOIN "MeetingScope" USING ("optionId")
       WHERE answer."participationId" = "ownerId" AND NOT "isWaiting" ORDER BY 1) END AS "ownMeetingIds"
   FROM marked WHERE "listedFrom" IS NOT NULL OR "listedUntil" IS NOT NULL OR "mayBeBarred" OR "hasTimeAway" OR "absentDays" <> '{}'

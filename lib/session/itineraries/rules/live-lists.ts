@@ -38,16 +38,30 @@ export type LiveAnswers = Readonly<Record<"chosen" | "absent", Readonly<Record<s
 
 type People = ReadonlyMap<string, { readonly at: number; readonly isFormer: boolean }>
 
-function withOwnAnswers(meeting: SnapshotMeeting, answers: LiveAnswers, people: People, zone: string): SnapshotMeeting {
+/** Those who speak or chair on the day of a meal. They are at it, whichever days they have. */
+function speakersAtMeal({ kind, startsAt }: SnapshotMeeting, { meetings, event: { zone } }: PlanSnapshot): string[] {
+  if (kind !== "MEAL" || !startsAt) return []
+  const day = dayOf(new Date(startsAt), zone)
+  return meetings
+    .filter((other) => !other.cancelled && other.startsAt && dayOf(new Date(other.startsAt), zone) === day)
+    .flatMap(({ speak, chair, live }) => [...speak, ...chair].filter((id) => live?.named.includes(id)))
+}
+
+function withOwnAnswers(
+  meeting: SnapshotMeeting,
+  answers: LiveAnswers,
+  people: People,
+  plan: PlanSnapshot,
+): SnapshotMeeting {
   const { live, startsAt, attend, notOpenTo: wereAbsent = [], away = [] } = meeting
   if (!live) return meeting
   const were = new Set(attend)
   const isListed = (id: string): boolean => people.has(id) && (!people.get(id)?.isFormer || were.has(id))
   const chosen = new Set(live.optionIds.flatMap((id) => answers.chosen[id] ?? []).filter(isListed))
-  const named = new Set(live.named)
+  const named = new Set([...live.named, ...speakersAtMeal(meeting, plan)])
   for (const { participationId, substituteId } of away)
     for (const ids of [chosen, named]) if (substituteId && ids.has(participationId)) ids.add(substituteId)
-  const absent = new Set(startsAt ? answers.absent[dayOf(new Date(startsAt), zone)] : [])
+  const absent = new Set(startsAt ? answers.absent[dayOf(new Date(startsAt), plan.event.zone)] : [])
   const misses = (id: string): boolean => absent.has(id) && isListed(id) && !chosen.has(id) && !named.has(id)
   const earlier = new Set(live.signedUp)
   const called = new Set(meeting.open ? [] : [...attend.filter((id) => !earlier.has(id)), ...wereAbsent])
@@ -68,7 +82,7 @@ function withOwnAnswers(meeting: SnapshotMeeting, answers: LiveAnswers, people: 
 /** A published plan with today's choices and days. Whoever no longer attends a session has no seat at it. */
 export function withAnswers(plan: PlanSnapshot, answers: LiveAnswers): PlanSnapshot {
   const people: People = new Map(plan.people.map((person, at) => [person.id, { at, isFormer: hasLeftList(person) }]))
-  const meetings = plan.meetings.map((meeting) => withOwnAnswers(meeting, answers, people, plan.event.zone))
+  const meetings = plan.meetings.map((meeting) => withOwnAnswers(meeting, answers, people, plan))
   if (meetings.every((meeting, at) => meeting === plan.meetings[at])) return plan
   const seating = plan.seating.map((chart) => {
     const at = meetings.findIndex(({ id }) => id === chart.meetingId)
