@@ -55,7 +55,7 @@ export function DeskRow({ line, lines, badge, turn }: Props): ReactElement {
           ? button(t(unexpected === "DECLINED" || unexpected === "WAITING" ? "admit" : "checkIn"), [line], true)
           : null}
         {badge ? (
-          <FileLink size="sm" tone="quiet" href={badge} aria-label={`${t("badge")} · ${name}`}>
+          <FileLink size="sm" href={badge}>
             {t("badge")}
           </FileLink>
         ) : null}

@@ -4,6 +4,7 @@ import { LinkButton } from "@/components/ui/button"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { dayText } from "@/lib/core/guest-list/rules/words"
 import { deskFor } from "@/lib/day/attendance/queries/desk"
@@ -64,7 +65,7 @@ export default async function DeskPage({ params, searchParams }: Props) {
           <Callout tone="amber" title={t("notToday", { day: dayText(day, locale) })} />
         </div>
       )}
-      <DeskList {...{ eventId, day, lines }} />
+      <DeskList {...{ eventId, day, lines }} printsBadges={mayIssueLinks(actor, membership)} />
     </>
   )
 }

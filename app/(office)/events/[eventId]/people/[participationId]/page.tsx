@@ -2,14 +2,17 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { createFeedAction, revokeFeedAction } from "@/app/(office)/feeds/actions"
 import { FeedDialog } from "@/components/core/feeds/feed-dialog"
+import { paperAddress } from "@/components/session/documents/paper-address"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
+import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
+import { type Assembly, assemblyOf, hasGuestList } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
 import { loadLinkAddress } from "@/lib/core/office/queries/link-address"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -68,6 +71,11 @@ export default async function PersonPage({ params }: { params: Params }) {
               <LinkButton href={`/directory/people/${person.personId}`}>
                 {(await getTranslations("directory"))("person.open")}
               </LinkButton>
+            ) : null}
+            {access && hasGuestList(access.event) && mayIssueLinks(actor, access.membership) ? (
+              <FileLink href={paperAddress(eventId, "attendance", { paper: "badges", person: person.id })}>
+                {(await getTranslations("attendance.desk"))("badge")}
+              </FileLink>
             ) : null}
             {feeds === null ? null : (
               <FeedDialog
