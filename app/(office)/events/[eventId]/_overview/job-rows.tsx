@@ -21,7 +21,7 @@ import { JobLink, JobRow } from "./job-row"
 type Props = { guide: Guide; overview: Overview }
 type RowProps = Props & { base: string }
 
-function PeopleRow({ guide: { people, ranks, placeholders }, base }: RowProps): ReactElement {
+function PeopleRow({ guide: { people, ranks, placeholders }, overview, base }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.people")
   const count = people.reduce((sum, category) => sum + category.count, 0)
   return (
@@ -34,7 +34,9 @@ function PeopleRow({ guide: { people, ranks, placeholders }, base }: RowProps): 
           : t("summary", { count, ranked: ranks.given })
       }
     >
-      {count > 0 ? <JobLink href={`${base}/${RANKS_PATH}?from=overview`}>{t("rank")}</JobLink> : null}
+      {overview.preparation.seated > 0 ? (
+        <JobLink href={`${base}/${RANKS_PATH}?from=overview`}>{t("rank")}</JobLink>
+      ) : null}
       <JobLink href={`${base}/people/import`}>{t("add")}</JobLink>
     </JobRow>
   )
@@ -62,10 +64,27 @@ async function ScheduleRow(props: RowProps): Promise<ReactElement> {
   return unmatched.length > 0 ? <AttendeesRow {...props} unmatched={unmatched} /> : <SessionsRow {...props} />
 }
 
-function SessionsRow({ guide: { event, meetings, checked, blockers }, base }: RowProps): ReactElement {
+function SessionsRow({ guide: { event, meetings, checked, blockers }, overview, base }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.schedule")
   const words = findingWords(useLocale(), event.zone)
   const [conflict] = blockers.filter(({ mendedAt }) => mendedAt !== "seating")
+  const [vacancy, ...others] = overview.findings.filter(
+    ({ code }) => code === "speaker_not_there" || code === "speaker_lost",
+  )
+  if (!conflict && vacancy)
+    return (
+      <JobRow
+        job="schedule"
+        state="attention"
+        summary={words.finding(vacancy)}
+        detail={others.map(words.finding).join(" · ")}
+      >
+        {vacancy.code === "speaker_not_there" && overview.version?.since?.changes ? (
+          <JobLink href={`${base}/publish`}>{t("decide")}</JobLink>
+        ) : null}
+        <JobLink href={`${base}/${vacancy.mendPath}`}>{t("open")}</JobLink>
+      </JobRow>
+    )
   if (!conflict) {
     const count = checked.meetings
     const roomless = count - checked.withRoom
@@ -108,18 +127,27 @@ function SeatingRow({
   base,
 }: RowProps): ReactElement {
   const t = useTranslations("overview.jobs.seating")
+  const ofPeople = useTranslations("overview.jobs.people")
   const words = findingWords(useLocale(), event.zone)
   const blocker = blockers.find(({ mendedAt }) => mendedAt === "seating")
   const problem =
     blocker ?? overview.findings.find(({ code }) => code === "without_seat" || code === "leaders_in_audience")
+  const seatAll = <ActionButton label={t("seatAll")} action={seatEverybodyAction} input={{ eventId: event.id }} />
+  if (unseated > 0 && !blocker && overview.preparation.seated === 0)
+    return (
+      <JobRow job="seating" state="notStarted" summary={t("offer")}>
+        <JobLink href={`${base}/${RANKS_PATH}?from=overview`}>{ofPeople("rank")}</JobLink>
+        {seatAll}
+      </JobRow>
+    )
   if (unseated > 0 && (!blocker || blocker.code === "not_attending"))
     return (
       <JobRow
         job="seating"
-        state={blocker ? "blocked" : overview.preparation.seated > 0 ? "attention" : "notStarted"}
+        state={blocker ? "blocked" : "attention"}
         summary={blocker ? words.finding(blocker) : t("unseated", { count: unseated })}
       >
-        <ActionButton label={t("seatAll")} action={seatEverybodyAction} input={{ eventId: event.id }} />
+        {seatAll}
       </JobRow>
     )
   if (problem)
